@@ -2,7 +2,11 @@
 
 Input may be v1, v1beta2, v1beta1 or v1alpha3 of ``resource.k8s.io``. There are two paths. The fast path lets msgspec
 decode v1 text directly into structs. If that fails, or the version is old, the slow path goes through plain values: it
-converts the version and replaces nulls with zero values, and it is the one that reports errors.
+converts the version and replaces nulls with zero values, and it is the one that reports errors. v1beta2 does not count
+as old, because it has the shape of v1.
+
+A ``BareNumber`` is a float that keeps its JSON text, because ``1e3`` and ``1000.0`` are different quantities to the
+API. A parameter ``kind`` is the Python type to decode into, and not the object's field of that name.
 """
 
 from __future__ import annotations
@@ -92,8 +96,8 @@ def read(kind: type[A], json: Json | msgspec.Raw) -> A:
 
     Bare numbers and null are handled as in ``decode``. Raises ``InvalidMember``.
     """
-    hashable: Any = kind
-    decoder: msgspec.json.Decoder[A] = _decoder(hashable)
+    untyped_kind: Any = kind  # for the type checker, which does not accept ``type[A]`` as a key of the cache
+    decoder: msgspec.json.Decoder[A] = _decoder(untyped_kind)
     try:
         return decoder.decode(json)
     except (msgspec.MsgspecError, RecursionError, ValueError):
@@ -121,7 +125,9 @@ _RAWS: Final = msgspec.json.Decoder(list[msgspec.Raw] | None)
 _MESSAGE: Final = re.compile(r"(.*?)(?: - at `\$\.?(.*)`)?", re.DOTALL)
 """Splits an error of msgspec, such as "Expected `str`, got `int` - at `$.spec.driver`", into its text and its path."""
 _OLD_VERSION: Final = "v1(?:beta1|alpha)"
+"""A regular expression for the versions that need conversion or are unknown: v1beta1, and any v1alpha."""
 _KIND_NAMES: Final[Mapping[type[Struct], str]] = {PoolStatusRequest: "ResourcePoolStatusRequest"}
+"""The API's ``kind`` for each struct whose class has a different name."""
 
 
 def _placed(message: str) -> InvalidMember:
@@ -182,14 +188,15 @@ def _items(kind: type[T], items: list[Any], version: str | None) -> list[T]:
 
 
 def _item(kind: type[T], item: Any, index: int, version: str | None) -> T:
-    read = _from_text if isinstance(item, msgspec.Raw) else _from_mapping
+    decode_item = _from_text if isinstance(item, msgspec.Raw) else _from_mapping
     try:
-        return read(kind, item, version)
+        return decode_item(kind, item, version)
     except InvalidMember as error:
         raise error.below(f"[{index}]") from None
 
 
 def _first(json: Json) -> str:
+    """Return the first character after any white space, which tells an object from an array. Reads at most 100."""
     head = json[:100] if isinstance(json, str) else bytes(json[:100]).decode("ascii", "replace")
     return head.lstrip()[:1]
 

@@ -46,6 +46,7 @@ from dragoman_allocator.objects import (
 from dragoman_allocator.objects.pods import NodeAllocatableClaimStatus
 
 _EXTRA_RESOURCES = "DRAExtraNodeAllocatableResources"
+"""The feature that, from Kubernetes 1.38 on, a node must declare before it gets pods with charges."""
 
 
 class Code(StrEnum):
@@ -53,8 +54,11 @@ class Code(StrEnum):
 
     SUCCESS = "Success"
     SKIP = "Skip"
+    """The pod needs no devices, so the plugin has nothing to do."""
     UNSCHEDULABLE = "Unschedulable"
+    """The pod does not fit now, but might if other pods were removed."""
     UNRESOLVABLE = "UnschedulableAndUnresolvable"
+    """The pod does not fit, and removing other pods would not help."""
     ERROR = "Error"
 
 
@@ -129,9 +133,12 @@ class _Trial:
 
         self._extended_claim: ResourceClaim | None = None
         self._claims: list[tuple[str, ResourceClaim]] = []
+        """The claims in the pod's spec, each with the name that the pod has for it."""
         self._to_allocate: list[ResourceClaim] = []
         self._charged_allocations: dict[str, AllocationResult] = {}
+        """The new allocations from which the charges are computed, by claim UID."""
         self._reserved_allocations: dict[str, AllocationResult] = {}
+        """The new allocations that Reserve keeps. They differ from the above only if the pod names a claim twice."""
         self._statuses: list[NodeAllocatableClaimStatus] | None = None
 
     def run(self) -> Attempt:
@@ -153,6 +160,7 @@ class _Trial:
         return Status()
 
     def _pre_filter(self) -> None:
+        """Find the pod's claims, and run the checks that do not depend on the node. Raises ``_Stopped``."""
         try:
             self._claims = self._cluster.claims.of_pod(self._pod)
         except UnusableClaim as error:
@@ -167,6 +175,7 @@ class _Trial:
         for _, claim in self._claims:
             self._check_claim(claim)
 
+        # From 1.38 on, any allocated claim with a negative consumed capacity makes every new allocation fail.
         if self._since_1_38 and (self._to_allocate or self._extended_claim is not None):
             try:
                 self._cluster.allocator._check_state()  # noqa: SLF001 - internal to the library
@@ -174,6 +183,7 @@ class _Trial:
                 raise _Stopped(Code.ERROR, f"gather allocation state: {error}") from error
 
     def _check_claim(self, claim: ResourceClaim) -> None:
+        """End the step if a pending claim names an unknown class, or an allocated one has an invalid node selector."""
         if claim.status.allocation is None:
             for request in claim.spec.devices.requests or ():
                 self._check_classes(claim, request)
@@ -201,9 +211,12 @@ class _Trial:
             raise _Stopped(Code.UNRESOLVABLE, f"request {request}: device class {name} does not exist")
 
     def _filter(self) -> None:
+        """Allocate the pending claims on the node, and check that the pod fits there. Raises ``_Stopped``."""
         if not self._take_extended() and not self._claims:
             return
 
+        # An allocated claim that is unusable on this node is reported last, so errors of the other checks come first.
+        # From 1.38 on, the charges are not checked in that case.
         unavailable = [self._is_unavailable(claim) for _, claim in self._claims]
         if self._to_allocate:
             self._allocate()
@@ -244,16 +257,18 @@ class _Trial:
             return True
 
         features = self._cluster.features
-        conditions = features.on("DRADeviceBindingConditions") and features.on("DRAResourceClaimDeviceStatus")
-        lost = conditions and binding_is_lost(claim, self._cluster.now)
+        checks_binding = features.on("DRADeviceBindingConditions") and features.on("DRAResourceClaimDeviceStatus")
+        binding_failed_or_late = checks_binding and binding_is_lost(claim, self._cluster.now)
         if self._accounts:
             self._refuse_sharing(claim, allocation)
-        return lost
+        return binding_failed_or_late
 
     def _refuse_sharing(self, claim: ResourceClaim, allocation: AllocationResult) -> None:
         """End the step if another pod uses the claim and one of its devices maps node resources."""
         reserved = claim.status.reserved_for or ()
         is_own = any(consumer.uid == self._pod.metadata.uid for consumer in reserved)
+        # The claim is not shared if it is reserved for nobody, or for this pod. From 1.38 on, a reservation for this
+        # pod is not enough: no other pod on the node may use the claim.
         if not reserved or (is_own and not (self._since_1_38 and self._is_used_by_others(claim))):
             return
         if self._maps(allocation.devices.results or ()):
@@ -315,11 +330,14 @@ class _Trial:
         features = self._cluster.features
         pod = charged(self._pod, statuses, features)
         needed = footprint.pod_requests(pod, claims=True)
+        # The pod's own ``spec.resources``, if it has any, must cover its containers and its charges.
         if message := fits.budget_fault(pod):
             raise _Stopped(Code.UNRESOLVABLE, message)
+        # ``unresolvable``: the node would be too small even without its other pods.
         missing, unresolvable = fits.shortages(self._node, self._pods, needed, claims=True, features=features)
         if missing:
             raise _Stopped(Code.UNRESOLVABLE if unresolvable else Code.UNSCHEDULABLE, *missing)
+        # If there are no charges and nothing was allocated, the result is None and not an empty list.
         self._statuses = statuses if statuses or self._to_allocate else None
 
     def _charges(self) -> list[NodeAllocatableClaimStatus] | None:
@@ -330,6 +348,7 @@ class _Trial:
             is_charged = any(contributes(claim.results, devices) for claim in claims)
             return charges(self._pod, claims, devices) if is_charged else None
 
+        # In 1.38, ``charging.find`` returns a result's device only if that device has node resources.
         results = [result for claim in claims for result in claim.results]
         charging = ChargingDevices(self._cluster.slices, results)
         if not any(map(charging.find, results)):

@@ -54,6 +54,7 @@ class DeviceRecord:
         self.use = state.of(self.id)
         self.use.watchers.append(self)
         self.ledgers: list[DeviceLedger] = []
+        """The pool's records of counters and compatibility groups, which add themselves here to be notified."""
 
         self.blocking = blocking(spec.taints or ()) if rules.taints else ()
         """The taints that a request must tolerate."""
@@ -141,6 +142,7 @@ class Catalog:
         rules: Rules,
     ) -> None:
         self.rules = rules
+        # Slices without a ``nodeName``, which may apply to any node, are filed under the empty name.
         self._all = [SliceRecord(spec, taint_rules, state, rules) for spec in slices]
         self._by_node: dict[str, list[SliceRecord]] = {}
         self._by_pool: dict[tuple[str, str], list[SliceRecord]] = {}

@@ -48,7 +48,9 @@ class Pool:
         self.condition = condition
         self.reason = reason
         self.counters: CounterLedger | None = None
+        """What is left of the pool's shared counters, or None if it has none."""
         self.groups: GroupLedger | None = None
+        """The compatibility groups in use, or None if the pool has no counters or that feature is off."""
 
     @property
     def binds(self) -> bool:
@@ -63,7 +65,9 @@ class PoolBuilder:
         self._catalog = catalog
         self._rules = rules
         self._built: dict[tuple[int, ...], Pool] = {}
+        """The pools built so far, by the ``id()`` of each slice that the node sees."""
         self._ledgers: dict[frozenset[int], CounterLedger] = {}
+        """The counter ledgers, by the ``id()`` of each of the pool's slices, including those for other nodes."""
 
     def gather(self, node: Node) -> list[Pool]:
         """Return the pools in search order. Raises ``AllocationFailed`` for a broken node selector or quantity."""
@@ -125,13 +129,17 @@ class PoolBuilder:
         return self._rules.groups or not record.uses_groups
 
     def _build(self, pool_id: PoolId, slices: list[SliceRecord], all_slices: list[SliceRecord]) -> Pool:
-        """Validate and build a complete pool. ``slices`` are those of ``all_slices`` that the node sees."""
+        """Validate and build a complete pool. ``slices`` are those of ``all_slices`` that the node sees.
+
+        The other slices, and their devices, are called *remote*. An inconsistent pool is returned without devices.
+        """
         if not self._rules.stable:
             slices = sorted(slices, key=lambda record: record.name)
         names = {record.name for record in slices}
         remote_slices = (
             [record for record in all_slices if record.name not in names] if len(slices) < len(all_slices) else []
         )
+        # Without the feature DRAPartitionableDevices there are no counters, so only the names need a check.
         if not self._rules.partitionable:
             devices = [device for record in slices for device in record.devices]
             return _invalid(pool_id, _duplicate(devices)) or Pool(pool_id, devices)
@@ -139,6 +147,7 @@ class PoolBuilder:
         devices = [device for record in slices if not record.holds_counters for device in record.devices]
         remote_devices = [device for record in remote_slices if not record.holds_counters for device in record.devices]
         sets: dict[str, CounterSet] = {}
+        # Each check returns an error text or None, and the first text wins. ``_collect_sets`` also fills ``sets``.
         reason = (
             _duplicate(devices)
             or _collect_sets(sets, (record for record in slices + remote_slices if record.holds_counters))
@@ -188,6 +197,7 @@ def _selection_failed(what: str, problem: InvalidInput) -> AllocationFailed:
 
 
 def _keep_newest(kept: dict[PoolId, list[SliceRecord]], record: SliceRecord) -> None:
+    """Add the slice to those of its pool in ``kept``, keeping only the slices of the newest generation."""
     slices = kept.get(record.pool_id)
     if slices is None or record.generation > slices[0].generation:
         kept[record.pool_id] = [record]
@@ -200,6 +210,7 @@ def _invalid(pool_id: PoolId, reason: str | None) -> Pool | None:
 
 
 def _duplicate(devices: Sequence[DeviceRecord]) -> str | None:
+    """Return an error message if two devices have the same name."""
     seen: set[str] = set()
     for device in devices:
         if device.spec.name in seen:
@@ -219,6 +230,7 @@ def _collect_sets(sets: dict[str, CounterSet], slices: Iterable[SliceRecord]) ->
 
 
 def _unknown_counter(sets: dict[str, CounterSet], devices: Iterable[DeviceRecord]) -> str | None:
+    """Return an error message if a device consumes a counter that ``sets`` do not declare."""
     for device in devices:
         for consumption in device.spec.consumes_counters or ():
             if consumption.counter_set not in sets:
@@ -230,6 +242,7 @@ def _unknown_counter(sets: dict[str, CounterSet], devices: Iterable[DeviceRecord
 
 
 def _negative_counter(sets: dict[str, CounterSet], devices: Iterable[DeviceRecord]) -> str | None:
+    """Return an error message if a counter, or what a device consumes of one, is negative."""
     entries = [("counter", name, declared.counters) for name, declared in sets.items()]
     for device in devices:
         for consumption in device.spec.consumes_counters or ():
@@ -237,7 +250,7 @@ def _negative_counter(sets: dict[str, CounterSet], devices: Iterable[DeviceRecor
 
     for what, counter_set, counters in entries:
         for name, counter in (counters or {}).items():
-            with suppress(InvalidInput):  # the ledger reports it
+            with suppress(InvalidInput):  # ``PoolBuilder._ledger`` reports an invalid quantity later
                 if (amount := parse(counter.value)).sign < 0:
                     return f"{what} {name} in counter set {counter_set} has negative value {amount}"
     return None

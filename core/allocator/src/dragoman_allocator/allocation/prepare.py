@@ -5,7 +5,8 @@ devices than a claim can hold. The order of the checks decides which error is re
 
 A *target* is a request, or one of its subrequests, as the search sees it. An *attempt* is one allocation of claims on
 one node. ``rules.fixed`` means the rules of Kubernetes 1.37 or later, and ``rules.stable`` the oldest of its three
-allocators. ``passive`` is admin access as in 1.38, which takes no capacity or counters.
+allocators. A ``passive`` target asks for admin access in 1.38 or later, where that takes no capacity or counters.
+An *observer* is an optional callback that is told of every rejected device.
 """
 
 from __future__ import annotations
@@ -54,7 +55,7 @@ class Library:
         self._derived: dict[str, DerivedTable] = {}
 
     def demand(self, requests: Mapping[str, RawQuantity], *, passive: bool = False) -> Demand:
-        """Return the cached ``Demand`` for these amounts.
+        """Return the cached ``Demand`` for the amounts of capacity that a request asks for.
 
         Equal amounts that are spelt differently get separate entries, because a result may record the spelling.
         """
@@ -64,7 +65,11 @@ class Library:
         return self._demands[key]
 
     def attribute_lookup(self, name: str, derived: Mapping[str, str]) -> AttributeLookup:
-        """Return the lookup function for an attribute, given the request's derived attributes."""
+        """Return the function that reads the attribute ``name`` of a device.
+
+        ``derived`` has the attributes that the request computes itself, as CEL expressions by name. Such an attribute
+        takes precedence over one that the device publishes.
+        """
         expression = derived.get(name)
         if expression is None:
             if name not in self._attributes:
@@ -97,7 +102,9 @@ class Preparation:
             plan = RequestPlan(self._targets(index, position, name, request), prioritized=bool(request.first_available))
             plans.append(plan)
 
-            # A count can be as large as 64 bits allow, and the sums wrap around as they do in Go.
+            # A request needs at least as many devices as its smallest subrequest. From 1.37 on, the limit is checked
+            # after each request, and not only at the end. A count can be as large as 64 bits allow, and the sums wrap
+            # around as they do in Go.
             fewest = min(target.needed for target in plan.targets)
             if self._rules.fixed and fewest > wrap64(RESULTS_LIMIT - min_devices):
                 raise AllocationFailed(
@@ -121,6 +128,7 @@ class Preparation:
         where = claim, f"request {request.name}"
         if request.first_available and not self._rules.prioritized_list:
             raise AllocationFailed("has subrequests, but the DRAPrioritizedList feature is disabled", *where)
+        # The oldest allocator does not know capacity requests, so it does not refuse them.
         if self._rules.capacity or self._rules.stable:
             return
 
@@ -153,6 +161,10 @@ class Preparation:
     def _target(
         self, index: int, position: int, claim: str, request: Request, *, name: str, of_request: str, label: str
     ) -> Target:
+        """Build one target. ``name`` is ``request`` or ``request/subrequest``.
+
+        ``of_request`` is the first part of that name. ``label`` is the last part, which error messages use.
+        """
         where = claim, f"request {label}"
         device_class = self._checked_class(where, request)
         capacity = request.capacity.requests if request.capacity is not None else None
@@ -213,6 +225,7 @@ class Preparation:
             target.needed = len(target.all_devices)
         elif request.allocation_mode == "ExactCount":
             target.needed = request.count
+            # Cached candidates would hide from the observer which devices were rejected on the way.
             target.selection = self._view.selection(target, fresh=self._observer is not None)
         else:
             raise AllocationFailed(f"unsupported count mode {request.allocation_mode}", *target.where)
@@ -226,6 +239,7 @@ class Preparation:
                 raise error(f"asks for all devices, but {problem}", *target.where)
 
             for device in pool.devices:
+                # The verdict is the check that the device fails, or else the capacity that the target would take.
                 verdict = self._view.examine(target, device)
                 if isinstance(verdict, Check):
                     target.report(device.id, verdict)
@@ -261,6 +275,7 @@ class Preparation:
                         target.constraints.append((constraint, lookup))
 
     def _constraint(self, spec: DeviceConstraint) -> Constraint | None:
+        """Return the object that checks a constraint, or None if this allocator does not know its kind."""
         kind: Callable[[str, list[str]], Constraint]
         if spec.match_attribute is not None:
             kind = MatchSets if self._rules.lists else MatchScalar
@@ -280,4 +295,5 @@ def _located(lookup: AttributeLookup, where: tuple[str, str], device: DeviceReco
 
 
 def _expressions(selectors: list[DeviceSelector] | None) -> Expressions:
+    """Return each selector's CEL expression, with None for a selector that has none."""
     return tuple(None if selector.cel is None else selector.cel.expression for selector in selectors or ())

@@ -24,7 +24,9 @@ _EXPERIMENTAL = (
     "DRADeviceCompatibilityGroups",
     "DRAOptionalNodeOperations",
 )
+"""Any of these feature gates selects the experimental implementation."""
 _INCUBATING = ("DRAConsumableCapacity", "DRAFractionalCapacityRange")
+"""Any of these selects the incubating implementation, unless another gate selects the experimental one."""
 
 
 class Implementation(IntEnum):
@@ -56,7 +58,10 @@ class Rules:
     groups: bool
     node_operations: bool
     fixed: bool
-    """Whether the rules are those of 1.37.2 or later, which fixed bugs of 1.36.2 without a feature gate."""
+    """Whether the release is 1.37 or later, which fixed bugs of 1.36.2 without a feature gate.
+
+    The rules for 1.37 are those of its patch release 1.37.2.
+    """
     since_1_38: bool = False
     """Whether the rules are those of 1.38, whose three implementations differ only in ``locates_errors``."""
     parse: Parser = quantity.parse
@@ -101,7 +106,7 @@ class Rules:
 
     @property
     def counter_slices_everywhere(self) -> bool:
-        """Return whether slices with counters matter on every node, whatever their scope."""
+        """Whether slices with counters are read for every node, even if they select only other nodes."""
         return self.stable or not self.fixed
 
 

@@ -7,9 +7,23 @@ Kubernetes' own allocator (*upstream*) recurses. Here the stack is an explicit l
 - a ``_Preference`` is a request with subrequests, which are tried in order;
 - a ``_ClaimEnd`` marks where the search moved on to the next claim.
 
-One *step* corresponds to one call of upstream's recursion. A *target* is a request, or one of its subrequests. The
-search *marks* a device that it takes as a whole with the claim's index. A ``passive`` target asks for admin access as
-in 1.38, and takes no capacity or counters.
+One *step* corresponds to one call of upstream's recursion. A *target* is a request, or one of its subrequests.
+
+The search has to keep these things within their limits. It takes them with a device, and gives them back on release:
+
+- A device that is not shareable is taken as a whole. The search *marks* it with the index of the claim.
+- A shareable device has capacities, such as bandwidth. ``Amounts`` say how much of each one a target's share takes.
+- Devices that overlap, such as the partitions of one card, draw from *counters* of their pool. To *charge* a device is
+  to subtract what it draws. Such devices may also declare *compatibility groups*, and must then have one in common.
+- A claim's *constraints* demand that its devices have equal, or distinct, values of an attribute.
+
+``device.use`` says who uses a device. ``held``, ``shared`` and ``recorded`` are about allocations that existed before
+the search: one has the whole device, one has a share, one has a share that records its consumed capacity. ``marks``,
+``admin_marks`` and ``attempt_shares`` are about what this search has taken.
+
+An ``admin`` target asks for admin access, and may get devices that other claims use. From Kubernetes 1.38 on, such a
+target is also ``passive``: it takes no capacity or counters, and its marks (``admin_marks``) block only its own claim.
+A ``Check`` names the reason for which a device is rejected.
 """
 
 from __future__ import annotations
@@ -52,7 +66,7 @@ class Choice:
     """The choice of one device for a target, with the state that is needed to undo it.
 
     ``index`` says which of the target's devices this is: 0 for the first. ``position`` is the index of the next
-    candidate device to try.
+    candidate device to try. ``take`` sets ``device``, ``pool`` and ``amounts`` to those of the current candidate.
     """
 
     __slots__ = ("_charged", "_groups", "_pushed", "_taken", "amounts", "device", "index", "pool", "position", "target")
@@ -63,23 +77,26 @@ class Choice:
         self.position = position
         self._charged = self._taken = False
         self._groups: Saved | None = None
+        """How to restore the pool's compatibility groups on release, or None if this choice did not change them."""
         self._pushed = 0
         """How many of the target's constraints have accepted the device, and must be popped on release."""
 
     def take(self, device: DeviceRecord, pool: Pool, amounts: Amounts, rules: Rules) -> Check | None:
         """Run the checks that depend on other devices and take the device. Return the failed check, if any.
 
-        Raises ``AllocationFailed``; ``release`` undoes any partial charge.
+        A rejected device leaves nothing taken. If this raises ``AllocationFailed``, the caller must call ``release``.
         """
         self.device, self.pool, self.amounts = device, pool, amounts
         if rules.since_1_38 and not (device.shareable or self.target.admin) and device.use.shared:
             return Check.IN_USE  # no longer shareable, but other claims still hold shares from when it was
 
+        # ``consumes``: the device draws from counters. ``blocking``: its taints that a request must tolerate.
         failed = self._charge(rules) if device.consumes else None
         if failed is None and device.blocking and untolerated(device.blocking, self.target.tolerations):
             failed = Check.TAINT
         if failed is None and self.target.constraints and not self._constrain():
             failed = Check.CONSTRAINT
+        # For a target with a count, ``Search._pick`` has checked the free capacity already.
         if failed is None and self.target.takes_all and not amounts.fit(device.use):
             failed = Check.CAPACITY_USED
         if failed is not None:
@@ -90,11 +107,11 @@ class Choice:
         if not device.shareable:
             self._marks().append(self.target.claim)
         elif not self.target.passive:
-            device.use.share(amounts.taken, 1)
+            device.use.share(amounts.taken, 1)  # 1 adds a share, -1 removes it
         return None
 
     def release(self) -> None:
-        """Release the device, or the partial charge of one that was rejected."""
+        """Give back all that ``take`` took. For a rejected device, that is what it took before the failed check."""
         if self._taken:
             self._taken = False
             if not self.device.shareable:
@@ -121,8 +138,8 @@ class Choice:
         if self.target.passive:
             return None
 
-        # A shared device consumes its counters only once, for its first share. Before 1.37 (``rules.fixed`` is off), an
-        # existing share counts only if it records a consumed capacity.
+        # A shared device consumes its counters only once, for its first share. ``rules.fixed`` means Kubernetes 1.37 or
+        # later. Earlier releases overlook an existing share unless it records a consumed capacity.
         use = self.device.use
         if self.device.shareable and (use.attempt_shares or (use.shared if rules.fixed else use.recorded)):
             return None
@@ -135,6 +152,7 @@ class Choice:
         return None if self._charged else Check.COUNTERS
 
     def _constrain(self) -> bool:
+        """Add the device's attribute value to each constraint. Return False if it lacks one or violates one."""
         for constraint, lookup in self.target.constraints:
             value = lookup(self.device)
             if value is None or not constraint.push(value):
@@ -160,6 +178,7 @@ class _Preference:
         self.plan = plan
         self.index = 0
         self.all_exceeded = True
+        """Whether every subrequest so far failed only because the claim would have too many devices."""
 
 
 class _ClaimEnd:
@@ -169,7 +188,10 @@ class _ClaimEnd:
 
 
 class Search:
-    """One search for devices on one node, optionally bounded by ``limit`` steps and by ``give_up``."""
+    """One search for devices on one node, for the claims in ``plans``.
+
+    It raises ``TooManySteps`` after ``limit`` steps, or when ``give_up``, which it calls now and then, returns True.
+    """
 
     def __init__(
         self,
@@ -184,10 +206,14 @@ class Search:
         self._limit = sys.maxsize if limit is None else limit
         self._give_up = give_up
         self._next_poll = self._limit if give_up is None else 0
+        """The step at which ``_check_limits`` runs next."""
         self._plans = plans
         self._rules = rules
         self._permute = rules.stable
-        """Whether the search for each device starts at the first candidate again, and so tries every order."""
+        """Whether the search for each device starts at the first candidate again, and so tries every order.
+
+        Upstream has three implementations, named stable, incubating and experimental. Only the stable one does this.
+        """
         self._refuse_skips = rules.implementation is Implementation.EXPERIMENTAL and not (
             rules.node_operations and _NODE_OPERATIONS in (node.status.declared_features or ())
         )
@@ -255,6 +281,7 @@ class Search:
         return self._enter_target(self._target or plan.targets[0])
 
     def _enter_target(self, target: Target) -> _Outcome:
+        """Begin to choose the target's next device, or go on to the next request if the target has enough."""
         if target.takes_all and not target.all_devices:
             return _Outcome.FAILED
         if self._index >= target.needed:
@@ -307,7 +334,12 @@ class Search:
         return _Outcome.CALL
 
     def _pick(self, choice: Choice) -> bool:
-        """Take the next candidate that passes all checks, and return whether there was one. This is the hot loop."""
+        """Take the next candidate that passes all checks, and return whether there was one. This is the hot loop.
+
+        The candidates, ``selection.members``, are the node's devices that match the target. That list is built lazily:
+        ``extend`` appends one more, or returns False at the end. A device that is in use at that moment is appended
+        unexamined, without amounts. ``settle`` examines it later, and replaces it with None if it does not match.
+        """
         target = choice.target
         selection = target.selection
         assert selection is not None
@@ -323,13 +355,16 @@ class Search:
             device, pool, amounts = member
             use = device.use
 
-            # ``Wanted.blocked``, inlined to save a call: in a search that backtracks, most devices are rejected here.
+            # Is the whole device taken? For admin access, only a use by the target's own claim counts. For any other
+            # target, an existing allocation or any claim's mark counts. A passive mark counts only for its own claim.
+            # This is ``target.blocked(use)``, inlined to save a call, because most devices are rejected here.
             if (target.claim in use.marks if admin else use.held or use.marks) or target.claim in use.admin_marks:
                 failed = Check.IN_USE
             # A candidate has no amounts yet if it was in use when it was listed. It is examined only now.
             elif amounts is None and (amounts := selection.settle(position - 1, target)) is None:
                 continue
             elif not amounts.fit(use):
+                # Either others use too much of the capacity, or the device would be too small even without them.
                 failed = Check.CAPACITY_USED if amounts.fit_alone() else Check.CAPACITY_UNFIT
             elif device.skips and self._refuse_skips:
                 failed = Check.NODE_OPERATIONS
@@ -358,6 +393,7 @@ class Search:
             return True
 
         target.report(device.id, failed)
+        # As upstream does, treat a violated constraint as an error here, and not as a reason to backtrack.
         if failed is Check.CONSTRAINT:
             raise AllocationFailed(
                 f"cannot add device {device.path} because a claim constraint would not be satisfied", *target.where

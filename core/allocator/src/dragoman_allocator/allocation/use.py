@@ -51,11 +51,17 @@ class DeviceUse:
         self.marks: list[int] = []
         """The indexes of the attempt's claims that took the whole device."""
         self.admin_marks: list[int] = []
-        """The indexes of the claims that took it for admin access (1.38), which blocks only the same claim."""
+        """The indexes of the attempt's claims that took it for admin access, from Kubernetes 1.38 on.
+
+        Such a mark keeps only the same claim from taking the device again.
+        """
         self.attempt_shares = 0
+        """The number of shares that the attempt has taken."""
         self.attempt_consumed: dict[str, int] = {}
+        """What the attempt's shares consume, by capacity."""
 
         self.watchers: list[Watcher] = []
+        """Notified whenever ``allocated`` changes."""
 
     @property
     def shared(self) -> bool:
@@ -81,9 +87,10 @@ class AllocatedState:
     """The ``DeviceUse`` of every device, kept up to date as stored results are added and removed."""
 
     def __init__(self, *, capacity: bool, full_names: bool = False) -> None:
-        """``capacity``: DRAConsumableCapacity is on; without it a share holds the whole device.
+        """Start with no device in use.
 
-        ``full_names``: consumed capacity is counted by name with domain, however a result spells it (1.38).
+        ``capacity`` says whether the feature DRAConsumableCapacity is on. Without it, a share holds the whole device.
+        With ``full_names``, as in Kubernetes 1.38, ``links`` and ``DRIVER/links`` count as the same capacity.
         """
         self._full_names = full_names
         self._capacity = capacity
@@ -105,6 +112,7 @@ class AllocatedState:
         self._apply(results, -1)
 
     def _apply(self, results: Iterable[DeviceResult], sign: int) -> None:
+        """Add (``sign`` 1) or remove (-1) stored results, and notify the watchers of devices that change state."""
         for result in results:
             if result.admin_access:
                 continue

@@ -3,6 +3,9 @@
 Each function here takes the closures of the operands and returns a new one. That closure adds the operation's cost to
 the ``Frame``, the state of one evaluation, because Kubernetes limits the total cost. It treats errors as cel-go
 (*upstream*) does: some operators ignore the error of an operand that does not matter.
+
+An *overload* is one signature of a function. A *price* computes a call's cost from its arguments and its result. An
+``Optional`` is CEL's optional value; an empty one holds ``MISSING``.
 """
 
 from __future__ import annotations
@@ -50,7 +53,7 @@ def _absorbing(terms: tuple[Evaluate, ...], *, decisive: bool) -> Evaluate:
                 continue
             if value is decisive:
                 return not other
-            if value is not other:
+            if value is not other:  # not a boolean
                 failure = failure or no_such_overload()
         if failure is not None:
             raise failure.with_traceback(None)
@@ -209,7 +212,8 @@ def _priced(run: Run, args: tuple[Evaluate, ...], price: Price) -> Evaluate:
                 failure = error
 
         frame.cost += price(values, result)
-        frame.check()
+        frame.check()  # aborts the evaluation if the cost is over the limit
+        # Only now is the error raised, because a call that fails is charged too.
         if failure is not None:
             raise failure.with_traceback(None)
         return result
@@ -256,7 +260,8 @@ def implementation(function: Function, overload: str | None, constants: Sequence
 
 def _dispatch(name: str, candidates: tuple[Overload, ...]) -> Run:
     """Return a function that calls the first candidate that accepts its arguments."""
-    # The choice can be cached by the arguments' classes, unless it depends on the elements of a list or map.
+    # The choice can be cached by the arguments' classes, unless it depends on the elements of a list or map. It does if
+    # a candidate checks its arguments' types (``guarded``) and has a parameter such as ``list<int>``.
     cacheable = all(not param.params for candidate in candidates if candidate.guarded for param in candidate.params)
     chosen: dict[Any, Run] = {}
 

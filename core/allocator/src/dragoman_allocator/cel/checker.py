@@ -5,6 +5,11 @@ types fit each other.
 
 An *overload* is one signature of a function. ``dyn`` is the type of a value that is known only at run time. Operators
 are calls with names such as ``_&&_`` or ``_?._``, and a ``Fold`` is the loop into which a macro like ``all`` expands.
+
+A *type parameter* (``Kind.PARAM``) is a type that is not known yet, such as that of the elements of ``[]``. The
+``Unifier`` *binds* it when ``assignable`` finds out what it must be, and ``substitute`` replaces it with that type.
+A name with a leading dot, such as ``.device``, always refers to a declaration and never to a loop's variable. A
+``Select`` with ``test`` set is ``has(a.b)``.
 """
 
 from __future__ import annotations
@@ -44,8 +49,10 @@ class Checker:
         self._text = text
         self._declared = declarations
         self._scopes: list[dict[str, Type]] = []
+        """The variables of the enclosing loops, innermost last."""
         self._types = Unifier()
         self._seen: list[Node] = []
+        """Every node checked so far, for ``check`` to fill in the type parameters at the end."""
         self._visit: dict[type[Node], Callable[[Any], Type]] = {
             Literal: lambda node: type_of(node.value),
             Ident: self._ident,
@@ -120,6 +127,7 @@ class Checker:
         return BOOL if node.test else result
 
     def _field(self, node: Node, operand: Node, name: str, *, optional: bool) -> Type:
+        """Return the type of ``operand.name``. It is optional if the operand is, or for ``operand.?name``."""
         target = self._types.substitute(self._check(operand))
         was_optional = target.name == "optional_type"
         if was_optional:
@@ -143,6 +151,7 @@ class Checker:
         return DYN
 
     def _call(self, node: Call) -> Type:
+        # ``a.?b`` is parsed as a call whose second argument is the field's name.
         if node.function == "_?._":
             assert isinstance(node.args[1], Literal)
             self._check(node.args[1])
@@ -151,6 +160,7 @@ class Checker:
 
         for arg in node.args:
             self._check(arg)
+        # ``sets.contains(...)`` is parsed as a method of ``sets``, but is a plain function and has no target.
         if node.target is not None and self._namespaced(node, node.target):
             node.target = None
         if node.target is not None:
@@ -181,6 +191,7 @@ class Checker:
         result: Type | None = None
         node.overloads = []
         for overload in function.overloads:
+            # A method's overload (``member``) fits only a call with a target, and a function's only one without.
             if overload.member != (node.target is not None):
                 continue
             matched = self._match(overload, arg_types)
@@ -210,6 +221,7 @@ class Checker:
         return BOOL
 
     def _applied(self, node: Call, args: list[Type]) -> str:
+        """Return the types of a call's operands as error messages show them, such as ``string.(int)``."""
         shown = [str(self._types.substitute(arg_type, free_to_dyn=True)) for arg_type in args]
         if node.target is None:
             return f"({', '.join(shown)})"
@@ -225,6 +237,7 @@ class Checker:
         return list_of(joined or self._types.variable())
 
     def _unwrapped(self, node: Node, t: Type) -> Type:
+        """Return the type inside an optional, for an entry written with ``?``, as in ``[?x]``."""
         if t.name == "optional_type":
             return t.params[0]
         if not t.dynamic:
@@ -247,6 +260,7 @@ class Checker:
         return most_general(previous, current) if self._types.assignable(previous, current) else DYN
 
     def _message(self, node: MessageNode) -> Type:
+        """Always raise: this library cannot construct protobuf messages. An unknown name gets cel-go's own error."""
         name = node.name.removeprefix(".")
         if name not in MESSAGES and name not in self._declared.fields:
             raise self._undeclared(node, node.name)
@@ -275,6 +289,10 @@ class Checker:
             raise self._mismatch(node, expected, actual)
 
     def _loop_variables(self, node: Fold) -> dict[str, Type]:
+        """Return the types of a loop's variables by name.
+
+        Two variables are the index or key, and the value. A single one is a list's item, or a map's key.
+        """
         over = self._types.substitute(self._check(node.range))
         if over.kind is Kind.LIST:
             first, second = over.params[0], over.params[0]

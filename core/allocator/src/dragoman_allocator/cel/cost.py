@@ -6,6 +6,10 @@ Every cost and size is a ``Span`` from least to most, which stops at 2**64 - 1. 
 
 Many calls cost more for longer strings or lists. So the estimator tracks each value's possible *size*, and its *path*,
 which says from which part of the device the value comes and therefore how large it can be.
+
+The tree is that of ``syntax``. Operators are calls with names such as ``_&&_``, and an *overload* is one signature of a
+function. A ``Fold`` is the loop into which a macro such as ``all`` expands: it sets its *accumulator* to ``init``,
+evaluates ``condition`` and ``step`` for each element of ``range``, and yields ``result``.
 """
 
 from __future__ import annotations
@@ -22,6 +26,7 @@ from dragoman_allocator.cel.types import Kind, Type
 NEW_LIST: Final = Span(10, 10)
 NEW_MAP: Final = Span(30, 30)
 NEW_MESSAGE: Final = Span(40, 40)
+"""Like the two above, cel-go's fixed cost of building such a value."""
 _ACCUMULATORS: Final = ("@result", "__result__")
 """The names that cel-go has for the variable in which a loop collects its result."""
 _SELECTED: Final = (Kind.MAP, Kind.STRUCT, Kind.PARAM)
@@ -57,6 +62,7 @@ def _size_of_path(path: Path) -> Span | None:
     """Return the size of a part of the device; None for anything else."""
     if path[:1] != ("device",):
         return None
+    # An attribute may hold a list. Its items are looked up like the values of a map.
     rest = tuple("@values" if part == "@items" else part for part in path[1:])
     if len(rest) == 3 and rest[:2] == ("attributes", "@values") and rest[2] != "@keys":
         return Span(0, _ATTRIBUTE)  # an attribute's value, whether it is reached by ``@values`` or by its name
@@ -65,7 +71,7 @@ def _size_of_path(path: Path) -> Span | None:
 
 @dataclass(frozen=True, slots=True)
 class _Entries:
-    """The sizes of keys and values that a list or map has."""
+    """The sizes of keys and values that a list or map has. The keys of a list are its indexes."""
 
     keys: Span
     values: Span
@@ -97,6 +103,7 @@ class Estimator:
         self._sizes: dict[int, Span] = {}
         self._entries: dict[int, _Entries] = {}
         self._locals: dict[str, list[_Local]] = {}
+        """The variables in scope. Each name has a stack, because an inner loop may hide an outer loop's variable."""
         self._visit: dict[type[Node], Callable[[Any], Span]] = {
             Literal: lambda _: FREE,
             Ident: self._ident,
@@ -118,10 +125,11 @@ class Estimator:
         return ONE
 
     def _select(self, node: Select) -> Span:
+        # ``ident`` is set if the whole of ``a.b`` is one declared name, such as ``net.IP``.
         if node.ident is not None:
             return self._ident(node.ident)
         cost = self.cost(node.operand)
-        if node.test:
+        if node.test:  # ``has(a.b)``
             return cost
         assert node.operand.type is not None
         self._paths[id(node)] = (*self._path(node.operand), node.field)
@@ -143,15 +151,16 @@ class Estimator:
         """Return a span that covers the sizes of all nodes."""
         if not nodes:
             return FREE
-        first, *rest = (self._size_or_unknown(node) for node in nodes)
-        for size in rest:
-            first = first.union(size)
-        return first
+        covering, *other_sizes = (self._size_or_unknown(node) for node in nodes)
+        for size in other_sizes:
+            covering = covering.union(size)
+        return covering
 
     def _message(self, node: MessageNode) -> Span:
         return sum((self.cost(value) for _, value in node.fields), FREE) + NEW_MESSAGE
 
     def _fold(self, node: Fold) -> Span:
+        """Return the cost of a loop: its setup and result once, and its condition and step for each element."""
         cost = self.cost(node.range) + self.cost(node.init)
         self._push(node.accumulator, _Local(self._path(node.init), self._size(node.init), self._entries_of(node.init)))
         if _is_binding(node):
@@ -181,6 +190,10 @@ class Estimator:
             self._set_entries(node, self._entries_of(node.step))
 
     def _push_variables(self, node: Fold) -> None:
+        """Bring the loop's variables into scope.
+
+        Two variables are the index or key, and the value. A single one is a list's item, or a map's key.
+        """
         entries = self._entries_of(node.range)
         path = self._path(node.range)
         assert node.range.type is not None
@@ -196,6 +209,8 @@ class Estimator:
             self._push(node.variable, _Local((*path, keys), key_size, None))
 
     def _call(self, node: Call) -> Span:
+        """Return the cost of a call with its operands, and record the size of its result."""
+        # ``dyn(x)`` only changes the static type, so the result has the size of ``x``.
         if node.function == "dyn":
             cost = self.cost(node.args[0])
             self._copy(node, node.args[0])
@@ -235,6 +250,7 @@ class Estimator:
     ) -> Estimate:
         """Estimate one overload of a call, including the cost of the arguments."""
         spent = sum(costs, FREE)
+        # At best, ``&&`` and ``||`` evaluate only their first operand. ``?:`` evaluates only one of its branches.
         if node.function in ("_&&_", "_||_"):
             return Estimate(Span(costs[0].least, spent.most))
         if node.function == "_?_:_":
@@ -245,6 +261,7 @@ class Estimator:
             first, second = self._entries_of(node.args[0]), self._entries_of(node.args[1])
             self._set_entries(node, None if first is None else first.union(second))
 
+        # The first table that prices the call wins. A call that no table prices costs 1.
         for table, key in PRICES.ordered(overload, node.function):
             estimate = table[key](overload, target, args) if key in table else None
             if estimate is not None:
@@ -252,6 +269,7 @@ class Estimator:
         return Estimate(spent + ONE)
 
     def _operand(self, node: Node) -> Operand:
+        """Return what the price functions need to know about an operand: its type, size and literal value."""
         path = self._path(node)
         assert node.type is not None
         is_accumulator = bool(path) and path[0] in _ACCUMULATORS
@@ -291,6 +309,7 @@ class Estimator:
         return self._paths.get(id(node), ()) if local is None else local.path
 
     def _copy(self, node: Node, source: Node) -> None:
+        """Record that ``node`` has the same size and entries as ``source``."""
         self._set_size(node, self._size(source))
         self._set_entries(node, self._entries_of(source))
 

@@ -4,7 +4,10 @@ The rules are those of cel-go's ``checker/cost.go`` and ``ext/lists.go``, and of
 ``k8s.io/apiserver/pkg/cel/library/cost.go``, and so are all the factors here.
 
 Every cost and size is a ``Span`` from least to most. A *price* is a function that estimates one call. Its ``target`` is
-the value on which a method is called, and an *overload* is one signature of a function.
+the value on which a method is called, and an *overload* is one signature of a function. A *size* is the number of
+characters of a string, or of entries of a list or map. ``span.times(factor)`` scales both ends of a span.
+
+Most private functions here are prices, or build one. ``PRICES``, at the end, shows which CEL function each one is for.
 """
 
 from __future__ import annotations
@@ -57,12 +60,16 @@ class Estimate(NamedTuple):
 
 
 Price: TypeAlias = Callable[[str, Operand | None, list[Operand]], Estimate | None]
-"""Estimates a call from its overload's ID, its receiver and its arguments. None passes the call to the next table."""
+"""Estimates a call from its overload's ID, its target and its arguments. None passes the call to the next table."""
 
 
 @dataclass(frozen=True, slots=True)
 class Prices:
-    """The tables of prices, in the order in which they are searched. ``standard`` has those of the language itself."""
+    """The tables of prices, in the order in which they are searched.
+
+    ``overloads`` is keyed by overload ID, and ``functions`` by function name. ``standard`` has the prices of the
+    language itself, by overload ID.
+    """
 
     overloads: Mapping[str, Price]
     functions: Mapping[str, Price]
@@ -96,6 +103,8 @@ def _format(_: str, target: Operand | None, __: list[Operand]) -> Estimate | Non
 
 
 def _list_function(*, includes: bool = False) -> Price:
+    """Return the price of visiting each element of a list once, as ``sum`` does. Text elements are also read."""
+
     def price(_: str, target: Operand | None, __: list[Operand]) -> Estimate | None:
         if target is None:
             return None
@@ -104,26 +113,29 @@ def _list_function(*, includes: bool = False) -> Price:
             if target.type.params[0] in (STRING, BYTES):
                 per_element += (UNKNOWN if target.items is None else target.items).times(SCAN)
             return Estimate(target.sized * per_element)
+        # The target's type has no element type: it is a string, or is known only at run time.
         return Estimate(target.sized if includes else target.sized.times(SCAN))
 
     return price
 
 
 def _replace(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
+    """Estimate ``text.replace(old, new)``. The result consists of the replacements and of the characters that stay."""
     if target is None or len(args) < 2:
         return None
     size, old, new = target.sized, args[0].sized, args[1].sized
-    most, kept_most = _replaced(size.most, old.least, new.most <= old.least)
-    least, kept_least = _replaced(size.least, old.most, old.most <= new.least)
-    result = Span(least, most) * new + Span(kept_least, kept_most)
+    most_replacements, kept_most = _replaced(size.most, old.least, new.most <= old.least)
+    least_replacements, kept_least = _replaced(size.least, old.most, old.most <= new.least)
+    result = Span(least_replacements, most_replacements) * new + Span(kept_least, kept_most)
     return Estimate(size.times(2 * SCAN), result)
 
 
 def _replaced(size: int, old: int, none: bool) -> tuple[int, int]:
     """Return how often a text of length ``old`` is replaced in one of length ``size``, and how many characters stay.
 
-    ``none`` means that replacing nothing gives the bound that the caller wants. An empty ``old`` matches at every
-    position, including the end.
+    With ``none``, assume that nothing is replaced. The caller sets it for the upper bound if a replacement cannot
+    lengthen the text, and for the lower bound if it cannot shorten it. An empty ``old`` matches at every position,
+    including the end.
     """
     if old == 0:
         return min(size + 1, LARGEST), size
@@ -131,6 +143,7 @@ def _replaced(size: int, old: int, none: bool) -> tuple[int, int]:
 
 
 def _split(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
+    """Estimate ``text.split(separator, limit)``. Without a literal limit, each character may become one part."""
     if target is None:
         return None
     limit = args[1].literal if len(args) > 1 else None
@@ -139,6 +152,7 @@ def _split(_: str, target: Operand | None, args: list[Operand]) -> Estimate | No
 
 
 def _join(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
+    """Estimate ``list.join(separator)``. The result has all items, and one separator fewer than there are items."""
     if target is None:
         return None
     size = FREE
@@ -160,15 +174,18 @@ def _regex(text: Span, pattern: Span) -> Span:
 
 
 def _ip(overload: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
+    """Estimate ``ip``. As a method of a CIDR it only returns a field; as a function it parses a string."""
     return Estimate(ONE) if overload == "cidr_ip" else _scan_argument(SCAN)(overload, target, args)
 
 
 def _contains_ip(overload: str, _: Operand | None, args: list[Operand]) -> Estimate | None:
+    """Estimate ``cidr.containsIP``: read two addresses, and parse the argument if it is a string."""
     cost = (_ADDRESS + _ADDRESS).times(SCAN)
     return Estimate(cost + args[0].sized.times(SCAN) if overload == "cidr_contains_ip_string" else cost)
 
 
 def _contains_cidr(overload: str, _: Operand | None, args: list[Operand]) -> Estimate | None:
+    """Estimate ``cidr.containsCIDR``: as for ``containsIP``, plus masking an address and comparing the lengths."""
     cost = (_ADDRESS + _ADDRESS).times(SCAN) + _ADDRESS.times(SCAN) + ONE
     return Estimate(cost + args[0].sized.times(SCAN) if overload == "cidr_contains_cidr_string" else cost)
 
@@ -204,11 +221,13 @@ def _new_list(size: Span, factor: float = 1) -> Estimate:
 def _slice(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
     if target is None:
         return None
+    # The size is end minus start. A negative difference wraps around, as Go's unsigned integers do.
     size = (_number(args[1], target.sized.most) - _number(args[0], 0)) % 2**64
     return _new_list(Span(size, size))
 
 
 def _flatten(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
+    """Estimate ``list.flatten(depth)``: the cost grows with the depth, which is 1 by default."""
     return None if target is None else _new_list(target.sized, _number(args[0], LARGEST) if args else 1)
 
 
@@ -232,6 +251,7 @@ def _compared(factor: float, *, by: bool = False) -> Price:
 
 
 def _sets(factor: float) -> Price:
+    """Return the price of a set function, which compares each item of one list with each item of the other."""
     return lambda _, __, args: Estimate((args[0].sized * args[1].sized).times(factor) + ONE)
 
 
@@ -242,6 +262,7 @@ _COMPARABLE: Final = (
 
 
 def _sorting(name: str, *, by: bool) -> Price:
+    """Return the price of sorting values of the type ``name``. Comparing texts costs a little more."""
     return _compared(2.1 if name in ("string", "bytes") else 2.0, by=by)
 
 
@@ -265,6 +286,7 @@ def _contains(_: str, target: Operand | None, args: list[Operand]) -> Estimate |
 
 
 def _shorter(_: str, __: Operand | None, args: list[Operand]) -> Estimate | None:
+    """Estimate a comparison, which reads no further than the end of the shorter operand."""
     most = min(args[0].sized.most, args[1].sized.most)
     return Estimate(Span(min(most, 1), most).times(SCAN))
 

@@ -2,6 +2,10 @@
 
 They follow cel-go's rules for operands of mixed types, and its errors for an overflow of 64 bits. ``values`` has the
 classes that stand for CEL's types. Calls of ``work`` count towards a limit on an evaluation's time and memory.
+
+Some of those classes mark how a value came about. A ``Joined`` list is the result of ``+``. A ``Growing`` list is one
+that a loop is building, and is extended in place. A ``Sum`` is the result of arithmetic on quantities. ``MISSING``
+stands for no value. ``no_such_overload()`` is CEL's error for operands of unsuitable types.
 """
 
 from __future__ import annotations
@@ -38,6 +42,7 @@ from dragoman_allocator.quantity import Quantity
 from dragoman_allocator.semver import Version
 
 _PLAIN: Final = frozenset((bool, int, Uint, str, bytes, Duration, Timestamp))
+"""The classes for which Python's ``==`` is CEL's, if both values have the same class."""
 _ORDERED: Final = frozenset((bool, int, Uint, float, str, bytes, Duration, Timestamp))
 _QUANTITIES: Final = (Quantity, SaturatingQuantity)
 WRAPPERS: dict[type, tuple[tuple[type, ...], Callable[[Value, Value], bool]]] = {
@@ -123,7 +128,7 @@ def _equal_maps(a: Map, b: Map) -> bool:
             if not equal(value, other):
                 return False
         except EvaluationError:
-            continue
+            continue  # values that cannot be compared do not make the maps unequal
     return True
 
 
@@ -166,7 +171,10 @@ def is_in(value: Value, container: Value) -> bool:
 
 
 def has_key(entries: Map, key: Value) -> bool:
-    """Return whether the map has the key. An unknown domain is not in ``device.attributes``, though it can be read."""
+    """Return whether the map has the key.
+
+    For ``device.attributes`` (a ``Named`` map), reading an unknown domain succeeds, but ``in`` is false for it.
+    """
     if isinstance(entries, Named):
         return type(key) is str and key in entries
     return entries.look_up(key) is not MISSING
@@ -181,6 +189,7 @@ def _compare_numbers(a: float, b: float) -> int:
     if type(a) is float or type(b) is float:
         if type(a) is not float:
             return -_compare_numbers(b, a)
+        # Now ``a`` is a double. If it is beyond the range of ``b``'s integer type, that alone decides the order.
         low, high = (0.0, float(UINT_MAX)) if type(b) is Uint else (float(INT_MIN), float(INT_MAX))
         if type(b) is not float and not low <= a <= high:
             return -1 if a < low else 1
@@ -203,6 +212,7 @@ def compare(a: Value, b: Value) -> int:
     if cls in (str, bytes):
         work.characters(min(len(a), len(b)))
     if cls is str:
+        # Go compares strings by their UTF-8 bytes.
         a, b = a.encode("utf-8", "surrogatepass"), b.encode("utf-8", "surrogatepass")
     return int(a > b) - int(a < b)
 
@@ -259,6 +269,7 @@ def _join(a: list[Value], b: list[Value]) -> list[Value]:
 
 
 def _moved(moment: Timestamp, nanoseconds: int) -> Timestamp:
+    """Return a timestamp that is later by ``nanoseconds``, with the same offset from UTC."""
     moved: Timestamp = bounded(Timestamp, int(moment) + nanoseconds)
     return moved.at(moment.offset)
 

@@ -4,6 +4,10 @@ Operators become calls with cel-go's names for them, such as ``_+_`` or ``_?_:_`
 
 cel-go limits nesting in two ways, which this parser copies so as to reject the same expressions. It counts how deep
 each rule of the grammar is nested (``_enter``), and how deep the operators and selections of the tree are (``depth``).
+
+The grammar's rules, from the loosest binding to the tightest, are: ternary, or, and, relation, sum, product, unary,
+member and primary. ``at`` is an offset in the text, for error messages. A ``?`` in ``a.?b``, ``a[?k]``, ``[?x]`` or
+``{?k: v}`` is CEL's *optional* syntax, for a value that may be missing. An ``escaped`` token is a name in backquotes.
 """
 
 from __future__ import annotations
@@ -110,6 +114,7 @@ class Parser:
         return self._logical("&&", "_&&_")
 
     def _logical(self, operator: str, function: str) -> Node:
+        """Read a run of ``||`` or of ``&&`` as one call with all operands, which adds nothing to the depth."""
         read = self._and if operator == "||" else self._relation
         first = read()
         if self._token.kind != operator:
@@ -133,10 +138,14 @@ class Parser:
         return node
 
     def _product(self) -> Node:
+        # Sums and products are one rule in cel-go's grammar, so they share one count.
         return self._operations(self._unary, _PRODUCTS, "sum")
 
     def _operations(self, read: Callable[[], Node], operators: Collection[str], rule: str) -> Node:
-        """Parse operands with ``read``, joined from left to right by any of the operators."""
+        """Parse operands with ``read``, joined from left to right by any of the operators.
+
+        ``rule`` is the grammar rule towards whose nesting each right operand counts.
+        """
         node = read()
         while self._token.kind in operators:
             token = self._take()
@@ -170,10 +179,11 @@ class Parser:
         return node
 
     def _select(self, node: Node, at: int) -> Node:
+        """Read what follows the dot after ``node``: a field, an optional field, or a method call."""
         optional = self._skip("?")
         token = self._take()
         if token.kind not in ("ident", "escaped"):
-            self._next -= 1
+            self._next -= 1  # put the token back, because the error names the current token
             raise self._unexpected("expecting IDENTIFIER")
 
         name = token.text.strip("`")
@@ -190,6 +200,7 @@ class Parser:
         return _deeper(Call(function, [node, index], at=at))
 
     def _call(self, name: str, target: Node | None) -> Node:
+        """Read the arguments of the function ``name``, or of that method of ``target``. Expand it if it is a macro."""
         at = self._expect("(").at
         args: list[Node] = []
         if not self._skip(")"):
@@ -202,6 +213,8 @@ class Parser:
             node = expand(name, target, args, at) or Call(name, args, target, at=at)
         except MacroError as error:
             raise self.error(error.at, str(error)) from None
+
+        # A method call counts towards the depth, but a function call does not.
         _as_deep(node, *args, *([] if target is None else [target]))
         return node if target is None else _counted(node)
 
@@ -221,21 +234,22 @@ class Parser:
         return self._literal(signed=signed)
 
     def _named(self) -> Node:
+        """Read what begins with a name: a variable, a function call, or a message such as ``Name{field: 1}``."""
         if self._message_ahead():
             return self._message()
-        root = self._skip(".")
+        leading_dot = self._skip(".")
         token = self._expect("ident")
         if token.text in RESERVED:
             raise self.error(token.at, f"Syntax error: reserved identifier: {token.text}")
-        name = "." + token.text if root else token.text
+        name = "." + token.text if leading_dot else token.text
         return self._call(name, None) if self._token.kind == "(" else Ident(name, at=token.at)
 
     def _message_ahead(self) -> bool:
         """Return whether the next tokens begin a message, such as ``a.b.Name{``."""
-        at = self._next + (self._token.kind == ".")
-        while self._tokens[at].kind == "ident" and self._tokens[at + 1].kind == ".":
-            at += 2
-        return self._tokens[at].kind == "ident" and self._tokens[at + 1].kind == "{"
+        index = self._next + (self._token.kind == ".")  # past a leading dot
+        while self._tokens[index].kind == "ident" and self._tokens[index + 1].kind == ".":
+            index += 2
+        return self._tokens[index].kind == "ident" and self._tokens[index + 1].kind == "{"
 
     def _message(self) -> Node:
         at = self._token.at

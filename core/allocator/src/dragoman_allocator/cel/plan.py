@@ -5,6 +5,10 @@ selections and indexes, such as ``device.capacity["d"].links``, and a ``Fold`` i
 
 Constant parts are evaluated at compile time exactly where cel-go does so. That decides which parts cost nothing at run
 time, and which errors are found before any device is evaluated.
+
+Each closure takes a ``Frame``, the state of one evaluation: the device, the loops' variables, and the cost so far,
+which Kubernetes limits. A chain starts at a *root*, such as a variable, whose cost is the second argument of
+``Attribute``. Operators are calls with names such as ``_[_]``, in which ``_`` stands for an operand.
 """
 
 from __future__ import annotations
@@ -25,6 +29,7 @@ from dragoman_allocator.cel.values import MISSING, Map, Optional, Value, key_of,
 CONVERSIONS: Final = frozenset(
     ("bool", "bytes", "double", "duration", "dyn", "int", "string", "timestamp", "type", "uint")
 )
+"""The functions that are evaluated at compile time if their argument is a constant."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,12 +59,14 @@ def chain(attribute: Attribute) -> Plan:
 
 
 class Planner:
-    """Plans one expression; ``slots`` is how many variables its loops need."""
+    """Plans one expression. Afterwards, ``slots`` is how many variables of loops a ``Frame`` needs room for."""
 
     def __init__(self, functions: Mapping[str, Function]) -> None:
         self._functions = functions
         self._scopes: list[dict[str, Evaluate]] = []
+        """For each enclosing loop, innermost last, the closures that read its variables."""
         self._plans: dict[int, Plan] = {}
+        """The plans so far, by the ``id()`` of their node, because macros may use a node twice."""
         self.slots = 0
         self._visit: dict[type[Node], Callable[[Any], Plan]] = {
             Literal: lambda node: constant(node.value),
@@ -93,6 +100,7 @@ class Planner:
         return planned
 
     def _ident(self, node: Ident) -> Plan:
+        """Plan a name: that of a type (``stands_for``), the variable ``device`` (``root``), or a loop's variable."""
         if node.stands_for is not None:
             return constant(node.stands_for)
         if node.root:
@@ -101,10 +109,11 @@ class Planner:
         return chain(Attribute(read, 1))
 
     def _select(self, node: Select) -> Plan:
+        # ``ident`` is set if the whole of ``a.b`` is one declared name, such as ``net.IP``.
         if node.ident is not None:
             return self._ident(node.ident)
         attribute = self._chain(node.operand).then(Step(node.field))
-        if node.test:
+        if node.test:  # ``has(a.b)``
             attribute = Attribute(attribute.root, attribute.base_cost, attribute.steps, test=True)
         return chain(attribute)
 
@@ -119,6 +128,7 @@ class Planner:
         return self._special.get(node.function, self._function)(node)
 
     def _index(self, node: Call) -> Plan:
+        """Plan ``a[key]``, or one of the optional forms ``a[?key]`` and ``a.?key``, as one more step of a chain."""
         optional = node.function != "_[_]"
         key = self.plan(node.args[1])
         if key.known and not valid_key(key.constant):
@@ -127,6 +137,7 @@ class Planner:
         if key.known:
             step = Step(key.constant, optional=optional)
         elif key.attribute is not None and not key.attribute.test:
+            # If the key is a chain itself, its root is not charged for.
             step = Step(evaluate=key.attribute.evaluation(counted=False), optional=optional)
         else:
             step = Step(evaluate=key.run, optional=optional)
@@ -156,6 +167,7 @@ class Planner:
         return Plan(calls.not_strictly_false(self.plan(node.args[0]).run))
 
     def _membership(self, node: Call) -> Plan:
+        """Plan ``x in y``. A constant list is indexed now, if ``Members`` supports its elements."""
         value, container = (self.plan(arg) for arg in node.args)
         if node.overloads == ["in_list"] and container.known:
             if not container.constant:
@@ -173,6 +185,7 @@ class Planner:
     def _function(self, node: Call) -> Plan:
         args = [self.plan(arg) for arg in (node.args if node.target is None else [node.target, *node.args])]
         function = self._functions[node.function]
+        # If the type checker found several possible overloads (signatures), one is chosen at run time.
         overload = node.overloads[0] if len(node.overloads) == 1 else None
         run = calls.implementation(function, overload, [arg.constant for arg in args])
         planned = Plan(calls.call(run, tuple(arg.run for arg in args), price_of(node.function, overload)))
@@ -195,6 +208,7 @@ class Planner:
         return Plan(run)
 
     def _slot(self) -> int:
+        """Reserve a place for one more variable in the ``Frame``, and return its index."""
         self.slots += 1
         return self.slots - 1
 
@@ -232,6 +246,8 @@ def _fold_constant(planned: Plan) -> Plan:
 
 
 def _list_of(elements: tuple[Evaluate, ...], optional: frozenset[int]) -> Evaluate:
+    """Return the closure that builds a list. ``optional`` has the indexes of the elements written as ``?x``."""
+
     def run(frame: Frame) -> list[Value]:
         frame.cost += NEW_LIST
         return [element(frame) for element in elements]
@@ -254,6 +270,8 @@ def _list_of(elements: tuple[Evaluate, ...], optional: frozenset[int]) -> Evalua
 
 
 def _map_of(entries: tuple[tuple[Evaluate, Evaluate, bool], ...]) -> Evaluate:
+    """Return the closure that builds a map. Each entry is a key, a value, and whether it is written as ``?key``."""
+
     def run(frame: Frame) -> Map:
         frame.cost += NEW_MAP
         result = Map()

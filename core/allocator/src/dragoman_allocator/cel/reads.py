@@ -5,7 +5,11 @@ the tests, and variables are replaced by their values, so equivalent spellings g
 understood counts as possibly true. So "cannot match" is certain, and "may match" is not.
 
 The tree is that of ``syntax``: operators are calls with names such as ``_&&_``, and macros have become ``Fold`` loops.
-An *outcome* is the result, true or false, that a part must have.
+An *outcome* is the result, true or false, that a part must have. ``_?._`` and ``_[?_]`` are the *optional* forms of
+selection and indexing, which yield an empty value instead of an error if the key is missing. ``@in`` is ``in``.
+
+For example, ``!(device.attributes["d"].type != "vf")`` becomes one test: the value at the *path*
+``("attributes", "d", "type")`` equals ``"vf"``.
 """
 
 from __future__ import annotations
@@ -71,7 +75,10 @@ class Selection:
 
     @property
     def names_driver(self) -> bool:
-        """Whether the driver's devices are asked for, by its name or by an attribute in its domain."""
+        """Whether the selectors ask for this driver's devices.
+
+        They do if they test for its name or need an attribute in its domain, and do not rule the driver out.
+        """
         is_named = self._driver in self._named(_DRIVER) or any(map(self.needs, self.attributes))
         return is_named and self.allows({})
 
@@ -105,7 +112,10 @@ class Selection:
 
 @dataclass(frozen=True, slots=True)
 class _Test:
-    """A leaf of the formula: the value at ``path`` is one of ``values`` or, without ``equals``, none of them."""
+    """A leaf of the formula: the value at ``path`` is one of ``values`` or, without ``equals``, none of them.
+
+    With no ``values``, a test without ``equals`` passes for any value, and a test with ``equals`` for none.
+    """
 
     path: Path
     values: tuple[object, ...] = ()
@@ -114,6 +124,7 @@ class _Test:
     """Whether the test passes on a device that lacks the value."""
 
     def may_hold(self, known: Mapping[Path, object]) -> bool:
+        """Return whether the test can pass on a device of which only the values in ``known`` are known."""
         if self.path not in known:
             return True
         value = known[self.path]
@@ -161,6 +172,10 @@ class _Term(NamedTuple):
     scope: Mapping[str, _Term]
 
     def child(self, node: Node, variables: Mapping[str, _Term] | None = None) -> _Term:
+        """Return the term for a part of this node, with ``variables`` added to the scope.
+
+        If the part is a variable, return the term for which the variable stands.
+        """
         scope = {**self.scope, **variables} if variables else self.scope
         return scope[node.name] if isinstance(node, Ident) and node.name in scope else _Term(node, scope)
 
@@ -187,12 +202,15 @@ class _Reducer:
         formula: _Formula | None = None
         match term.node:
             case Literal(bool(value)):
+                # An empty *and* (always true) if the literal is the wanted outcome, otherwise an empty *or* (never).
                 formula = _Junction((), needs_all=value == outcome)
             case Call("!_" | "dyn" as function, [operand]):
                 formula = part(operand, outcome=outcome if function == "dyn" else not outcome)
             case Call("_&&_" | "_||_" as operator, operands):
+                # For the outcome false, *and* and *or* swap (De Morgan's laws).
                 formula = _Junction(list(map(part, operands)), needs_all=(operator == "_&&_") == outcome)
             case Call("_==_" | "_!=_" as operator, [operand, Literal(bool(value))] | [Literal(bool(value)), operand]):
+                # ``x == false`` and ``x != true`` both mean ``!x``.
                 is_negation = (operator == "_==_") != value
                 formula = part(operand, outcome=outcome != is_negation)
             case Call("_?_:_", [condition, then, otherwise]):
@@ -202,6 +220,7 @@ class _Reducer:
             case Fold() as binding if binding.variable == UNUSED:  # cel.bind
                 formula = part(binding.result, {binding.accumulator: term.child(binding.init)})
             case Fold(items, variable, None, step=Call("_&&_" | "_||_" as operator, [_, body])):  # all, exists
+                # Only a loop over a list literal is understood. It is unrolled, with one formula per element.
                 if elements := _elements(term.child(items)):
                     rounds = [part(body, {variable: element}) for element in elements]
                     formula = _Junction(rounds, needs_all=(operator == "_&&_") == outcome)
@@ -224,6 +243,7 @@ class _Reducer:
 def _test(term: _Term, *, outcome: bool) -> _Test | None:
     """Reduce a test of one value of the device, or return None if the term is not one."""
     if path := _tested_for_presence(term):
+        # With no values to compare, this passes either for any value that is present, or only for a missing one.
         return _Test(path, equals=not outcome, holds_if_absent=not outcome)
 
     match term.node:
@@ -236,10 +256,12 @@ def _test(term: _Term, *, outcome: bool) -> _Test | None:
             return _compare(term.child(operand), list(map(_constant, elements)), equals=outcome)
         case Call("@in", [element, operand]) | Call("includes", [element], Node() as operand):
             return _compare(term.child(operand), [_constant(term.child(element))], equals=outcome)
+    # A value that is used as a condition by itself is a boolean, which must equal the outcome.
     return _compare(term, [outcome], equals=True)
 
 
 def _tested_for_presence(term: _Term) -> Path | None:
+    """Return the path whose presence the term tests, by ``has()``, ``hasValue()`` or ``in``. Otherwise return None."""
     match term.node:
         case Select(operand, key, test=True):
             return _below(_path(term.child(operand)), key)
@@ -253,10 +275,13 @@ def _tested_for_presence(term: _Term) -> Path | None:
 
 
 def _compare(operand: _Term, values: Sequence[object], *, equals: bool) -> _Test | None:
+    """Return the test of ``operand`` against ``values``, or None unless it reads the device and all are constants."""
     path = _path(operand)
     if not path or _UNKNOWN in values:
         return None
 
+    # Decide what happens on a device that lacks the value. ``orValue`` compares its fallback instead. An empty optional
+    # differs from every value. Any other read is an error, so the test does not pass.
     match operand.node:
         case Call("orValue", [fallback]):
             default = _constant(operand.child(fallback))
@@ -305,6 +330,7 @@ def _constant(term: _Term) -> object:
 
 
 def _elements(term: _Term) -> list[_Term]:
+    """Return the elements of a list literal. Return none for any other term, or if an element is optional."""
     if isinstance(term.node, ListNode) and not term.node.optional:
         return [term.child(element) for element in term.node.elements]
     return []

@@ -8,6 +8,9 @@ such an error in a check that comes after a failed one, so this module ignores i
 
 Three flags recur. ``takes_all``: the request has ``allocationMode: All``. ``passive``: the request is for admin access
 under the rules of 1.38, and takes no capacity or counters. ``rules.fixed``: the rules are those of 1.37 or later.
+
+``Facts`` looks up the details in the cluster, such as a device's *holders*, the claims to which it is allocated.
+*Counters* are amounts of a pool from which overlapping devices draw, such as the partitions of one card.
 """
 
 from __future__ import annotations
@@ -41,7 +44,9 @@ UNWANTED: Final = frozenset(
 
 _NODE_OPERATIONS: Final = "DRAOptionalNodeOperations"
 _ORDER: Final = {check: rank for rank, check in enumerate(Check)}
+"""The position of each check in the scheduler's order."""
 # A request for all devices checks whether a device matches before whether it is in use, and its free capacity last.
+# The 0.5 places ``IN_USE`` directly after ``CAPACITY_UNFIT``.
 _ORDER_OF_ALL: Final = _ORDER | {Check.IN_USE: _ORDER[Check.CAPACITY_UNFIT] + 0.5, Check.CAPACITY_USED: len(_ORDER)}
 
 
@@ -59,6 +64,7 @@ class Checking:
         self._refuse_skips = rules.implementation is Implementation.EXPERIMENTAL and not (
             rules.node_operations and _NODE_OPERATIONS in (view.node.status.declared_features or ())
         )
+        """Whether to reject devices with ``skipNodeOperations``, because the cluster or node lacks that feature."""
 
     def findings(self, device: DeviceRecord, pool: Pool, request: Request) -> tuple[Finding, ...]:
         """Return the checks that the device fails, in the scheduler's order.
@@ -67,6 +73,7 @@ class Checking:
         """
         held = self._held(device)
         try:
+            # ``examine`` returns the capacity that the request would take if the device matches, else the failed check.
             is_candidate = isinstance(self._view.examine(self._target, device), Amounts)
         except AllocationFailed:
             # The scheduler skips a device in use before it examines it, unless the request is for all devices.
@@ -87,7 +94,10 @@ class Checking:
         return tuple(sorted(findings, key=lambda finding: self._order[finding.check]))
 
     def _needs(self, device: DeviceRecord, findings: Iterable[Finding]) -> list[Finding]:
-        """Return the findings of constraints. Their errors are ignored if ``findings`` has an earlier check."""
+        """Return a finding for each attribute that the constraints need and the device lacks.
+
+        An error in reading an attribute is ignored if ``findings`` has a check that the scheduler runs earlier.
+        """
         try:
             return list(self._constraints(device))
         except AllocationFailed:
@@ -138,6 +148,7 @@ class Checking:
                 continue  # the scheduler does not get here: an earlier selector is false
 
     def _scope(self, device: DeviceRecord) -> Iterator[Finding]:
+        """Report a device that selects its own nodes, if this node is not among them."""
         try:
             if device.per_device and not device_reaches(device, self._view.node):
                 yield Finding(check=Check.NODE, text="is for other nodes")
@@ -162,7 +173,7 @@ class Checking:
 
         for (key, taken), (name, asked) in zip(amounts.taken, amounts.recorded.items(), strict=True):
             total = parse((device.spec.capacity or {})[name].value)
-            free = total - parse(f"{device.use.consumed.get(key, 0)}n")
+            free = total - parse(f"{device.use.consumed.get(key, 0)}n")  # amounts are counted in billionths, 1n
             text = f"capacity {name}: {asked} asked for"
             data = {"capacity": name, "asked": asked, "total": total.text}
             if taken > total.nanos:
@@ -214,7 +225,7 @@ class Checking:
                 "left": shortage.left,
                 "total": shortage.total,
             }
-            if shortage.for_ever:
+            if shortage.for_ever:  # releasing other devices would not help
                 yield Finding(check=Check.COUNTERS, text=f"{text}, the pool has {shortage.total}", data=data)
                 continue
 
@@ -240,6 +251,7 @@ class Checking:
         """Report each attribute that a constraint compares and for which the device has no usable value."""
         lacking: dict[str, None] = {}
         for constraint, lookup in self._target.constraints:
+            # Add the value on trial. No other device has been added, so only an unusable value is refused.
             value = lookup(device)
             if value is not None and constraint.push(value):
                 constraint.pop()

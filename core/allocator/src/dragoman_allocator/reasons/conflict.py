@@ -2,6 +2,11 @@
 
 ``Core`` starts with everything that the claims ask for. It drops one *part*, a request or a constraint, at a time, as
 long as a trial allocation of the rest still fails. ``describe`` turns what remains into a ``Conflict``.
+
+The name is that of an "unsatisfiable core" in constraint solving. A ``Part`` is a pair of a claim's index and the
+part's index in that claim. ``RequestReasons`` is the result of checking one request or subrequest on its own: how many
+devices it wants (``wanted``, None for all), how many fit, how many are ``missing``, and each device's ``findings``,
+the checks that the device fails. ``Values`` looks up the attributes of the devices that fit.
 """
 
 from __future__ import annotations
@@ -41,8 +46,8 @@ class Core:
 
     def shrink(self) -> None:
         """Remove what the conflict does not need. Try each request alone first, then remove parts one at a time."""
-        # Try requests for capacity last. A capacity may serve only to count the devices that other requests take, and
-        # then it is more helpful to report that one of those requests lacks devices.
+        # Try requests for capacity last. Such a request may exist only to count the devices that other requests take.
+        # If it fails, it is more helpful to report that one of those other requests lacks devices.
         for part in sorted(self.requests, key=self._asks_for_capacity):
             if self._misfits([part], []):
                 self.requests, self.constraints, self.minimal = [part], [], True
@@ -92,7 +97,10 @@ class Core:
 
 
 def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals, values: Values) -> Conflict:
-    """Return the conflict that remains in ``core``, with the sentence that suits its cause."""
+    """Return the conflict that remains in ``core``, with the sentence that suits its cause.
+
+    ``surveyed`` has the result for every request and subrequest on its own, including those that ``core`` dropped.
+    """
     names = [
         RequestName(claim=claim_name(core.claims[claim_index]), request=_requests(core.claims[claim_index])[index].name)
         for claim_index, index in core.requests
@@ -104,6 +112,8 @@ def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals,
         _constraint(core.claims[claim_index], index, reasons, values) for claim_index, index in core.constraints
     ]
 
+    # The cause is a constraint if one remains. Otherwise it is a single request that fails even on its own, with each
+    # of its subrequests, or else several requests that compete.
     shortfalls: tuple[RequestReasons, ...] = ()
     if constraints:
         text = words.unsatisfied(names, constraints)
@@ -112,8 +122,8 @@ def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals,
         text = "; ".join(map(words.shortfall, shortfalls))
     else:
         # A device that is shared, or taken for admin access, may serve several requests.
-        alone = not core.administers() and not any(map(values.shareable, reasons))
-        text = _cause(names, reasons, _refused(reasons, refusals), alone=alone)
+        exclusive = not core.administers() and not any(map(values.shareable, reasons))
+        text = _cause(names, reasons, _refused(reasons, refusals), alone=exclusive)
     return Conflict(
         requests=tuple(names), constraints=tuple(constraints), minimal=core.minimal, text=text, shortfalls=shortfalls
     )
@@ -161,6 +171,7 @@ def _refused(reasons: Iterable[RequestReasons], refusals: Refusals) -> Counter[C
 
 
 def _constraint(claim: ResourceClaim, index: int, reasons: Iterable[RequestReasons], values: Values) -> ConstraintName:
+    """Describe the claim's constraint number ``index``, with the attribute's values for each request that it binds."""
     spec = _constraints(claim)[index]
     kind = "matchAttribute" if spec.match_attribute is not None else "distinctAttribute"
     attribute = spec.match_attribute if spec.match_attribute is not None else spec.distinct_attribute or ""
@@ -179,6 +190,7 @@ def _applies(spec: DeviceConstraint, request: str) -> bool:
 
 
 def _parent(request: str) -> str:
+    """Return the request's name from ``request`` or ``request/subrequest``."""
     return request.partition("/")[0]
 
 

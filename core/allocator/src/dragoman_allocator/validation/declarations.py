@@ -7,6 +7,10 @@ In short: ``most`` is the maximum number of items, ``unique`` names the keys by 
 whole items), ``matched`` pairs old and new items by those keys on update, and ``fixed`` means immutable. Many declared
 rules repeat a *handwritten* rule, one that Kubernetes has as Go code, and their errors then replace that rule's.
 ``beta=False`` marks a rule that replaces none. The numbers are the limits in Kubernetes' tags.
+
+``struct`` names the entry with the rules for a field's value, or for its items. ``checks``, ``items``, ``keys`` and
+``values`` are format checks of the value itself, of a list's items, and of a map's keys and values. ``formats.short``
+and ``formats.long`` are Kubernetes' short and long names: a DNS label and a DNS subdomain.
 """
 
 from __future__ import annotations
@@ -40,6 +44,7 @@ _request_fields: Final = (
 
 
 def _number(name: str, least: int, *, required: bool = False) -> Field:
+    """Return a numeric field with the minimum ``least``, whose declared rules replace no handwritten ones."""
     return Field(name, required=required, checks=(formats.at_least(least),), beta=False)
 
 
@@ -268,6 +273,7 @@ def _since_1_38() -> Mapping[str, Struct]:
     value = _new("value", checks=(formats.not_negative,))
     capacity = _new("capacity", struct="CapacityRequirements")
     conditions = Field("conditions", unique=("type",), matched=True, struct="Condition")
+    # For each of these structs, one field that is added, or that replaces the field of the same name.
     changed = {
         "ExactDeviceRequest": capacity,
         "DeviceSubRequest": capacity,
@@ -323,6 +329,7 @@ def table(version: str, *, since_1_38: bool = False) -> Mapping[str, Struct]:
     if version != "v1beta1":
         return rows
 
+    # ``exactly`` and ``devices`` are the first fields of their structs in the tables above.
     exactly, *rest = rows["DeviceRequest"].fields
     devices, *others = rows["ResourceSliceSpec"].fields
     return {

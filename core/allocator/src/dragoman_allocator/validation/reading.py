@@ -7,6 +7,10 @@ Unlike ``dragoman_allocator.decode``, this follows Go's decoder down to its erro
 - ``Quantity``, ``Instant`` for a timestamp, and ``Json`` for raw JSON.
 
 ``same`` compares two such values as the API server does.
+
+The reader walks the JSON along a ``Schema``, which gives the ``Type`` of each field of each Go struct. A type's ``kind``
+is a word such as ``struct``, ``list`` or ``pointer``, and ``of`` is the type of its elements or of what it points to.
+The version ``CORE`` stands for Kubernetes' core API ``v1``, as opposed to ``resource.k8s.io/v1``.
 """
 
 from __future__ import annotations
@@ -128,10 +132,12 @@ class _Place:
     """The path without list indexes and map keys, for values of a wrong type."""
 
     def field(self, struct: str, name: str) -> _Place:
+        """Return the position of the field ``name`` of the struct at this position."""
         outer = ".".join(part for part in (self.fields, _INLINE.get(name), name) if part)
         return _Place(f"{self.path}.{name}" if self.path else name, struct, outer)
 
     def inside(self, key: str) -> _Place:
+        """Return the position of a list's item or a map's entry. ``key`` is written as ``[0]`` or ``.name``."""
         return _Place(self.path + key, self.struct, self.fields)
 
     def mismatch(self, what: str, wanted: str) -> str:
@@ -148,6 +154,7 @@ class _Reader:
         self._types = types
 
     def struct(self, raw: msgspec.Raw, name: str, place: _Place) -> JsonObject:
+        """Decode an object as the Go struct ``name``, and record the keys that are not among its fields."""
         fields, values = self._types[name], {}
         for key, member in _members(raw):
             if key not in fields:
@@ -174,7 +181,7 @@ class _Reader:
         return {"list": list, "map": Map, "text": str, "bool": bool}.get(kind.kind, int)()
 
     def value(self, raw: msgspec.Raw, kind: Type, place: _Place) -> Any:
-        """Read a value; None for null and for one of a wrong type."""
+        """Decode a value. Return None for null, and for a value of a wrong type, which is recorded in ``mismatch``."""
         text = bytes(raw).strip()
         if text == b"null":
             return None
@@ -217,7 +224,7 @@ class _Reader:
     def _int64(self, raw: msgspec.Raw, kind: Type, place: _Place) -> int | None:
         text = bytes(raw).strip()
         limit = 1 << _BOUNDS[kind.kind]
-        if re.fullmatch(rb"-?\d{1,19}", text):
+        if re.fullmatch(rb"-?\d{1,19}", text):  # no fraction or exponent; 64 bits hold at most 19 digits
             number = int(text)
             if -limit <= number < limit:
                 return number
@@ -227,6 +234,7 @@ class _Reader:
     _int32 = _int64
 
     def _wrong(self, text: bytes, kind: Type, place: _Place, *, exact: bool = False) -> None:
+        """Record a value of a wrong type, unless one is recorded already. ``exact`` quotes the number itself."""
         what = f"number {text.decode()}" if exact else _what(text)
         self.mismatch = self.mismatch or place.mismatch(what, kind.shown)
 
@@ -255,6 +263,7 @@ def _refusal(text: str) -> str:
     form = re.fullmatch(r"[+-]?0*\d*(?:\.\d*)?([eEinumkKMGTP]*[+-]?\d*)", text, re.ASCII)
     if form is None or not text:
         return "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
+    # If the suffix is valid, the fault must be in the number.
     if re.fullmatch(r"[numkMGTPE]?|[KMGTPE]i|[eE][+-]?\d+", form[1], re.ASCII):
         return "unable to parse numeric part of quantity"
     return "unable to parse quantity's suffix"

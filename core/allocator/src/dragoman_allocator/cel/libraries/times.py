@@ -11,6 +11,8 @@ from dragoman_allocator.cel.temporal import Civil, local
 from dragoman_allocator.cel.values import Duration, Timestamp
 
 _PARTS: Final[tuple[tuple[str, str, Callable[[Civil], int]], ...]] = (
+    # Method, overload ID, and how to read the part from the local time. The year is kept apart from ``moment``, a
+    # ``datetime``, which cannot hold every year.
     ("getFullYear", "timestamp_to_year", lambda t: t.year),
     ("getMonth", "timestamp_to_month", lambda t: t.moment.month - 1),
     ("getDayOfYear", "timestamp_to_day_of_year", lambda t: t.moment.timetuple().tm_yday - 1),
@@ -44,6 +46,8 @@ def _of_time() -> Iterator[Overload]:
 
 
 def _units(unit: int) -> Callable[[Duration], int]:
+    """Return a function that counts whole units in a duration. ``unit`` is in nanoseconds."""
+
     def run(value: Duration) -> int:
         count = abs(int(value)) // unit
         return -count if value < 0 else count
@@ -52,7 +56,7 @@ def _units(unit: int) -> Callable[[Duration], int]:
 
 
 def _float_units(unit: int) -> Callable[[Duration], int]:
-    """Count units as Go does, by way of a double."""
+    """Like ``_units``, but by way of a double as in Go, which may round a long duration up to the next unit."""
 
     def run(value: Duration) -> int:
         whole = abs(int(value)) // unit
