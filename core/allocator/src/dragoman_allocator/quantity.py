@@ -2,6 +2,11 @@
 
 Results match Go's ``resource.Quantity`` up to Kubernetes 1.37, including its rounding and overflow. These depend on
 whether an amount is held *narrow* (in 64 bits) or *wide* (as a decimal of any size); see ``amounts``.
+Go uses the narrow form where the digits fit, and changes to the wide one when a result overflows.
+
+An amount is ``mantissa * 10**exponent``. Its *format* (``style``) only decides how it is printed: ``1Ki``, ``1k`` or
+``1e3``. ``1n``, a billionth, is the finest amount that is parsed. Names such as ``Value()`` are Go's methods, and
+*apimachinery* is the Go package that has them.
 """
 
 from __future__ import annotations
@@ -68,6 +73,7 @@ class Quantity:
         self._format: Format = style
         self._wide = wide
         self._text = text
+        """The printed form, or None until ``text`` computes it."""
         self._key: tuple[int, int] | None = None
 
     @classmethod
@@ -175,6 +181,7 @@ class Quantity:
 
     def __hash__(self) -> int:
         if self._key is None:
+            # Move trailing zeros into the exponent, so that equal amounts get equal keys. Zero becomes (0, 0).
             mantissa, zeros = amounts.without_factors(self._mantissa, 10) if self._mantissa else (0, -self._exponent)
             self._key = (mantissa, self._exponent + zeros)
         return hash(self._key)
@@ -186,6 +193,7 @@ class Quantity:
         return f"Quantity({self.text!r})"
 
     def _plus(self, other: Quantity, sign: int) -> Quantity:
+        """Add (``sign`` 1) or subtract (-1). The result is narrow only if both operands are and nothing overflows."""
         style = self._format if self._mantissa else other._format
         if not (self._wide or other._wide):
             narrow = self._narrow_sum(amounts.wrap64(sign * other._mantissa), other._exponent)
@@ -219,6 +227,7 @@ class Quantity:
         if narrow and self._exponent > 0:
             narrow = amounts.narrow_scaled(product, self._exponent) is not None
         elif narrow and self._exponent < 0:
+            # Narrow only if the division by the power of ten is exact.
             narrow = amounts.away_from_zero(product, -self._exponent)[1]
         return Quantity(product, self._exponent, self._format, wide=not narrow)
 
@@ -228,14 +237,15 @@ class Quantity:
         return value(self._mantissa, self._exponent - exponent)
 
     def _canonical(self) -> str:
+        """Return the text with the largest suffix that leaves a whole number."""
         if self._mantissa == 0:
             return "0"
 
         if self._format == BINARY and (whole := self._whole()) is not None:
             if whole == amounts.SMALLEST and not self._wide:
                 return str(whole)  # apimachinery cannot negate it to look for factors
-            mantissa, times = amounts.without_factors(whole, 1024)
-            return f"{mantissa}{_BINARY_SUFFIX.get(10 * times, '')}"
+            mantissa, factors = amounts.without_factors(whole, 1024)
+            return f"{mantissa}{_BINARY_SUFFIX.get(10 * factors, '')}"  # each factor is 2**10
 
         # Suffixes and printed exponents come in steps of three digits.
         mantissa, zeros = amounts.without_factors(self._mantissa, 10)
@@ -317,6 +327,7 @@ def ratio_text(part: str | float | Quantity, whole: str | float | Quantity) -> s
         whole_suffix = str(whole).strip().lstrip("+-.0123456789")
         units = binary_units | {"": decimal_units[""]} if whole_suffix in binary_units else decimal_units
 
+        # From the largest unit down, skipping those that are larger than the unit of ``whole``.
         for suffix, size in sorted(units.items(), key=lambda unit: -unit[1]):
             if size <= units.get(whole_suffix, 0) and not any(quantity.nanos % size for quantity in quantities):
                 return "/".join(f"{quantity.nanos // size}{suffix}" for quantity in quantities)
@@ -368,7 +379,7 @@ def _narrow(text: str, whole: str, part: str, style: Format, power: int) -> Quan
     """
     negative, digits = text[0] == "-", whole + part
     if style == BINARY:
-        # A power of two uses up about 3/10 as many decimal digits.
+        # Go estimates that the factor 2**power adds power * 3/10 decimal digits, and allows 14 digits in all.
         if part or len(whole) > 14 - power * 3 // 10:
             return None
         value = int(whole)
@@ -386,6 +397,7 @@ def _narrow(text: str, whole: str, part: str, style: Format, power: int) -> Quan
 def _wide(mantissa: int, places: int, style: Format, power: int, *, negative: bool) -> Quantity:
     """Build a wide quantity, rounded away from zero to a multiple of 1n.
 
+    ``mantissa`` has all the written digits, of which ``places`` are after the point. ``power`` is that of the suffix.
     An amount in binary format is capped at 64 bits, and changes to decimal format below 1.
     """
     exponent = -places if style == BINARY else amounts.wrap32(power - places)

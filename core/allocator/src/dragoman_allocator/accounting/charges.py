@@ -3,6 +3,9 @@
 A device declares this in ``nodeAllocatableResources``: a *mapping* is an amount that the device stands for, and an
 *overhead* is an extra cost per pod or per container. Either is a *charge*, which is added to the resources of the pod
 that uses the device. The sums per claim have the form of a pod's ``status.nodeAllocatableResourceClaimStatuses``.
+
+A *result* is one allocated device of a claim. ``charges`` follows Kubernetes up to 1.37, and ``charges_by_request``
+follows 1.38.
 """
 
 from __future__ import annotations
@@ -100,8 +103,10 @@ def charges_by_request(
 
 def _users_of(pod: Pod, claim: AllocatedClaim, request: str) -> tuple[str, ...]:
     """Return the sorted names of the containers that use one request of a claim."""
+    # No container names the claim that the scheduler generates for extended resources, such as ``example.com/nic: 2``.
     if claim.claim.metadata.name == extended.CLAIM_NAME:
         return tuple(sorted(extended.request_users(pod, claim.claim)[request]))
+    # A reference without a request means the whole claim. ``request`` may be ``request/subrequest``.
     users = {
         container.name
         for container in all_containers(pod)
@@ -138,6 +143,10 @@ class _Sums:
         )
 
     def add_mapping(self, name: str, mapping: NodeAllocatableMapping, result: DeviceResult, about: str) -> None:
+        """Add what a device stands for of the resource ``name``.
+
+        That is either the consumed amount of one of its capacities times a multiplier, or a fixed amount per device.
+        """
         if mapping.capacity_key:
             if result.consumed_capacity is None:
                 raise UnknownCharge(
@@ -147,6 +156,7 @@ class _Sums:
 
             key = mapping.capacity_key
             if self.since_1_38:
+                # The mapping and the result may spell the capacity differently: with or without the driver's domain.
                 key = spellings(result.consumed_capacity, result.driver).get(full_name(key, result.driver), key)
             if key in result.consumed_capacity:
                 consumed = quantity.parse(result.consumed_capacity[key])

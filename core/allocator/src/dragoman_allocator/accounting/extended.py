@@ -2,7 +2,8 @@
 
 A container can request a resource such as ``example.com/nic: 2`` without naming a claim. If a DeviceClass provides that
 resource and the node itself does not, the scheduler generates one claim for the pod, with a request per container and
-resource. Ordinary init containers end before the others start, so they reuse those containers' devices.
+resource. Ordinary init containers end before later containers start, so they *borrow* those containers' devices. A
+sidecar is an init container that keeps running, and so needs devices of its own.
 """
 
 from __future__ import annotations
@@ -99,6 +100,7 @@ def claim_on_node(claim: ResourceClaim, pod: Pod, node: Node, classes: ExtendedC
     for name, amount in footprint.pod_requests(pod, claims=False).items():
         if not _is_extended(name) or amount.units == 0:
             continue
+        # A class is used only if the node has none of the resource. If the node has some, it serves the pod itself.
         node_amount = allocatable.get(name)
         if classes.provider(name) is not None and (node_amount is None or node_amount.units == 0):
             resources.append(name)
@@ -118,7 +120,7 @@ def _requests(pod: Pod, resources: Iterable[str], classes: ExtendedClasses) -> l
     requests: list[DeviceRequest] = []
     for resource in resources:
         class_name = classes.provider(resource) or ""
-        long_running: dict[int, DeviceRequest] = {}
+        long_running: dict[int, DeviceRequest] = {}  # of sidecars and main containers, by the container's index
         for index, container in enumerate(containers):
             if is_ordinary_init[index]:
                 continue
@@ -148,8 +150,9 @@ def request_users(pod: Pod, claim: ResourceClaim) -> dict[str, set[str]]:
     for resource, requests in by_resource.items():
         users |= {request.name: {containers[index].name} for index, request in requests.items()}
         for index in ordinary_init:
-            own = _request(index, containers[index], resource, "", 0)
-            missing = 0 if own is None else _count(own)
+            # Compute what this init container would ask for if it could borrow nothing.
+            full_request = _request(index, containers[index], resource, "", 0)
+            missing = 0 if full_request is None else _count(full_request)
             # An init container borrows from later containers first, and only then uses the init containers' request.
             for other in sorted(requests, key=lambda owner: (owner in ordinary_init, owner)):
                 if missing > 0 and (other > index or other in ordinary_init):

@@ -6,6 +6,8 @@ plain step would fail.
 
 Kubernetes limits what an evaluation may *cost*, so each closure adds to the cost in the ``Frame``, the state of one
 evaluation, exactly what cel-go would count: 1 per step, plus the cost of reading the root.
+
+An ``Optional`` wraps a value that may be absent. An empty one holds ``MISSING``, and ``NONE`` is such an empty one.
 """
 
 from __future__ import annotations
@@ -42,6 +44,7 @@ class Step:
     key: Value = None
     evaluate: Evaluate | None = None
     optional: bool = False
+    """Whether the step is written as ``.?name`` or ``[?key]``."""
 
     def key_in(self, frame: Frame) -> Value:
         """Return the key. Raises ``EvaluationError`` if it has a type that cannot index a map or list."""
@@ -151,7 +154,7 @@ def _bare_presence(root: Evaluate, steps: tuple[Step, ...]) -> Evaluate:
         if value.value is MISSING or find(value.value, last.key) is MISSING:
             return NONE
         frame.cost += 1
-        return Optional(None)
+        return Optional(None)  # present; the content does not matter
 
     return run
 

@@ -2,6 +2,9 @@
 
 The expression is split at ``&&``, ``||`` and ``?:`` by its tokens, so that each part keeps the user's spelling. Each
 part is then compiled and evaluated on its own.
+
+For example, if ``a && (b || c)`` is false although ``a`` is true, the parts are ``b`` and ``c``. Inside
+``cel.bind(name, value, body)``, a part may use ``name``, so it is wrapped in the same bindings when it is compiled.
 """
 
 from __future__ import annotations
@@ -52,9 +55,11 @@ class _Operand:
     def text(self) -> str:
         """The tokens on one line, without comments."""
         gaps = (" " * (after.at > before.at + len(before.text)) for before, after in pairwise(self.tokens))
+        # Keep one space wherever the user's text has anything between two tokens.
         return "".join(gap + token.text for gap, token in zip(("", *gaps), self.tokens, strict=True))
 
     def cut(self, start: int, stop: int | None = None) -> _Operand:
+        """Return the tokens from ``start`` to ``stop``, with the same bindings."""
         return _Operand(self.tokens[start:stop], self.bindings)
 
     def split(self, kind: str) -> list[_Operand]:
@@ -68,7 +73,10 @@ class _Operand:
         return [self.cut(start + 1, stop) for start, stop in pairwise([*cuts, len(self.tokens)])]
 
     def inside(self, *opening: str) -> _Operand | None:
-        """Return what is between these first tokens and their closing bracket, if that is the last token."""
+        """Return the tokens inside a bracket that spans the whole operand, or None if there is no such bracket.
+
+        ``opening`` are the tokens with which the operand must begin, up to and including the opening bracket.
+        """
         if tuple(token.text for token in self.tokens[: len(opening)]) != opening:
             return None
         inner, depth = self.cut(len(opening), -1), 0
@@ -113,6 +121,7 @@ class _Evaluation:
     device: Value
 
     def failing(self, node: _Node) -> Iterator[Part]:
+        """Yield the smallest parts because of which the node is false or an error. Yield nothing if it is true."""
         verdict = self._verdict(node)
         if verdict is True:
             return
@@ -160,12 +169,13 @@ def _written(value: Value) -> str:
 
 @lru_cache(256)
 def _parse(expression: str) -> _Node:
-    return _node(_Operand(tuple(tokens(expression)[:-1])), _DEEPEST)
+    return _node(_Operand(tuple(tokens(expression)[:-1])), _DEEPEST)  # the last token only marks the end
 
 
 def _node(operand: _Operand, levels: int) -> _Node:
+    """Split an operand into a tree that is at most ``levels`` deep."""
     operator, operands = _operands(operand) if levels else ("", [])
-    if len(operands) == 1:
+    if len(operands) == 1:  # only brackets or a ``cel.bind`` were removed
         return _node(operands[0], levels - 1)
     reads = [] if operands else [(name, _program(path, operand)) for name, path in _reads(operand)]
     below = [_node(inner, levels - 1) for inner in operands]

@@ -115,6 +115,7 @@ class Map(dict[Value, Value]):
 
     def cel_keys(self) -> Iterator[Value]:
         """Return the keys as CEL sees them."""
+        # Undo ``key_of``: a string is itself, a pair ends with the value, and an ``_Identity`` wraps it.
         return (key if type(key) is str else key[-1] if type(key) is tuple else key.value for key in self)
 
 
@@ -183,6 +184,7 @@ def key_of(key: Value) -> Value:
 
 
 _KEYS_BY_VALUE: Final[set[type]] = {bool, int, Uint, float, Duration, Timestamp, type(None), Type}
+"""The classes whose values are stored as pairs of class and value when they are keys."""
 UNHASHABLE: Final[set[type]] = {bytes, Version}
 
 

@@ -3,6 +3,9 @@
 Partitions are devices that draw from the same shared counters, so a free one may be blocked by others that are in use.
 A string attribute names each device's type. For each type on its own, the free devices are deducted one by one from
 what the allocated devices leave of the counters, and those that fit are counted.
+
+A device's *cost* is what it consumes of the counters, and the *baseline* is what the allocated devices leave of them.
+``NoView`` means that the summary cannot be computed; its text becomes the pool's ``validationError``.
 """
 
 from __future__ import annotations
@@ -88,7 +91,10 @@ def _groups(
     in_use: Container[str],
     counters: Counters | None,
 ) -> dict[tuple[str, str], _Group]:
-    """Group the devices that consume counters by attribute and partition type. Raises ``NoView``."""
+    """Group the devices that consume counters by attribute and partition type. Raises ``NoView``.
+
+    If ``counters`` are given, each device's cost is checked against them. All devices of a type must cost the same.
+    """
     groups: dict[tuple[str, str], _Group] = {}
     for device, attribute in devices:
         if not device.consumes_counters:
@@ -111,6 +117,7 @@ def _groups(
 
 
 def _type(pool: PoolSlices, device: Device | LeanDevice, attribute: str) -> str:
+    """Return the device's partition type. The device may name the attribute without its driver's domain."""
     attributes = device.attributes or {}
     value = attributes.get(attribute) or attributes.get(attribute.removeprefix(f"{pool.driver}/"))
     if value is None or value.string is None:

@@ -2,7 +2,11 @@
 
 ``describe`` computes one ``PoolStatus`` per pool. ``pool_status`` wraps these in a request's status, and decides what
 happens while a pool is *incomplete*, that is, while some of its slices are missing. An incomplete pool has no device
-counts. A pool's *views* are its partition summary and its shareable summary.
+counts. A pool's *views* are two optional summaries. The partition summary counts, by type, the devices that draw from
+shared counters. The shareable summary is about the devices that serve several claims at once.
+
+A device is *unavailable* if a taint, of its driver or of a DeviceTaintRule, keeps it from being allocated. Numbers such
+as 1.37 are Kubernetes releases, and *upstream* is Kubernetes' own code.
 """
 
 from __future__ import annotations
@@ -121,11 +125,12 @@ def pool_status(
     )
     count, pools = describe(slices, claims, rules, features, selection)
     status = _status(count, pools, "Complete", "CalculationComplete", _message(pools, features), now)
-    incomplete = next((pool for pool in pools if pool.total_devices is None), None)
+    incomplete = next((pool for pool in pools if pool.total_devices is None), None)  # such a pool has no counts
     if incomplete is None:
         return status
 
     if features.since("1.38"):
+        # Begin to wait, or give up waiting once the time is over or its start is unknown. Otherwise keep waiting.
         since = None if request.status is None else waiting_since(request.status)
         if since is None:
             return _status(0, [], _WAITING, "PoolsIncomplete", "Waiting for drivers to finish publishing pools", now)
@@ -136,6 +141,7 @@ def pool_status(
 
 def waiting_since(status: PoolStatusRequestStatus) -> str | None:
     """Return the time since which the request has waited for pools ("" if unknown), or None if it is not waiting."""
+    # Reversed, so that the first condition of each type wins.
     conditions = {condition.type: condition for condition in reversed(status.conditions or ())}
     waiting = conditions.get(_WAITING)
     if waiting is None or waiting.status != "True" or conditions.keys() & {"Complete", "Failed"}:
@@ -144,6 +150,7 @@ def waiting_since(status: PoolStatusRequestStatus) -> str | None:
 
 
 def _message(pools: list[PoolStatus], features: Features) -> str:
+    """Return the message of the condition ``Complete``. Before 1.38, every pool with an error counts as incomplete."""
     faults = [pool for pool in pools if pool.validation_error is not None]
     invalid = sum(pool.total_devices is not None for pool in faults) if features.since("1.38") else 0
     counts = (len(faults) - invalid, "incomplete"), (invalid, "with validation errors")
@@ -182,6 +189,7 @@ def _taken(
     if not features.since("1.38"):
         # A device that is both allocated and tainted is subtracted twice, as upstream documents it.
         return len(held.devices), count_unavailable(pool, selectors)
+    # From 1.38 on, only published devices count as allocated, and an allocated device is not also unavailable.
     published = {device.name for device in pool.devices()}
     return len(held.devices & published), len(set(unavailable_names(pool, selectors)) - held.devices)
 
@@ -205,6 +213,7 @@ def _counted(pool: PoolSlices, allocated: int, unavailable: int, views: _Views) 
 
 
 def _views(pool: PoolSlices, used: PoolUsage, default: str | None, features: Features) -> _Views:
+    """Compute both summaries. ``default`` names the partition type's attribute for pools that declare none."""
     partitions: list[PartitionSummary] | None = None
     shareable: ShareableSummary | None = None
     errors = []

@@ -97,11 +97,11 @@ class Walk:
         errors += self._alone(rules.alone, path, new, old)
 
         for field in rules.fields:
-            at = path if field.inline else f"{path}.{field.name}" if path else field.name
+            field_path = path if field.inline else f"{path}.{field.name}" if path else field.name
             before = None if old is None else old.get(field.name)
             value = new.get(field.name)
             if not (self.update and old is not None and same(value, before)):
-                errors += self._field(field, at, value, before)
+                errors += self._field(field, field_path, value, before)
         return errors
 
     def _union(self, row: Struct, path: str, new: JsonObject, old: JsonObject | None) -> Errors:
@@ -124,6 +124,7 @@ class Walk:
         ]
 
     def _field(self, field: Field, path: str, value: Any, old: Any) -> Errors:
+        """Check a field's own rules, and then the structs inside it."""
         errors = [replace(error, declared=field.beta) for error in self._own(field, path, value, old)]
         if not errors or not self._stops(field, value, old):
             errors += self._inner(field, path, value, old)
@@ -157,6 +158,7 @@ class Walk:
             errors.append(not_supported(path, value, field.enum))
         errors += [error for check in field.checks for error in check(value, path)]
 
+        # On update, keys, values and items that the old object already had (``kept``) are not checked again.
         if field.keys is not None:
             kept = old if self.update and old else {}
             errors += [error for key in value if key not in kept for error in field.keys(key, path)]
@@ -218,6 +220,7 @@ def _is_missing(value: Any) -> bool:
 
 
 def _key(item: Any, names: tuple[str, ...]) -> Any:
+    """Return what identifies a list's item: its values for the keys ``names``, or the item itself if there are none."""
     return tuple(item.get(name) for name in names) if names else item
 
 

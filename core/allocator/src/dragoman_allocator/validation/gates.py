@@ -2,6 +2,10 @@
 
 The API server does this too, so a disabled field causes no error. Each ``Row`` describes one feature in one kind of
 object. ``strategies`` passes a kind's rows to ``drop``.
+
+Objects are plain JSON values. ``is_set`` tests whether one of the named fields is present, and ``has_items`` whether
+one is a list or map that is not empty. Helpers come in pairs, such as ``_partitions``, which tests for a use of the
+feature, and ``_drop_partitions``, which removes its fields.
 """
 
 from __future__ import annotations
@@ -101,7 +105,10 @@ def _counters(slice_: JsonObject) -> Iterator[JsonObject]:
 
 
 def _alpha(gate: str, holders: Callable[[JsonObject], Iterable[JsonObject]], *names: str) -> Row:
-    """Return the row for an alpha gate of 1.38. The library does not know the gate, so it is always off."""
+    """Return the row for an alpha gate of 1.38. The library does not know the gate, so it is always off.
+
+    ``holders`` returns the parts of an object in which the fields ``names`` can occur.
+    """
     return Row(
         (gate,),
         lambda value: any(is_set(holder, *names) for holder in holders(value)),
@@ -186,6 +193,7 @@ CLAIM_SPEC: Final = (
 
 
 def _reports(claim: JsonObject) -> list[JsonObject]:
+    """Return the entries of ``status.devices``, in which drivers report on the allocated devices."""
     reports: list[JsonObject] = claim["status"].get("devices", [])
     return reports
 

@@ -2,6 +2,10 @@
 
 The API server checks metadata twice: once for objects of any kind (``check_any``, ``check_any_update``), and once in
 the rules of the kind itself (``check``, ``check_class``, ``check_update``).
+
+Each check returns a list of errors, in the API server's words and order. A function of ``names`` returns what is wrong
+with a name, and ``complaints`` turns those texts into errors. A last argument such as ``"minimum"`` is the error's
+*origin*, the name of the rule, by which ``merging`` matches it with the error of an equivalent generated rule.
 """
 
 from __future__ import annotations
@@ -32,8 +36,11 @@ ANNOTATIONS_SIZE: Final = 256 * 1024
 _ORPHAN: Final = "orphan"
 _FOREGROUND: Final = "foregroundDeletion"
 _STANDARD: Final = ("kubernetes", _ORPHAN, _FOREGROUND)
+"""The finalizers that need no domain."""
 _FIXED: Final = ("creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds")
+"""Fields that an update may not change."""
 _REFERENCE: Final = ("apiVersion", "kind", "name", "uid")
+"""The required fields of an owner reference."""
 
 
 def check(meta: JsonObject, *, namespaced: bool) -> Errors:
@@ -54,6 +61,7 @@ def check_class(meta: JsonObject) -> Errors:
     if prefix and not name:
         text = f'generateName was specified ("{prefix}"), but no name was generated'
         errors.append(FieldError("metadata.name", INTERNAL, text, None))
+    # ``covered`` marks the errors that the generated rule for the format ``LONG``, a DNS subdomain, replaces.
     errors += covered(_name(meta, lambda name: names.subdomain(name, names.BYTES)), LONG) if name else _name(meta)
     return errors + _common(meta, namespaced=False) + _standard(meta)
 
@@ -157,6 +165,7 @@ def check_annotations(meta: JsonObject, path: str) -> Errors:
 
 
 def _owners(meta: JsonObject) -> Errors:
+    """Check the owner references, of which at most one may be the controller."""
     errors: Errors = []
     controller = ""
     owners = meta.get("ownerReferences", [])

@@ -8,7 +8,7 @@ Unlike ``dragoman_allocator.decode``, this follows Go's decoder down to its erro
 
 ``same`` compares two such values as the API server does.
 
-The reader walks the JSON along a ``Schema``, which gives the ``Type`` of each field of each Go struct. A type's ``kind``
+The reader walks the JSON along a ``Schema``, which has the ``Type`` of each field of each Go struct. A type's ``kind``
 is a word such as ``struct``, ``list`` or ``pointer``, and ``of`` is the type of its elements or of what it points to.
 The version ``CORE`` stands for Kubernetes' core API ``v1``, as opposed to ``resource.k8s.io/v1``.
 """

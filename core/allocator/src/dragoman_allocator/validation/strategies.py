@@ -3,6 +3,9 @@
 A ``Strategy`` first *prepares* the object in place: it resets the fields that the request may not set, and drops those
 of disabled feature gates. It then runs the kind's *handwritten* rules, those that Kubernetes has as Go code and does
 not generate. ``STRATEGIES`` has one strategy per kind and subresource.
+
+Throughout, ``new`` is the object in the request, and ``old`` is the stored one, or None on create. Both are plain JSON
+values. The *subresource* ``status`` is the separate endpoint through which only an object's status is updated.
 """
 
 from __future__ import annotations
@@ -55,6 +58,7 @@ class Strategy:
             # On create, the checks for all kinds run only if the kind's own rules find nothing.
             return self.create(new, setting) or self._common(new, None)
 
+        # A client cannot set the generation. It starts from the stored one, and ``prepare`` may then raise it.
         _keep(new["metadata"], old["metadata"], "generation")
         self.prepare(new, old, setting)
         _carry(new["metadata"], old["metadata"])
@@ -122,7 +126,10 @@ def _prepare_template(new: JsonObject, old: JsonObject | None, setting: Setting)
 
 
 def _keep_parameters(spec: JsonObject, old: JsonObject | None, features: Features) -> None:
-    """From 1.38 on, replace parameters by the stored ones if only their formatting differs, so that they are equal."""
+    """From 1.38 on, replace opaque parameters by the stored ones if only their JSON formatting differs.
+
+    Parameters are compared as raw text, so reformatting them would otherwise count as a change of the immutable spec.
+    """
     if old is None or not features.since("1.38"):
         return
     for new, stored in zip(spec["devices"].get("config", []), old["devices"].get("config", []), strict=False):
@@ -137,6 +144,7 @@ def _normalized(parameters: bytes) -> bytes:
 
 
 def _prepare_status(new: JsonObject, old: JsonObject | None, _setting: Setting) -> None:
+    """Prepare an update of the status: discard any change to the spec, and to metadata such as labels."""
     if old is not None:
         new["spec"] = old["spec"]
         _reset_metadata(new["metadata"], old["metadata"])

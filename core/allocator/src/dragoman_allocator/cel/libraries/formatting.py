@@ -2,6 +2,10 @@
 
 It follows version 2 of cel-go's strings extension, in the English locale. Doubles are grouped by thousands and rounded
 from their exact value. cel-go (*upstream*) treats the precision of ``%e`` as a width, and so does this module.
+
+A *clause* is a placeholder such as ``%d`` or ``%.2f``. ``_format`` fills the clauses in at run time, and
+``check_format`` checks a constant format string at compile time. Calls of ``work`` count towards a limit on an
+evaluation's time and memory.
 """
 
 from __future__ import annotations
@@ -29,12 +33,14 @@ _UNREAD: Final = "%!(NOVERB)"
 """What Go prints for a clause whose letter it has missed."""
 _SUPERSCRIPT: Final = str.maketrans("0123456789-", "⁰¹²³⁴⁵⁶⁷⁸⁹⁻")
 _SPECIAL: Final = ("NaN", "Infinity", "-Infinity")
+"""The strings that ``%f`` and ``%e`` accept in place of a double."""
 _ESCAPES: Final = {
     "\a": "\\a", "\b": "\\b", "\f": "\\f", "\n": "\\n", "\r": "\\r", "\t": "\\t", "\v": "\\v",
     "\\": "\\\\", '"': '\\"',
 }  # fmt: skip
 
 Clause: TypeAlias = Callable[[Value, int | None], str]
+"""Formats one value, given the clause's precision if it has one."""
 
 
 def clauses(text: str) -> list[tuple[str, str, int | None]]:
@@ -51,7 +57,7 @@ def clauses(text: str) -> list[tuple[str, str, int | None]]:
 
         before += text[at:start]
         at = match.end()
-        if match[2] is None:
+        if match[2] is None:  # ``%%``
             before += "%"
             continue
         parsed.append((before, match[2], _precision(match[1])))
@@ -151,6 +157,7 @@ _TEXTS: Final[dict[type, Callable[[Value], str]]] = {
     **dict.fromkeys(LISTS, _list),
     **dict.fromkeys(MAPS, _map),
 }
+"""How ``%s`` prints a value of each class."""
 
 
 def _plain_double(value: float) -> str:
@@ -191,6 +198,7 @@ def _double_arg(value: Value, clause: str) -> float:
 
 
 def _infinite(value: float) -> str | None:
+    """Return the text for NaN or an infinity, or None for any other number."""
     if isnan(value):
         return "NaN"
     return ("∞" if value > 0 else "-∞") if isinf(value) else None
@@ -215,6 +223,7 @@ def _fixed(value: Value, precision: int | None) -> str:
 
 
 def _scientific(value: Value, precision: int | None) -> str:
+    """Format ``%e``. The mantissa always has six places, and the exponent is written in superscript digits."""
     number = _double_arg(value, "scientific")
     width = _DEFAULT_PRECISION if precision is None else precision
     if width > _MOST_PRECISION:

@@ -3,6 +3,9 @@
 They come from version 3 of cel-go's lists extension, its sets extension, and Kubernetes' own list library. The
 insertion into maps, which the ``transformMap`` macros use, is here too. Calls of ``work`` count towards a limit on an
 evaluation's time and memory.
+
+``OVERLOADS`` declares each signature of each function, with cel-go's ID for it and the Python function that runs it.
+A name with ``@`` cannot be written in an expression: only macros, such as ``sortBy``, generate calls of it.
 """
 
 from __future__ import annotations
@@ -32,6 +35,7 @@ _COMPARABLE: Final = (
 LONGEST: Final = 1_000_000
 """The longest list that ``lists.range`` makes."""
 _SUMMABLE: Final = (("int", 0), ("uint", Uint(0)), ("double", 0.0), ("duration", Duration(0)))
+"""The types that ``sum`` accepts, each with the sum of an empty list."""
 
 
 def _equal(a: Value, b: Value) -> bool:
@@ -84,7 +88,7 @@ def _sort_by_keys(elements: list[Value], keys: list[Value]) -> list[Value]:
     if any(type(key) is not type(keys[0]) for key in keys):
         raise EvaluationError("list elements must have the same type")
 
-    work.elements(len(keys) * len(keys).bit_length())
+    work.elements(len(keys) * len(keys).bit_length())  # about n * log2(n) comparisons
     by_key = cmp_to_key(_order)
     positions = sorted(range(len(keys)), key=lambda index: by_key(keys[index]))
     return [elements[index] for index in positions]
@@ -127,6 +131,7 @@ def _set_contains(elements: list[Value], wanted: list[Value]) -> bool:
 def _map_insert(entries: Map, key: Value, value: Value) -> Map:
     if entries.look_up(key) is not MISSING:
         raise EvaluationError(f"insert failed: key {printed(key)} already exists")
+    # A ``GrowingMap`` is the result that a loop is building, so it need not be copied for each entry.
     target = entries if type(entries) is GrowingMap else Map(entries)
     target[key_of(key)] = value
     return target
@@ -237,3 +242,4 @@ OVERLOADS: Final = (
 )
 
 SINGLETONS: Final[dict[str, Run]] = {"sort": _sort, "@sortByAssociatedKeys": _sort_by}
+"""The functions that have one implementation for all their signatures."""

@@ -1,4 +1,8 @@
-"""Kubernetes' CEL library ``url``, with a parser that accepts and splits URLs as Go's ``net/url`` does."""
+"""Kubernetes' CEL library ``url``, with a parser that accepts and splits URLs as Go's ``net/url`` does.
+
+The parser's special cases are Go's, so that a selector gets the same result here as in the scheduler. Calls of ``work``
+count towards a limit on an evaluation's time and memory. ``OVERLOADS``, at the end, lists the CEL functions.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +30,7 @@ _USERINFO: Final = re.compile(r"[A-Za-z0-9\-._:~!$&'()*+,;=%@]*")
 _PORT: Final = re.compile(r"(?::[0-9]*)?")
 _SCHEME: Final = re.compile(r"([A-Za-z][A-Za-z0-9+.\-]*):")
 _ESCAPE: Final = re.compile(rb"%([0-9a-fA-F]{2})?")
+"""A percent sign, with the two hexadecimal digits (group 1) that must follow it in a valid escape."""
 
 
 class _Invalid(ValueError):
@@ -100,6 +105,7 @@ def _unescape(text: str, *, host: bool = False, zone: bool = False) -> bytes:
         if match[1] is None:
             raise _Invalid("invalid URL escape")
         code = int(match[1], 16)
+        # A host may escape only "%" and bytes beyond ASCII. A zone may also escape a space and a host's characters.
         if host and code < 0x80 and code != ord("%"):
             raise _Invalid("invalid URL escape")
         if zone and code not in b"% " and code < 0x80 and code not in _IN_HOST:
@@ -136,12 +142,15 @@ def parse(text: str, *, request: bool) -> Location:
     scheme, rest = _split_scheme(text)
     forced = rest.endswith("?") and rest.count("?") == 1
     rest, _, query = rest.partition("?")
+    # Without a leading slash, the rest is opaque if there is a scheme, and a relative path if there is none. A colon in
+    # the first segment of a relative path is refused, because it could be mistaken for the end of a scheme.
     if not rest.startswith("/"):
         if scheme:
             return Location(scheme, rest, query=query, forced_query=forced, fragment=fragment)
         if request or ":" in rest.partition("/")[0]:
             raise _Invalid("invalid URI for request")
 
+    # "//" begins the user and host. If there is no scheme, it belongs to the path in a request, or as part of "///".
     user, host = None, ""
     if rest.startswith("//") and (scheme or (not request and not rest.startswith("///"))):
         authority, slash, path = rest[2:].partition("/")
@@ -175,9 +184,10 @@ def _host(scheme: str, host: str) -> str:
     if bracket == 0:
         return _literal_host(host)
 
-    first, last = host.find(":"), host.rfind(":")
-    if first >= 0:
-        port = host[first if scheme in ("http", "https") else last :]
+    # For http and https, all that follows the first colon must be the port. Other schemes allow colons in the host.
+    first_colon, last_colon = host.find(":"), host.rfind(":")
+    if first_colon >= 0:
+        port = host[first_colon if scheme in ("http", "https") else last_colon :]
         if not _PORT.fullmatch(port):
             raise _Invalid(f"invalid port {port} after host")
     return _text(_unescape(host, host=True))
@@ -189,7 +199,7 @@ def _literal_host(host: str) -> str:
     if close < 0 or not _PORT.fullmatch(host[close + 1 :]):
         raise _Invalid("missing ']' in host or invalid port")
 
-    name, percent, zone = host[1:close].partition("%25")
+    name, percent, zone = host[1:close].partition("%25")  # the "%" before a zone is itself escaped
     inner = _text(_unescape(name, host=True) + _unescape(percent + zone, zone=True))
     address, percent, zone = inner.partition("%")
     if percent and not zone:
@@ -220,6 +230,7 @@ def is_request(text: str) -> bool:
 
 
 def _query(url: Location) -> Map:
+    """Return the query's values by key. As in Go, pairs with a semicolon or an invalid escape are skipped."""
     parameters: dict[str, list[str]] = {}
     work.characters(len(url.query))
     for part in url.query.split("&"):
