@@ -38,7 +38,7 @@ def register(request: RegisterChecks) -> None:
 
 
 class _GivenPools:
-    """The valid pools among the files that are being checked. Overlays may have several versions of one."""
+    """The valid pools among the files that are being checked. Kustomize overlays may have several versions of one."""
 
     def __init__(self) -> None:
         self._versions: dict[str, list[Pool]] = defaultdict(list)
@@ -91,6 +91,7 @@ def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:
     """Return each pool's errors and warnings. Of several versions of a pool, the last is compared with the others."""
     faults: list[list[Fault]] = []
     valid: dict[str, tuple[int, StoredPool]] = {}
+    # By name, ``valid`` has the position in ``objects`` and the parsed form of the last valid version.
     for body in objects:
         pool = _as_stored(body)
         faults.append(_errors(body, pool))
@@ -159,7 +160,8 @@ def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
         path, network = f"spec.ranges[{index}]", subnet.network
         if not subnet.usable.intervals:
             yield ConfigWarning(path, "has no address left for pods; exclude less, or widen it")
-        # A /31 has neither of the two (RFC 3021). In IPv6 the first address is the routers' anycast address.
+        # Warn of a gateway that is the network or the broadcast address. A /31 has neither (RFC 3021). IPv6 is left
+        # out, because there the first address is the routers' anycast address.
         if subnet.gateway and ipset.family(network.start) == 4 and len(network) > 2:
             reserved = {network[0]: "network", network[-1]: "broadcast"}
             if what := reserved.get(ipset.number(subnet.gateway, pool.network)):

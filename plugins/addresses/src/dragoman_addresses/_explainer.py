@@ -1,4 +1,12 @@
-"""Adds to ``dragoman explain`` and ``status`` that somebody else has a pod's address, or that its pool is misspelt."""
+"""Adds to ``dragoman explain`` and ``status`` that somebody else has a pod's address, or that its pool is misspelt.
+
+The *subject* is the object that the user asks about, usually a pod. It is *stuck* if it cannot get or use its devices.
+A request has two readers: ``objects`` reads all that the user may see, and the cheaper ``nearby`` may leave out what
+belongs to other pods and nodes.
+
+A *usage* is one address of one device, as a claim's status reports it. ``ipset`` represents addresses as integers that
+also encode the name of their pool's network, and ``on_network(address, "")`` is the bare IP address.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +54,7 @@ def explain_duplicates(request: ExplainSubject) -> Iterator[Cause]:
     duplicates = _duplicates(request, own, request.objects)
     down = down_nodes(request.objects)
     yield from (_duplicate_cause(duplicate, down) for duplicate in duplicates)
+    # A user who may not list all claims cannot confirm the controller's warnings, so show them as they are.
     if not duplicates and request.objects.list(RESOURCE_CLAIMS) is None:
         yield from warnings
 
@@ -71,6 +80,7 @@ def explain_holders(request: ExplainSubject) -> Iterator[Cause]:
                 yield cause
             elif parameters.get("requestedAddresses"):
                 yield from (_holder_cause(holder, down) for holder in _holders_of_requested(request, parameters))
+            # With ``detectConflicts``, a pod also waits while another has one of its static addresses.
             if values.BOOLEAN.normalise(parameters.get("detectConflicts")) is True:
                 holders = _holders_of_static(request, parameters.get("addresses") or ())
                 yield from (_holder_cause(holder, down) for holder in holders)
@@ -194,6 +204,7 @@ def _network_of(objects: ObjectReader, pool: str) -> str | None:
 def _holders_of_static(request: ExplainSubject, addresses: Sequence[str]) -> Iterator[Usage]:
     """Yield the pods with which these addresses would be duplicates, once they are on their link."""
     wanted = set(map(ipset.number, addresses))
+    # Pretend that the waiting pod already has these addresses, and see with whom it would collide.
     attached = [replace(usage, live=True) for usage in _own(request) if usage.address in wanted and not usage.live]
     for duplicate in Conflicts([*_readable(request, request.objects), *attached], nodes={}).duplicates():
         if duplicate.usage in attached and isinstance(duplicate.other, Usage):

@@ -1,4 +1,9 @@
-"""Builds the output of ``dragoman addresses``: a row for each holder of each address, from a cluster or from files."""
+"""Builds the output of ``dragoman addresses``: a row for each holder of each address, from a cluster or from files.
+
+A *usage* is one address of one device. An address is *held* if a claim's status reports it, and *kept* if only an
+AddressReservation has it, for a pod that may be recreated. ``ipset`` represents addresses as integers that also encode
+the name of their pool's network, and ``on_network(address, "")`` is the bare IP address.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +30,7 @@ def _kept(body: JsonObject) -> list[Usage]:
     """Return the stable addresses of an AddressReservation object, which it keeps for a pod across restarts."""
     reservation = Reservation(body)
     owner, node = reservation.owner, next((holder.node for holder in reservation.holders), "")
+    # Only a StatefulSet's pod has an ordinal. Any other owner is shown in the claim's column.
     pod, claim = ("", owner.name) if owner.ordinal is None else (owner.instance, "")
     pool, namespace = reservation.pool, reservation.namespace
     return [
@@ -39,6 +45,7 @@ _READERS: dict[str, Callable[[JsonObject], object]] = {
     "AddressReservation": _kept,
     "Node": node_addresses,
 }
+"""The function that parses each kind. ``_checked`` calls it only to find out whether an object is malformed."""
 _KINDS = tuple(_READERS)
 _WIDE_ONLY = ("claim", "link")
 
@@ -117,6 +124,7 @@ def report(query: Query, connect: Connect) -> Report:
         states[duplicate.usage] = "Duplicate"
 
     candidates = held + kept
+    # The nodes' own addresses are listed only if the user asks for an address or a subnet.
     if query.address:
         for name, addresses in nodes.items():
             candidates += (Usage(address=address, source="node", node=name) for address in addresses)
@@ -174,6 +182,7 @@ def _note(query: Query, pools: Iterable[Pool]) -> str:
     if query.address is None or query.address.stop - query.address.start > 1:
         return "no claim has such an address"
 
+    # The user has asked for a single address, so say what it is to each pool.
     address = query.address.start
     what = f"no claim{f' in namespace {query.namespace}' if query.namespace else ''} has {ipset.label(address)}"
     roles = {name: _role(pool, ipset.on_network(address, pool.network)) for name, pool in sorted(by_name.items())}

@@ -5,6 +5,7 @@ spell the name of the address's network. So all families and networks fit in one
 
 A *network* here is an AddressPool's ``spec.network``: the name of a layer 2 network, which lets separate networks use
 the same IP addresses. The default network has the empty name, so ``on_network(address, "")`` is the bare IP address.
+A parameter ``network`` of the type ``range``, however, is a subnet.
 """
 
 from __future__ import annotations
@@ -51,6 +52,7 @@ def _number(address: ipaddress.IPv4Address | ipaddress.IPv6Address, network: str
 
 def on_network(address: int, network: str) -> int:
     """Return the same IP address on another network."""
+    # Keep the bits below ``_NETWORK``, and put the bytes of the name above them.
     return address % _NETWORK + int.from_bytes(network.encode()) * _NETWORK
 
 

@@ -1,7 +1,9 @@
 """Parses and validates AddressPool objects into ``Pool`` records. Nodes and the controller use the same rules.
 
-``read_pool`` reads one object. ``compare_pools`` then refuses the pools that overlap an older one. Addresses are
-integers, as ``ipset`` numbers them.
+``read_pool`` reads one object. ``compare_pools`` then refuses the pools that overlap an older one.
+
+A pool may name its layer 2 *network*, so that separate networks can use the same IP addresses. An address is an
+integer, its *number*, which encodes both the IP address and that name (see ``ipset``). A subnet is a ``range`` of them.
 """
 
 from __future__ import annotations
@@ -175,7 +177,9 @@ class Pool:
     gateways: frozenset[int]
     """The gateways of its ranges and routes."""
     detect_conflicts: bool
+    """Whether an address is first probed on the link, to find out if another host has it."""
     allow_overlap: bool
+    """Whether it may overlap other pools that also allow that. Each address is still assigned only once."""
     stable: bool
     """Whether a recreated pod or claim gets its earlier addresses again."""
     whereabouts: WhereaboutsSpec | None
@@ -298,6 +302,7 @@ def read_pool(body: JsonObject) -> Pool:
     conditions = status.get("conditions") or ()
     low = any((condition.get("type"), condition.get("status")) == ("Low", "True") for condition in conditions)
     reserved = _numbers(status.get("reserved") or (), pool.network)
+    # The controller's comparison with the other pools counts only if it was made for the present spec.
     if "otherGateways" in status and status.get("observedGeneration") == body["metadata"].get("generation", 0):
         pool = replace(pool, other_gateways=_numbers(status["otherGateways"] or (), pool.network))
     # The status has the network that the controller last saw. A size shows that it has accepted the pool at all.
@@ -371,6 +376,8 @@ def _applies(route: Route, subnet: Subnet, subnets: Iterable[Subnet]) -> bool:
         return False
     if route.gateway:
         return _on_link(route.gateway, subnet.network)
+    # A route without a gateway applies, except for a default route in a subnet without a gateway if another subnet of
+    # that IP family has one.
     return route.network.prefixlen > 0 or subnet.gateway is not None or is_on_link_default(route, subnets)
 
 
@@ -405,7 +412,7 @@ def _subnet(entry: _RangeSpec, network: str, gateways: Iterable[int]) -> Subnet:
 
 
 def _without_nulls(value: object, depth: int = 3) -> object:
-    """Drop null fields, as the API server does, from the spec and from the entries of its lists."""
+    """Drop null fields, as the API server does. The three levels are the spec, its lists, and their entries."""
     if depth and isinstance(value, dict):
         return {key: _without_nulls(item, depth - 1) for key, item in value.items() if item is not None}
     if depth and isinstance(value, list):

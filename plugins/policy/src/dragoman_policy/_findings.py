@@ -1,6 +1,9 @@
 """Finds what is wrong with a policy, or keeps it from being enforced, and words it for the user. Does no I/O.
 
 The controller reports these findings as events and problems. The commands show them too.
+
+A policy names *networks*: Multus definitions or DeviceClasses. A network is *served* if one of Dragoman's classes
+provides it. An ``Endpoint`` is one link of a pod. A link is *open* if nothing filters its traffic.
 """
 
 from __future__ import annotations
@@ -117,7 +120,10 @@ def _effect(policy: Policy, fault: Fault) -> str:
 
 
 def unknown_networks(policy: Policy, own: Collection[str], may_exist: Callable[[str], bool]) -> Iterator[PolicyFinding]:
-    """Yield the mistakes in a policy's annotations, if the policy covers none of a pod's ``own`` networks."""
+    """Yield the mistakes in a policy's annotations, if the policy covers none of a pod's ``own`` networks.
+
+    ``may_exist`` is false only for a network that is known to be missing.
+    """
     if policy.networks.isdisjoint(own):
         policy = replace(policy, faults=tuple(filter(in_annotation, policy.faults)))
         yield from of_policy(policy, {*own, *filter(may_exist, policy.networks)}, ())
@@ -155,6 +161,7 @@ def of_pods(selected: Iterable[Endpoint]) -> Iterator[PolicyFinding]:
         if bond and (link.pod.uid, bond) not in selected_interfaces:
             message = f"its link {link.interface} is a member of {bond}, which has the traffic; name the bond's network"
             yield PolicyFinding(BYPASSED, message, link.pod)
+        # ``bypass`` is a message that says how traffic can get around the rules, or empty.
         if bypass := link.device.bypass or link.pod.bypass:
             yield PolicyFinding(BYPASSED, bypass, link.pod)
 

@@ -2,6 +2,9 @@
 
 The API server checks little of such an object, and a mistake in it must not open a pod. So reading never fails: it
 records the mistakes, and leaves out the rules that they affect.
+
+A policy *isolates* the pods that it selects in a direction: only what its rules or another policy's allow may then
+pass. Its annotations name the *networks* that it is for, as Multus definitions or as DeviceClasses.
 """
 
 from __future__ import annotations
@@ -132,7 +135,8 @@ def _closed(data: JsonObject) -> _spec.Spec:
 
     It has no rules. It selects at least the pods, and isolates at least the directions, that ``data`` may have meant.
     """
-    # The narrowest selector that is valid: the whole podSelector, else its matchLabels, else all pods.
+    # Take the narrowest selector that is valid: the whole podSelector, else its matchLabels, else all pods. The wider
+    # one is tried first, and the narrower one overwrites it.
     selector, labels = LabelSelector(), {"matchLabels": object_at(data, "podSelector").get("matchLabels", {})}
     for attempt in (labels, data.get("podSelector", {})):
         with contextlib.suppress(InvalidConfig):
@@ -184,6 +188,7 @@ def _networks(annotations: JsonObject, namespace: str, faults: list[Fault]) -> I
 def _definition(entry: str, own_namespace: str) -> str:
     """Return a definition's name as ``namespace/name``, or "" if it is invalid."""
     namespace, slash, name = map(str.strip, entry.rpartition("/"))
+    # The checks of ``rules`` return an error message, so a true result means an invalid name.
     if rules.dns_subdomain(name) or (slash and rules.dns_label(namespace)):
         return ""
     return f"{namespace or own_namespace}/{name}"

@@ -9,6 +9,10 @@ each link of a pod. Pods are indexed by *terms*, such as a label or an address. 
 Several pods may have the same address, because a status lingers, two networks use one range, or an annotation is
 forged. Their endpoints are the *holders* of that *shared* address. ``Topology.answer`` keeps one holder from getting
 another's access.
+
+A *network* is a name by which policies refer to links, and one link can have several. A *wire* identifies what a link
+is physically connected to, so links with different network names can be on one wire. An address is *assigned* if the
+agent gave it to the link, and *autoconfigured* if the pod derived it from an IPv6 router advertisement.
 """
 
 from __future__ import annotations
@@ -54,7 +58,10 @@ class Endpoint:
         return self.device is not None and address in self.device.addresses
 
     def members(self, query: PodQuery, address: str) -> set[Member]:
-        """Return what one of its addresses adds to the answer of a query that selects it."""
+        """Return what one of its addresses adds to the answer of a query that selects it.
+
+        If the query names a container port, that is a member for each number of that port. Otherwise the port is 0.
+        """
         return {Member(address, port) for port in (self.pod.port_numbers(query.port) if query.port else [0])}
 
 
@@ -69,8 +76,8 @@ class _Segment(NamedTuple):
         """Return whether a holder of the address is on this segment, perhaps under another network's name."""
         if holder.device:
             return bool(holder.networks & self.networks) or (self.wire is not None and holder.device.wire == self.wire)
-        # Any tenant can forge Multus's annotation. So it counts only for an address in this segment's subnets, or it
-        # could shut out a peer that is behind a router.
+        # Any tenant can forge Multus's annotation. So it counts only for an address in this segment's subnets.
+        # Otherwise a tenant could claim the address of a peer that is behind a router, and so shut that peer out.
         return bool(holder.networks & self.networks) and any(ip_address(address) in subnet for subnet in self.subnets)
 
 
@@ -163,7 +170,8 @@ class Topology:
                 if address not in self._shared or self._may_use(endpoint, address, query):
                     members |= endpoint.members(query, address)
 
-        # A shared address may belong to a peer on one network, and to some other pod on another.
+        # A shared address may belong to a peer on one network, and to some other pod on another. So the answer also
+        # lists, for each network, the members that its links must not accept.
         shared = [member for member in members if member.address in self._shared]
         excluded = {}
         if shared:
@@ -188,6 +196,7 @@ class Topology:
         on_network = self.holders(address, frozenset([network]))
         if any(holder.is_assigned(address) for holder in on_network):
             return _are_peers(on_network, member, query)
+        # No agent has assigned the address on this network, so a selected pod that has it from Multus is enough.
         if _are_peers([holder for holder in on_network if holder.device is None], member, query):
             return True
 
@@ -230,6 +239,7 @@ class Topology:
                     del self._endpoints[key]
                 changed += (*old, *new)
 
+        # Work out again which of the changed endpoints' addresses are shared.
         addresses = {address for endpoint in changed for address in endpoint.addresses}
         self._shared -= addresses
         self._shared |= {address for address in addresses if self._pods_by_term.count([("address", address)]) > 1}
@@ -267,6 +277,7 @@ class Topology:
 
         for claim in dict.fromkeys(pod.claims):
             for device in self._claims.get(f"{pod.namespace}/{claim}", ()):
+                # A device that names no pod counts for every pod of the claim that has been scheduled.
                 if device.pod_uid == pod.uid or (pod.node and not device.pod_uid):
                     yield Endpoint(
                         pod=pod,

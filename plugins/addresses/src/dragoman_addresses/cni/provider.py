@@ -1,8 +1,9 @@
 """The hooks that get a device's addresses from a CNI IPAM plugin, for ``addressFrom: {cni: NAME}``.
 
-ADD runs when a claim is prepared, or once the link is in the pod if the plugin needs it, as ``dhcp`` does. DEL gets the
-same configuration from the ``journal``, even if the settings have changed. From CNI 0.4.0 on, it also gets ADD's result
-as ``prevResult``.
+ADD and DEL are the CNI commands that assign and release addresses. ADD runs when a claim is prepared, or once the link
+is in the pod if the plugin needs the link, as ``dhcp`` does. The *journal* stores each ADD on disk, so that DEL gets
+the same configuration even if the settings have changed. From CNI 0.4.0 on, DEL also gets ADD's result as
+``prevResult``.
 
 A *lease* is the agent's record of the addresses that one device of a claim gets from a provider.
 """
@@ -52,6 +53,7 @@ class CniProvider:
         self._networks = {network.name: network for network in settings.networks}
         self._journal = Journal(context.state_dir / "cni")
         self._adding: dict[str, BackgroundAdd] = {}
+        """The ADDs that run in the background for a link in a pod, by the lease's ID."""
 
     @hookimpl
     def stop(self) -> None:
@@ -93,8 +95,10 @@ class CniProvider:
 
         # Some plugins key an address by pod and interface, so two devices of a pod must never pass the same name.
         interface = request.allocation.parameters.pod_if_name or f"dra{lease.id[:12]}"
+        # The ledger stores ``state`` with the lease, so that the invocation can be rebuilt later.
         state = {"interface": interface, "args": _args(request)}
         invocation = self._invocation(lease, **state)
+        # ``addressFrom`` may name pools of the IPAM plugin nv-ipam. Only then are requested addresses passed on.
         if Source.of(lease.source).pools:
             _check_pools(request, network)
             requested = {"runtimeConfig": {"ips": list(request.allocation.parameters.requested_addresses)}}
@@ -152,7 +156,8 @@ class CniProvider:
     def _add_on_link(self, invocation: Invocation, path: str) -> AssignedAddresses:
         """Start ADD in the background, and return its result once there is one.
 
-        Raises ``AttachPending`` until then. Any other error would flap the link and restart spanning tree.
+        Raises ``AttachPending`` until then, also while ADD is failing. Any other error would take the link down and up
+        again, which restarts the switch's spanning tree.
         """
         lease = invocation.container_id
         if (add := self._adding.get(lease)) is None:

@@ -2,6 +2,9 @@
 
 Changes of claims, blocks and pools are collected, and counted at most once a second. ``_tallies`` does the counting,
 and ``status`` builds the status, which a second queue writes. Refused pools are reported as problems.
+
+A *block* is a small part of a pool that one node has claimed. A pool is *refused* if it is invalid, or overlaps an
+older one.
 """
 
 from __future__ import annotations
@@ -32,6 +35,7 @@ _GAUGES = {
 }
 
 _POOLS_PER_BATCH = 100
+"""If one count changes the status of more pools than this, the pause before the next count grows in proportion."""
 
 
 class Accounting:
@@ -52,6 +56,7 @@ class Accounting:
         """Each pool as it was counted, and the status that it should have."""
         self._problems: dict[str, Problem] = {}
         self._pause = BATCH_SECONDS
+        """The seconds between a change and the count that follows it."""
 
         self._changes = segments.follow(self._count_soon)
         self._of_whereabouts = IpPoolCache(cluster, self._changes.add)
@@ -90,6 +95,7 @@ class Accounting:
         for name in self._statuses.keys() - valid.keys():
             self._forget(name)
 
+        # Build a new status for each pool that is refused, was recounted, or whose object has changed.
         writes, now = 0, format_time(time.time())
         for name, pool in pools.items():
             body = records[name].body

@@ -1,9 +1,12 @@
 """Finds addresses that are in use twice on one network, and those that a pool must therefore not assign.
 
-A *usage* is one address of one device. An address from a pool names its network, and is *numbered* on it (see
-``ipset``). Any other address has only its link, and the same network can have other link names on other nodes. So such
-an address counts against every pool's network, unless the ``Wiring``, which knows where links lead, shows that it is on
-another. Two networks are taken for one where their pods share a link.
+A *usage* is one address of one device. It is *pooled* if the address comes from an AddressPool. A pool may name its
+layer 2 *network*, and a pooled address is an integer that encodes that name too (see ``ipset``). So equal integers mean
+a conflict, and ``on_network(address, "")`` is the bare IP address.
+
+Any other address has only its link, and the same network can have other link names on other nodes. So such an address
+counts against every pool's network, unless the ``Wiring``, which knows where links lead, shows that it is on another.
+Two networks are taken for one *wire*, or physical network, where their pods share a link.
 """
 
 from __future__ import annotations
@@ -47,6 +50,7 @@ class Duplicate:
         usage, other = self.usage, self.other
         if isinstance(other, str) or not (usage.pool and other.pool):
             return False
+        # The integers of one IP address differ only if they encode different networks.
         return usage.pool != other.pool and usage.address != other.address
 
     def for_pod(self, down: DownNode = lambda _: None) -> str:
@@ -111,9 +115,9 @@ class Conflicts:
                 self._unpooled[usage.address].append(usage)
 
         self._foreign = IpSet.of((*self._nodes, *self._unpooled))
-        """The addresses that come from no pool, numbered on the default network."""
+        """The bare IP addresses that come from no pool."""
         self._renamed = IpSet.of(renamed)
-        """The addresses that were assigned before their pool's network was edited, numbered on the new one."""
+        """The addresses that were assigned before their pool's network was edited, encoded with the new name."""
 
     def reserved(self, pool: Pool) -> list[int]:
         """Return the pool's addresses that a node has, or a claim from another source or an earlier network."""
@@ -121,6 +125,7 @@ class Conflicts:
         for subnet in pool.subnets:
             bounds = subnet.bounds
             reserved.update(*self._renamed.within(bounds).intervals)
+            # Look up the subnet's bare IP addresses among the foreign ones, and keep those that may be on this network.
 
             on_default_network = range(ipset.on_network(bounds.start, ""), ipset.on_network(bounds.stop, ""))
             for address in itertools.chain.from_iterable(self._foreign.within(on_default_network).intervals):
@@ -140,7 +145,8 @@ class Conflicts:
                 for usage in pooled:
                     yield from _among([usage, other] if self._may_meet(usage, other) else [])
 
-        # Two addresses from no pool collide only on the same link. A local link counts for its node alone.
+        # Two addresses from no pool collide only on the same link. A local link, such as a bridge, may end at its node,
+        # so there the node is part of the key.
         for unpooled in self._unpooled.values():
             by_link: defaultdict[Hashable, list[Usage]] = defaultdict(list)
             for usage in unpooled:
@@ -152,6 +158,7 @@ class Conflicts:
 
     def _across_networks(self) -> Iterator[Duplicate]:
         """Yield the addresses that pools of different networks have assigned on one wire."""
+        # Group by bare IP address and link, and for a local link also by node.
         alike: defaultdict[Hashable, list[Usage]] = defaultdict(list)
         for usage in itertools.chain.from_iterable(self._pooled.values()):
             if usage.link:
@@ -255,6 +262,7 @@ def problems(duplicates: Iterable[Duplicate], down: DownNode = lambda _: None) -
 def _problem(duplicates: Sequence[Duplicate], down: DownNode) -> Problem:
     """Describe the last of the duplicates of one IP address. Others may be on another wire."""
     last = duplicates[-1]
+    # Name all who share the address with either party of the last duplicate.
     pair = {last.usage, last.other}
     holders = set(pair)
     for duplicate in duplicates:

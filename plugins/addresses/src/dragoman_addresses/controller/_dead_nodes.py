@@ -61,16 +61,19 @@ class DeadNodes:
         self._shutdowns = Shutdowns(watches, grace)
         self._clock = clock
         self._unused_since: dict[str, float] = {}
-        """By block UID."""
+        """When each block of a dead node was first seen unused, by block UID."""
         self._expiry = WorkQueue[str](lambda _: self.free_expired(), context.logger)
         self._outdated = WorkQueue(self._update_metadata, context.logger, workers=2)
+        """The names of the blocks whose labels or owner references must be updated."""
         self.queues = (self._expiry, self._outdated)
 
         self._sources = (watches.nodes, watches.claims, watches.pools)
         self._blocks = Index[str, BlockRecord](lambda _, block: [block.node] if block.node else ())
+        """The blocks, by the name of their node."""
         self._claims = Index[str, ClaimRecord](
             lambda _, claim: claim.unreported | {usage.node for usage in claim.usages}
         )
+        """The claims, by the names of the nodes on which they have or may have addresses."""
         watches.subscribe(watches.blocks, self._blocks.update)
         watches.subscribe(watches.claims, self._claims.update)
         watches.on_any_change(lambda: self._expiry.add(_ALL, BATCH_SECONDS), *self._sources)
@@ -109,6 +112,7 @@ class DeadNodes:
                 self._outdated.add(block.name)
 
     def _cached_delay(self, node: str) -> float:
+        """Return a node's grace period according to the cache: 0 if it is shut down, and ``NEVER`` if it is alive."""
         return self._shutdowns.release_delay(self._watches.nodes.get(node))
 
     def _cached_pools(self) -> list[StoredPool]:
@@ -119,6 +123,7 @@ class DeadNodes:
 
     def _unused(self) -> dict[str, list[BlockRecord]]:
         """Return the blocks that no claim holds, by node, for the nodes that are deleted or shut down."""
+        # If a cache is incomplete, a running node would look deleted, or a used block unused.
         if not all(source.synced and not source.refusal for source in self._sources):
             return {}
 
@@ -206,7 +211,8 @@ def _not_held(
     held = {ipset.on_network(usage.address, "") for claim in claims for usage in claim.usages if usage.pool}
     unheld = [block for block in blocks if held.isdisjoint(ipset.on_network(address, "") for address in block.network)]
 
-    # A claim whose status does not show its addresses may have any address of its pools.
+    # A claim whose status does not show its addresses may have any address of its pools. Then a block counts as unused
+    # only if it lies wholly in the ranges of other pools.
     unreported_pools = {pool for claim in claims if node in claim.unreported for pool in claim.pools}
     if not (unheld and unreported_pools):
         return unheld

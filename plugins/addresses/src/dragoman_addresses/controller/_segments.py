@@ -1,8 +1,10 @@
 """Indexes the addresses of claims, Nodes and blocks by segment, so that a change costs the same in any size of cluster.
 
-A *segment* is 256 IP addresses, on all networks together. Its key is its first address on the default network. Counts
-and duplicates depend only on what is in one segment, and on the ``Wiring``, which knows which links lead to which
-networks. So each part of the controller keeps its results by segment, and recomputes only the segments that its
+A *segment* is 256 IP addresses, on all networks together. A *network* is the layer 2 network that a pool names, and a
+*block* a part of a pool that a node has claimed. A segment's key is its first IP address, as an integer of ``ipset``.
+
+Counts and duplicates depend only on what is in one segment, and on the ``Wiring``, which knows which links lead to
+which networks. So each part of the controller keeps its results by segment, and recomputes only the segments that its
 ``Changes`` name.
 
 The wiring matters only in a *mixed* segment: one with addresses of several networks, or from no pool.
@@ -119,7 +121,7 @@ class Segments:
 
             # Update the wiring, and then name the mixed segments whose results it may change.
             concerns_all_nodes, nodes = False, set()
-            # Adding comes first, so that a fact which both versions show never disappears.
+            # Count the new version in (+1) before the old one out (-1), so that a fact which both show never vanishes.
             for claim, step in ((new, 1), (old, -1)):
                 for usage in claim.usages if claim else ():
                     concerns_all_nodes |= self._wiring.count(usage, step)

@@ -6,6 +6,8 @@ reservation's *holder* is the node and pod that have the address now.
 The controller deletes a reservation whose owner is gone, and removes a holder whose node is shut down. It also keeps
 one AddressBlock for each reserved address, which keeps nodes from assigning that address.
 
+A *restored* reservation was recreated from a backup, and no pod has had its addresses since.
+
 The caches only say where to look. Whatever would free an address is first confirmed with the API server.
 """
 
@@ -88,6 +90,7 @@ class Reservations:
                     self._queue.add(name)
 
     def _reconcile(self, name: str) -> None:
+        """Repair a reservation's blocks, and then check its holders, or its owner if it has no holder."""
         reservation, blocks = self._reservations.get(name), list(self._blocks.get(name, {}).copy().values())
         self._match_blocks(name, reservation, blocks)
         was_missing = self._missing.pop(name, None)
@@ -99,6 +102,7 @@ class Reservations:
             reservation.with_holders(reservation.holders).write(self._cluster)
             return
 
+        # The wait for a missing node or owner starts again whenever the reservation changes.
         since = was_missing[1] if was_missing and was_missing[0] == version else time.monotonic()
         waited = time.monotonic() - since
         missing = [self._check_holder(reservation, holder, waited) for holder in reservation.holders]
@@ -140,7 +144,11 @@ class Reservations:
             self._logger.warning("recreated the AddressBlock of the stable address %s", ipset.label(address))
 
     def _check_holder(self, reservation: Reservation, holder: Holder, waited: float) -> bool:
-        """Remove a holder whose node is shut down, once its pod is gone. Returns whether the Node object is missing."""
+        """Remove a holder whose node is shut down, once its pod is gone. Returns whether the Node object is missing.
+
+        ``waited`` is for how many seconds it has been missing. A deleted node keeps its addresses for a grace period.
+        """
+        # The delay is ``NEVER`` for a node that is alive.
         if self._shutdowns.release_delay(self._nodes.get(holder.node)) == NEVER:
             return False
 
@@ -155,9 +163,13 @@ class Reservations:
         return node is None
 
     def _check_owner(self, reservation: Reservation, waited: float) -> bool:
-        """Delete an unused reservation that nobody will ask for. Returns whether the retention time is running."""
+        """Delete a reservation without a holder once nobody has wanted it for the retention time.
+
+        ``waited`` is for how many seconds it has been unwanted. Returns whether it is unwanted now.
+        """
         owner, namespace, retention = reservation.owner, reservation.namespace, self._settings.retention_seconds
         if owner.kind == MACHINE_INSTANCE:
+            # Such a reservation lasts only as long as a pod of the virtual machine holds it.
             unwanted = True
             retention = 0
         elif owner.kind == IPAM_CLAIM:
@@ -165,13 +177,15 @@ class Reservations:
         elif owner.ordinal is None:  # the owner is a ResourceClaim
             unwanted = find_claim(self._cluster, namespace, owner.name) is None
         elif (stateful_set := self._stateful_set(namespace, owner.name)) is None and reservation.is_restored:
-            # A restore brings the StatefulSet last.
+            # A restore from a backup creates the StatefulSet last, so its absence does not show that it was deleted.
             unwanted = find_pod(self._cluster, namespace, owner.instance) is None
         elif stateful_set and owner.ordinal in _ordinals(stateful_set):
-            # The reservation has no holder. If its pod runs all the same, that has another template or pool by now.
+            # The StatefulSet still has this pod. If the pod runs without holding the reservation, it has got another
+            # template or pool by now.
             pod = find_pod(self._cluster, namespace, owner.instance) or {}
             unwanted = (pod.get("status") or {}).get("phase") == "Running"
         else:
+            # The StatefulSet was deleted, or scaled down below this pod.
             unwanted, retention = True, 0
 
         if not unwanted or waited < retention:

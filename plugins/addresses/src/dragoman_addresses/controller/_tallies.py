@@ -1,9 +1,12 @@
 """Counts the used, free and reserved addresses of each AddressPool, for its status.
 
 The address space is divided into *segments* of 256 addresses (see ``_segments``). A pool's ``Tally`` keeps a count for
-each of them, so that a change of one address recounts one segment.
+each of them, so that a change of one address recounts one segment. A segment's *key* is its first IP address, as an
+integer of ``ipset``.
 
 An address is *unclaimed* if it is neither reserved nor in a *block*, the part of a pool that a node has claimed.
+
+A pool may share its ranges with the IPAM plugin whereabouts, which lists the addresses in use in IPPool objects.
 """
 
 from __future__ import annotations
@@ -37,7 +40,7 @@ class Part:
 
 @dataclass(slots=True)
 class Tally:
-    """A pool, and its parts by segment. A segment in which all addresses are unclaimed and free has none."""
+    """A pool, and its parts by segment key. A segment has no part if all its addresses are unclaimed and free."""
 
     pool: Pool
     parts: dict[int, Part] = field(default_factory=dict)
@@ -47,6 +50,7 @@ class Tally:
         sums = {}
         for family, usable in self.pool.usable.items():
             counted = [part.counts for key, part in self.parts.items() if ipset.family(key) == family]
+            # The addresses of segments without a part are all free and unclaimed.
             untouched = usable.size - sum(counts.size for counts in counted)
             sums[family] = Counts(
                 size=usable.size,
@@ -74,6 +78,7 @@ class Tallies:
 
     def update(self, pools: Mapping[str, Pool], changed: set[int]) -> set[str]:
         """Count new and edited pools, and the changed segments of the others. Returns the names of both."""
+        # Keep the tallies of the pools that are unchanged. The others start empty.
         known = {name: tally for name, tally in self.by_pool.items() if _counts_alike(tally.pool, pools.get(name))}
         self.by_pool = {name: known.get(name) or Tally(pool) for name, pool in pools.items()}
 
@@ -87,10 +92,12 @@ class Tallies:
             if keys or name not in known:
                 ip_pools_by_pool[name] = self._ip_pools(pool)
             if name not in known:
+                # A segment may be occupied by nothing but the entries of whereabouts.
                 keys |= {segment_of(address) for ip_pool in ip_pools_by_pool[name] or () for address in ip_pool.entries}
             for key in keys:
                 due[key].append(name)
 
+        # Read each due segment once, for all pools that have addresses in it.
         for key, names in due.items():
             with self._segments.read(key) as segment:
                 occupancy = _occupancy(segment)
@@ -144,6 +151,7 @@ def _recount(tally: Tally, key: int, segment: Segment, occupancy: Occupancy, ip_
         tally.parts.pop(key, None)
         return
 
+    # Note which of the nodes' blocks have free addresses, and which have used ones that whereabouts does not list.
     blocks = [block for block in segment.blocks if block.node and block.network.start in span]
     unrecorded = IpSet() if ip_pools is None else (usable & occupancy.used) - IpSet.of(recorded)
     tally.parts[key] = Part(

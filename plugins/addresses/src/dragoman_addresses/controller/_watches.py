@@ -1,6 +1,11 @@
 """The informers that all parts of the address controller share, so that each kind is watched once.
 
-They cache pools, blocks, claims, Nodes and reservations as the small records defined here.
+They cache AddressPools, AddressBlocks, ResourceClaims, Nodes and AddressReservations as small records. A *block* is a
+small part of a pool that one node has claimed. A *reservation* stores *stable* addresses, which a recreated pod gets
+again. Each stable address has a block of its own, which belongs to no node.
+
+Addresses are integers, see ``ipset``. Such an integer encodes the IP address and the name of the layer 2 network that
+the pool gives in ``spec.network``, so that separate networks can use the same IP addresses.
 """
 
 from __future__ import annotations
@@ -43,9 +48,9 @@ class BlockRecord:
     name: str
     uid: str
     network: range
-    """Its addresses."""
+    """The addresses of the block's subnet."""
     node: str
-    """Empty if it holds a stable address instead of belonging to a node."""
+    """The node that has claimed the block. Empty for the block of a stable address."""
     metadata: JsonObject
 
 
@@ -56,7 +61,7 @@ class NodeRecord:
     name: str
     uid: str
     addresses: tuple[int, ...]
-    """Numbered on the default network."""
+    """The node's own IP addresses, as integers that encode no network name."""
     state: NodeState
     heartbeat: str
     """When the kubelet last reported. Empty while the node is ready, so that a routine report changes no record."""
@@ -67,16 +72,21 @@ class ClaimRecord:
     """A ResourceClaim's addresses."""
 
     usages: tuple[claims.Usage, ...]
+    """One entry for each address of each device that the claim's status shows."""
     unreported: frozenset[str]
-    """The nodes on which it may have addresses from a pool that its status does not show."""
+    """The claim's node, if the claim uses a pool but its status does not show the addresses of every device.
+
+    Such a device may already have addresses that the controller cannot see. Empty otherwise.
+    """
     pools: tuple[str, ...]
-    """The AddressPools that those addresses may be from."""
+    """The AddressPools that the unreported addresses may be from. Empty if ``unreported`` is."""
 
 
 class Watches:
     """The informers, and the subscribers to their changes.
 
-    ``nodes`` is optional: it is empty, and not ``synced``, while the controller may not list them.
+    ``nodes`` and ``reservations`` are optional, so the controller also runs if the API server refuses to list them.
+    Such an informer is then empty, and not ``synced``.
     """
 
     def __init__(self, cluster: Cluster, logger: logging.Logger) -> None:
@@ -91,7 +101,10 @@ class Watches:
         self.reservations = self.add(RESERVATIONS, transform=Reservation, optional=True)
 
     def add(self, *paths: str, transform: Callable[[JsonObject], _T | None], optional: bool = False) -> Informer[_T]:
-        """Watch one more kind. Unless it is ``optional``, the whole controller waits for its CRD and the right."""
+        """Watch one more kind. ``transform`` turns an object into the record that is cached.
+
+        Unless the kind is ``optional``, the whole controller waits until its CRD exists and RBAC allows reading it.
+        """
 
         def changed(key: str, old: _T | None, new: _T | None) -> None:
             for subscriber in self._subscribers[informer]:
@@ -121,13 +134,14 @@ class Watches:
             self.subscribe(informer, lambda *_: changed())
 
     def claim_record(self, body: JsonObject) -> ClaimRecord | None:
-        """Read a ResourceClaim. Returns None if it has no address, and waits for none from a pool."""
+        """Read a ResourceClaim. Returns None for a claim that has neither reported nor unreported addresses."""
         unreported = claims.unreported_nodes(body)
         pools = claims.named_pools(body) if unreported else ()
         record = ClaimRecord(claims.usages(body, self._network), unreported, pools)
         return record if record.usages or record.unreported else None
 
     def _network(self, pool: str) -> str:
+        """Return the name of a pool's layer 2 network, or "" if the pool names none, is unknown or is invalid."""
         record = self.pools.get(pool)
         return record.stored.pool.network if record and isinstance(record.stored.pool, Pool) else ""
 

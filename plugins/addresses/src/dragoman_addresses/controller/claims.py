@@ -41,7 +41,7 @@ class Usage:
     """One address of one device."""
 
     address: int
-    """As ``ipset`` numbers it, on its pool's network. An address from no pool is on the default network."""
+    """An integer that encodes the IP address and, if it is from a pool, that pool's network name. See ``ipset``."""
     source: str
     """``static``, ``dhcp``, ``link`` (inherited or autoconfigured), or a provider's type."""
     pool: str = ""
@@ -64,13 +64,14 @@ class Usage:
     definition: str = ""
     """The network name that its class reports, as for a Multus network."""
     has_node_tag: bool = False
-    """Whether a definition of the claim is only for some nodes."""
+    """Whether a Multus definition that the claim uses applies only to some nodes."""
 
 
 def usages(claim: JsonObject, network_of_pool: Callable[[str], str] = lambda _: "") -> tuple[Usage, ...]:
     """Return a claim's addresses.
 
-    ``network_of_pool`` returns a pool's network. It is asked for an entry from which the provider's answer was cut.
+    ``network_of_pool`` returns the name of a pool's network. It is needed only if the agent has cut the address
+    provider's answer, which normally has that name, from a status entry.
     """
     of_claim: list[Usage] = []
     for entry in (claim.get("status") or {}).get("devices") or ():
@@ -94,6 +95,7 @@ def _of_device(
     network = state.get("network", "") if answer else network_of_pool(pool)
     pod, pod_uid = (attachment.pod_name, attachment.pod_uid) if attachment else _first_pod(claim)
     ips = (attachment.attached.ips if attachment and attachment.attached else ()) or network_data.get("ips") or ()
+    # The uplink is the host link through which the device's traffic leaves. A bridge may end at the node.
     link = Link(*data.wire(config), data.manager == "bridge") if data.uplink else None
     definition = str((config.get("reportAs") or {}).get("name") or "")
 
@@ -161,6 +163,7 @@ def _first_pod(claim: JsonObject) -> tuple[str, str]:
 
 
 def _node(claim: JsonObject, entry: JsonObject) -> str:
+    """Return the node that the allocation selects, or else the entry's DRA pool, which is named after the node."""
     terms = (claim["status"].get("allocation") or {}).get("nodeSelector", {}).get("nodeSelectorTerms", ())
     names = (name for term in terms for requirement in term.get("matchFields", ()) for name in requirement["values"])
     return str(next(names, entry.get("pool", "")))

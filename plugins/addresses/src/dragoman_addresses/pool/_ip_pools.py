@@ -33,7 +33,7 @@ _TOO_LONG = (HTTPStatus.BAD_REQUEST, HTTPStatus.REQUEST_URI_TOO_LONG, HTTPStatus
 
 @dataclass(frozen=True, slots=True)
 class IpPool:
-    """An IPPool object of whereabouts. Its addresses are numbered on the default network."""
+    """An IPPool object of whereabouts. Its addresses are integers of ``ipset`` that encode no network name."""
 
     body: JsonObject
     prefix: str
@@ -70,10 +70,13 @@ class IpPool:
         subnets = [subnet for subnet in plain_subnets(pool) if ipset.overlap(subnet, self.subnet)]
         if network is None or not subnets:
             return False
+        # It is either the IPPool of a whole range, named after the network, or a node slice: that covers only a part of
+        # a range, and has the node's name after the network's.
         is_slice = self.subnet not in subnets and (not network or self.prefix.startswith(f"{network}-"))
         return self.prefix == network or (bool(self.prefix) and is_slice)
 
     def can_record(self, address: int) -> bool:
+        """Return whether an address is in the subnet, at an offset that whereabouts can store."""
         return address in self.subnet and address - self.subnet.start < _OFFSETS
 
     def lacks(self, address: int) -> bool:
@@ -151,7 +154,7 @@ def container_id(driver: str, node: str) -> str:
 
 
 def plain_subnets(pool: Pool) -> Iterator[range]:
-    """Yield the pool's subnets, numbered on the default network."""
+    """Yield the pool's subnets as bare IP addresses, without the name of its network."""
     for subnet in pool.subnets:
         start = ipset.on_network(subnet.network.start, "")
         yield range(start, start + subnet.network.stop - subnet.network.start)

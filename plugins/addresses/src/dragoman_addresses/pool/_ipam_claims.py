@@ -7,6 +7,9 @@ which also records the pool and the workload that used the claim first.
 
 A reservation is named after its claim's UID, which a restore from manifests changes. So the claim's first pod copies
 the restored reservation to the new name. The controller then deletes the restored one, which frees its blocks.
+
+A reservation's *holder* is the node and pod that have its addresses now. A migrating virtual machine has two holders,
+the *source* and the *target*. An ``Identity`` says which reservation a device uses.
 """
 
 from __future__ import annotations
@@ -43,7 +46,7 @@ class _Workload(NamedTuple):
     name: str
     """Stays the same when the workload restarts. Empty for a pod without a controller."""
     instance: str
-    """See ``Holder.instance``."""
+    """What the source and the target of a migration have in common. Empty if the workload's pods cannot migrate."""
 
 
 def ipam_claim_path(namespace: str, name: str, *subresource: str) -> str:
@@ -66,6 +69,7 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
     if pod is None or pod["metadata"]["uid"] != request.pod_uid:
         raise DeviceError(f"pod {namespace}/{request.pod_name} was deleted while its claim was prepared")
 
+    # An IPAMClaim that has owners serves only their pods, and one that names a network serves only that network.
     if owners(claim) and not any(_belongs_to(pod, claim_owner) for claim_owner in owners(claim)):
         names = " and ".join(f"{claim_owner['kind']} {claim_owner['name']}" for claim_owner in owners(claim))
         raise DeviceError(f"IPAMClaim {name} belongs to {names}, and this pod does not; name another IPAMClaim")
@@ -87,6 +91,7 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
 def reservation_name(driver: str, namespace: str, claim: Owner) -> str:
     """Return the name of an IPAMClaim's reservation."""
     digest = hashlib.sha256(repr((driver, namespace, IPAM_CLAIM, claim.uid)).encode()).hexdigest()
+    # The claim's name is cut, to stay within the 253 characters of an object's name. The digest keeps it unique.
     return f"{namespace}.{claim.name[:150].rstrip('.-')}.{digest[:12]}"
 
 
@@ -110,6 +115,7 @@ def check_user(stored: Reservation, identity: Identity) -> None:
         if identity.is_of_kubevirt:
             advice = _advice_for_kubevirt(stored.namespace, stored.owner.name)
         raise DeviceError(f"{stored.owner} has addresses of AddressPool {stored.pool}, not {blank.pool}; {advice}")
+    # The field ``device`` of an IPAMClaim's reservation holds the workload's name.
     if stored.device != blank.device:
         user = stored.device or "pods without a controller"
         raise DeviceError(f"{stored.owner} keeps its addresses for {user}; {advice}")
@@ -133,7 +139,8 @@ def is_migration(cluster: Cluster, reservation: Reservation, others: Sequence[Ho
     if more or not target.instance or source.instance != target.instance or source.pod_uid == target.pod_uid:
         return False
 
-    # A pod that is starting still probes its addresses, and one that is ending or gone is being replaced.
+    # The source must be running. A pod that is starting still probes its addresses, and one that is ending or gone is
+    # being replaced, not migrated.
     pod = find_pod(cluster, reservation.namespace, source.pod)
     if pod is None or pod["metadata"]["uid"] != source.pod_uid or "deletionTimestamp" in pod["metadata"]:
         return False
@@ -188,6 +195,7 @@ def _adopter(pod: JsonObject) -> str:
 
 
 def _workload(pod: JsonObject, claim: Owner) -> _Workload:
+    """Return the workload that a pod belongs to. A ReplicaSet counts as its Deployment, which outlasts a rollout."""
     controller = next((reference for reference in owners(pod) if reference.get("controller")), None)
     if controller is None:
         adopter = _adopter(pod)

@@ -1,5 +1,7 @@
 """Writes an OverlappingRangeIPReservation of the IPAM plugin whereabouts for each address of a range shared with it.
 
+whereabouts lists the addresses in use as *entries* of IPPool objects, one IPPool for each range.
+
 whereabouts has one such object for each address, whichever IPPool it comes from. It skips an address that has one, and
 must create one before a pod gets the address (pkg/storage/kubernetes/ipam.go). So our reservations protect our
 addresses even from an IPPool that does not exist yet.
@@ -27,6 +29,7 @@ OWN = "dragoman/"
 """The start of the container ID in all that nodes write."""
 _PLURAL = "overlappingrangeipreservations"
 _ADDRESS = "dragoman.dev/address"
+"""Annotation with the IP address of a reservation that a node has written."""
 _LIST_SECONDS = 5.0
 """Least time between two lists of all reservations. A waiting claim tries more often."""
 
@@ -39,12 +42,12 @@ class OverlappingReservation:
     network: str
     """whereabouts' ``network_name``."""
     address: int
-    """Numbered on the default network."""
+    """The IP address as an integer of ``ipset``, without the name of an AddressPool's network."""
 
     @property
     def name(self) -> str:
         text = str(ipset.ip(self.address))
-        # A name cannot end with a dash.
+        # The colons of an IPv6 address become dashes. A name cannot end with a dash, so "::" at the end gets a 0.
         return self.prefix + (f"{text}0" if text.endswith(":") else text).replace(":", "-")
 
     @property
@@ -75,6 +78,7 @@ class OverlappingReservations:
         if self.create(wanted):
             return set()
 
+        # The reservation exists. It may be whereabouts' own, this node's, or a leftover of another node.
         for existing in self._cluster.list(
             api_path(_collection(wanted.namespace), fields={"metadata.name": wanted.name})
         ):
@@ -86,7 +90,7 @@ class OverlappingReservations:
         return set() if self.create(wanted) else {wanted.address}
 
     def create(self, wanted: OverlappingReservation) -> bool:
-        """Create a reservation. Returns False if it already exists."""
+        """Create a reservation. Returns False if it already exists, and True otherwise, also if there is no CRD."""
         metadata = {
             "name": wanted.name,
             "labels": {HOLDER_LABEL: self._label},

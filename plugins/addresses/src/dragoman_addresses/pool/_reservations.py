@@ -39,10 +39,12 @@ SPEC_KEY = "reservationSpec"
 IPAM_CLAIM = "IPAMClaim"
 MACHINE_INSTANCE = "VirtualMachineInstance"
 SECOND_LABEL = "dragoman.dev/second-holder"
+"""Label by which the node of the second holder finds the reservation, as the first does by ``HOLDER_LABEL``."""
 RESTORED_LABEL = "dragoman.dev/restored-for"
-"""Its value is the namespace."""
+"""Label of a restored reservation whose addresses no pod has had yet. Its value is the namespace."""
 _LABELS = (HOLDER_LABEL, SECOND_LABEL)
 _HOLDER_KEYS = ("nodeName", "lease", "podName", "podUID", "instance", "nonce", "second")
+"""The fields of the spec that describe the holders. The first holder's are at the top, the other's under ``second``."""
 _FINALIZER = "dragoman.dev/address-in-use"
 
 
@@ -154,8 +156,8 @@ class Reservation:
         spec = {key: value for key, value in self.body["spec"].items() if key not in _HOLDER_KEYS}
         if holders:
             finalizers.append(_FINALIZER)
-            # The nonce makes every update a change. Otherwise an update could keep the object's version, and an earlier
-            # release that is still under way could then succeed.
+            # The nonce makes every update a change. Otherwise an update could keep the object's resourceVersion, and a
+            # delayed request that gives up the reservation, based on that version, could still succeed.
             spec |= holders[0].fields() | {"nonce": secrets.token_hex(8)}
             spec |= {"second": holders[1].fields()} if holders[1:] else {}
 
@@ -176,7 +178,7 @@ class Reservation:
         return Reservation(self.body | {"metadata": self.body["metadata"] | {"labels": labels}})
 
     def blocks(self, cluster: Cluster) -> NodeBlocks:
-        """Return access to its AddressBlocks, of which none is known yet."""
+        """Return a ``NodeBlocks`` for this reservation's AddressBlocks. It is empty until blocks are read into it."""
         owner = {"apiVersion": API_VERSION, "kind": KIND, "name": self.name, "uid": self.uid}
         return NodeBlocks(cluster, "", "", owner)
 
@@ -215,6 +217,7 @@ class Owner:
     kind: str
     name: str
     ordinal: int | None = None
+    """The pod's number in its StatefulSet. None for the other kinds."""
     uid: str = ""
 
     @property
@@ -234,6 +237,7 @@ class Owner:
 
 def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
     """Return a reservation that is not stored yet, with a random, locally administered MAC."""
+    # The two lowest bits of the first byte mean "locally administered" and "unicast".
     mac = bytes([secrets.randbits(6) << 2 | 0b10]) + secrets.token_bytes(5)
     owner_fields: JsonObject = {"kind": owner.kind, "name": owner.name}
     if owner.ordinal is not None:

@@ -3,10 +3,13 @@
 Such addresses are stored in an AddressReservation (see ``_reservations``). A *lease* is the agent's record of the
 addresses of one device of a claim. To assign stable addresses, the node writes its lease into the reservation as the
 *holder*. It stays the holder until no link has the addresses. The reservation owns an AddressBlock for each address,
-which keeps nodes from assigning that address to others.
+which keeps nodes from assigning that address to others. While a virtual machine migrates, its reservation has two
+holders: first the source, and second the target. A label on the reservation names each holder's node.
 
 A background queue compares the reservations with the node's leases: it gives up those that are no longer used, and
 repairs those that a restore of etcd has changed.
+
+Addresses are integers, see ``ipset``. A *restored* reservation was recreated from a backup's manifest.
 """
 
 from __future__ import annotations
@@ -56,10 +59,12 @@ from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.nodes import NodeState, shutdown_advice
 
 _NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
+"""The API server's answers if the CRD is missing, RBAC denies the request, or the CRD's schema refuses the object."""
 _RECHECK_SECONDS = 5.0
 _WATCH_RETRY_SECONDS = 2.0
 _LONGEST_DELAY = 300.0
 _ENDED_KEPT = 4096
+"""How many released leases are remembered."""
 _LEFTOVERS = "the address reservations of this node"
 """The queue's key for the search for reservations that name this node. All other keys are names of reservations."""
 
@@ -75,15 +80,16 @@ class Choices:
     requested: Mapping[int, int]
     """The addresses that the claim asks for, by IP family."""
     held: IpSet
-    """Those that are in use elsewhere."""
+    """The addresses that a node or a device has from elsewhere. A reservation that has one of them is refused."""
     avoided: IpSet
-    """Further ones that are not chosen as a new address. A reservation that already has one keeps it."""
+    """Further addresses that are never chosen as a new one. A reservation that already has one keeps it."""
 
 
 class StableAddresses:
     """The reservations that this node holds.
 
-    It is thread-safe without a lock: a lease is known before a write names it, and is looked up after each read.
+    It is thread-safe without a lock. A lease is entered in ``_leases`` before it is written into a reservation, and
+    the queue looks at ``_leases`` only after reading the reservation. So it never takes a new holder for an ended one.
     """
 
     def __init__(self, context: Context, cluster: Cluster, known: RecoverAddresses, ip_pools: IpPoolReader) -> None:
@@ -94,9 +100,11 @@ class StableAddresses:
         self._driver = context.driver_name
         self._label = holder_label(context.driver_name, context.node_name)
         self._unrecorded = known.unrecorded
+        """Returns the addresses that pods on this node have although the ledger does not know them."""
 
         answers = {lease.id: lease.assigned for lease in known.leases if lease.assigned}
         self._assigned = {lease: answer for lease, answer in answers.items() if STATE_KEY in answer.state}
+        """The stable addresses that each lease was given, by the lease's ID."""
         names = {lease: answer.state[STATE_KEY] for lease, answer in self._assigned.items()}
         self._leases = dict.fromkeys(lease.id for lease in known.leases if not lease.assigned) | names
         """The name of each lease's reservation, also while it is being assigned.
@@ -121,7 +129,7 @@ class StableAddresses:
             )
             for key in (HOLDER_LABEL, SECOND_LABEL)
         }
-        """By the label that names this node. One selector cannot ask for either of two labels."""
+        """The watches of this node's reservations, as first and as second holder. One selector cannot cover both."""
         self._unstarted = dict(self._informers)
 
         self._leftovers_delay = 1.0
@@ -130,7 +138,9 @@ class StableAddresses:
         self._queue.start(self._closed)
 
     def assign(self, request: AssignAddresses, identity: Identity, pool: Pool, choices: Choices) -> AssignedAddresses:
-        """Hold the reservation, and return its addresses.
+        """Make the request's lease a holder of its reservation, and return the reservation's addresses.
+
+        ``identity`` says which reservation that is. Its ``blank`` is the reservation as it would be newly created.
 
         Raises ``AddressUnavailable`` or another ``DragomanError``.
         """
@@ -154,12 +164,14 @@ class StableAddresses:
             refusal = DeviceError if error.status == HTTPStatus.FORBIDDEN else CrdOutdated
             raise refusal(f"{pool.title} cannot keep addresses: {error}; {advice}") from error
 
+        # A second holder is the target of a migration, which must get exactly the addresses that the source has.
         shared = len(reservation.holders) > 1
         addresses = _in_use(reservation, pool) if shared else self._choose(reservation, pool, choices)
         assigned = pool.configuration(addresses)
         # A virtual machine has a MAC of its own, so its links do not get the reservation's. If a migration's target had
         # the same MAC as its source, it would draw the traffic to its own switch port.
         mac = None if blank.owner.can_migrate else reservation.mac
+        # The ledger keeps the reservation's spec, from which ``_hold_again`` can recreate a lost reservation.
         state = assigned.state | {STATE_KEY: blank.name, SPEC_KEY: blank.body["spec"] | {"mac": reservation.mac}}
         answer = self._assigned[holder.lease] = replace(assigned, mac=mac, shared=shared, state=state)
         return answer
@@ -197,6 +209,7 @@ class StableAddresses:
             for other in reservation.holders
         ]
         if holder not in holders:
+            # The holders of a freshly restored reservation date from the backup.
             if holders and reservation.is_fresh_copy:
                 raise AddressUnavailable(
                     f"{what} of {owner} was restored and is not released yet; check that dragoman controller runs"
@@ -222,6 +235,7 @@ class StableAddresses:
         return held
 
     def _why_held(self, holders: Sequence[Holder]) -> str:
+        """Return the end of the error message: who has the addresses, and what the new pod waits for."""
         users, awaited = f"an earlier pod on node {holders[0].node}", "that node"
         if len(holders) > 1:
             users, awaited = " and ".join(f"pod {user.pod} on node {user.node}" for user in holders), "one of them"
@@ -232,7 +246,10 @@ class StableAddresses:
         return f"{why}; if that node is down, {shutdown_advice(node)}"
 
     def _choose(self, reservation: Reservation, pool: Pool, choices: Choices) -> tuple[int, ...]:
-        """Return the addresses of a reservation that has no other holder, and record them for whereabouts."""
+        """Choose and store the addresses of a reservation that has no other holder.
+
+        If the pool shares its ranges with the IPAM plugin whereabouts, they are also recorded in that plugin's objects.
+        """
 
         def allocate(free: Pool) -> tuple[int, ...]:
             nonlocal reservation
@@ -259,6 +276,7 @@ class StableAddresses:
                 )
             stored = written
 
+        # Only now that the reservation no longer lists them, delete the blocks of addresses that were replaced.
         for block in list(blocks.blocks.values()):
             if block.network.start not in addresses or block.state is State.RETURNING:
                 blocks.give_back(block)
@@ -297,11 +315,13 @@ class StableAddresses:
         if self._closed.is_set():
             return
 
+        # Remove this node's holders whose leases have ended.
         ours = {own.lease: own for own in (reservation.holders if reservation else ()) if own.label == self._label}
         for holder in ours.values():
             if reservation and holder.lease not in self._leases:
                 self._give_up(reservation, holder)
 
+        # Make the reservation name each running lease as a holder again, and list the addresses that its pod has.
         for lease, answer in answers.items():
             if self._assigned.get(lease) is not answer:  # released or assigned again during the read
                 continue
@@ -319,7 +339,8 @@ class StableAddresses:
             self._watch(HOLDER_LABEL)
 
         try:
-            # In this order, because a second holder can become the first meanwhile.
+            # Second holders are listed first. In the other order, one that becomes the first holder between the two
+            # requests would be in neither list.
             second, first = (self._cluster.list(self._informers[key].paths[0]) for key in (SECOND_LABEL, HOLDER_LABEL))
         except DragomanError as error:
             # A 403 is not final: an API server that is starting denies everything.
@@ -336,12 +357,13 @@ class StableAddresses:
 
     def _give_up(self, reservation: Reservation, holder: Holder) -> None:
         """Remove a holder whose lease has ended, once no pod can have the addresses."""
-        # The ledger may have lost a lease whose pod still runs.
-        unknown = holder.lease not in self._ended
-        if self._is_in_a_pod(reservation) or (unknown and has_pod(self._cluster, reservation.namespace, holder)):
+        # A lease that this agent has not released itself may have been lost from the ledger while its pod still runs.
+        may_be_lost = holder.lease not in self._ended
+        if self._is_in_a_pod(reservation) or (may_be_lost and has_pod(self._cluster, reservation.namespace, holder)):
             self._queue.add(reservation.name, after=_RECHECK_SECONDS)
             return
 
+        # A VirtualMachineInstance keeps its addresses only while it runs, so its last holder returns them to the pool.
         ends_with_holder = reservation.owner.kind == MACHINE_INSTANCE and reservation.holders == (holder,)
         current = self._return_addresses(reservation) if ends_with_holder else reservation
         if not (current and current.without(holder).write(self._cluster)):
@@ -352,8 +374,8 @@ class StableAddresses:
 
         The node stays the holder meanwhile, so that it repeats an attempt that was interrupted.
         """
-        # Listed before the write, which conflicts if a lease has taken the reservation since it was read.
-        # So no block that such a lease creates is among these.
+        # List the blocks before the write. The write fails if a new lease has taken the reservation since it was read,
+        # so after a successful write this list cannot contain a block that a new lease has created.
         blocks = self._read_blocks(held)
 
         # The addresses go first. The controller would recreate the block of an address that is still listed.
@@ -383,7 +405,7 @@ class StableAddresses:
 
     def _store_again(self, held: Reservation, addresses: tuple[int, ...]) -> None:
         """Write the addresses that a pod here has back into its reservation."""
-        # The blocks come first, so that an interrupted attempt is repeated.
+        # Create the blocks first. If that is interrupted, the addresses still differ, and the next pass starts again.
         for address in addresses:
             held.blocks(self._cluster).create(ipset.enclosing(address, 1))
         if not held.with_addresses(addresses).write(self._cluster):

@@ -5,6 +5,10 @@ only by compare-and-swap. A node skips the addresses that it finds there, and ad
 gets them. It also writes an OverlappingRangeIPReservation for each, which protects the address from IPPools that
 whereabouts creates later. Our nodes still keep apart from each other by their AddressBlocks, so nothing has to be
 converted when whereabouts is removed.
+
+In this module, ``pool`` is an AddressPool, ``ip_pool`` an IPPool of whereabouts, and a *reservation* an
+OverlappingRangeIPReservation. Addresses are integers that also encode the name of the pool's network (see ``ipset``).
+whereabouts knows no such names, so its objects are compared with *plain* addresses, from which the name is removed.
 """
 
 from __future__ import annotations
@@ -42,7 +46,8 @@ class Whereabouts:
 
     Not thread-safe. Methods raise ``DragomanError``.
 
-    With ``changed``, it watches while the node has entries, and calls that when another ``update`` may be due.
+    If ``changed`` is given, those objects are watched while the node has entries, and ``changed`` is called whenever
+    another ``update`` may be due.
     """
 
     def __init__(
@@ -82,6 +87,7 @@ class Whereabouts:
             taken = reserved.union(*(ip_pool.of_whereabouts() for ip_pool in shared))
             addresses = allocate(pool.without(IpSet.of(ipset.on_network(address, pool.network) for address in taken)))
 
+            # Record the choice in each IPPool, and then reserve it. If another writer was faster, choose again.
             try:
                 if all(self._write(ip_pool, _plain(addresses), ()) for ip_pool in shared):
                     to_avoid = self._reserve(_reservations(pool, shared, _plain(addresses)))
@@ -89,8 +95,10 @@ class Whereabouts:
                         return addresses
                     reserved |= to_avoid
             except _Denied:
+                # The choice cannot be recorded. That is harmless only if whereabouts is no longer in use.
                 self._refuse_beside_whereabouts(pool, shared)
                 return addresses
+            # A growing random pause keeps competing nodes from colliding again.
             time.sleep(self._random.uniform(0, 0.02 * attempt))
         raise DeviceError(f"others changed the IPPool of whereabouts in {_ATTEMPTS} attempts; the kubelet will retry")
 
@@ -102,6 +110,7 @@ class Whereabouts:
             except ApiRefused as error:
                 if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN):
                     raise
+                # Look again after a 403, because the right may still be granted. A 404 means that there is no CRD.
                 self._is_new = error.status == HTTPStatus.FORBIDDEN
             else:
                 self.has_entries |= any(ip_pool.of_node(self._id) for ip_pool in ip_pools)
@@ -113,8 +122,9 @@ class Whereabouts:
     ) -> list[Problem]:
         """Add the entries and reservations that addresses in use lack, and remove the others.
 
-        ``used`` returns the addresses that this node uses on a network. If that can lag, ``confirmed`` returns all
-        that are in use; it is called after the entries were read.
+        ``used`` returns the addresses that this node uses on the named network. A caller whose ``used`` can be out of
+        date also passes ``confirmed``, which returns all addresses that are really in use. It is called after the
+        entries were read, and no entry of those addresses is removed. Returns the problems to report.
         """
         using = []
         for pool in pools:
@@ -122,6 +132,7 @@ class Whereabouts:
                 using.append((pool, own))
         interest = Interest(self._id, tuple(pool for pool, _ in using), frozenset(_plain(used(""))))
 
+        # Skip the repair if the last one had nothing to write, and neither the node nor the watch has seen a change.
         settled = self._settled
         if settled and settled.interest == interest and self._watch and self._watch.shows(settled):
             problems = settled.problems
@@ -147,11 +158,13 @@ class Whereabouts:
 
         ``using`` has each shared pool that the node uses, with the node's addresses from it.
         """
-        # A restore of etcd can bring back a reservation and its entry in a range that the node has left.
+        # A restore of etcd can bring back a reservation and its entry in a range that the node has left. Pinning an
+        # IPPool makes the reader read it although none of the node's pools has its range.
         if self._watch:
             for address in self._watch.reserved() - interest.addresses:
                 self._reader.pin_around(address)
 
+        # Read the IPPools, unpin those without an entry of this node, and add those that have yet to be created.
         if not (using or self.find_entries()):
             return []
         ip_pools = self._list(interest.pools)
@@ -168,6 +181,8 @@ class Whereabouts:
         kept = _plain(confirmed() if confirmed else interest.addresses)
         reserved = self.reservations.prune(kept)
 
+        # Correct each IPPool. ``duplicates`` collects the addresses that whereabouts has assigned too, and
+        # ``unrecorded`` those that the agent is not allowed to record. ``is_settled`` stays true if nothing is written.
         duplicates, unrecorded = set[int](), set[int]()
         has_entries = False
         is_settled = kept == interest.addresses
@@ -175,7 +190,7 @@ class Whereabouts:
             wanted = set[int]().union(*(addresses for pool, addresses in using if ip_pool.is_for(pool)))
             own = ip_pool.of_node(self._id)
             duplicates |= wanted & ip_pool.of_whereabouts()
-            has_entries |= bool(wanted | own & kept)
+            has_entries |= bool(wanted | own & kept)  # entries that are needed, or that exist and stay
             # Add only entries that nobody has. If a repair replaced another node's, two nodes could take turns forever.
             missing = set(filter(ip_pool.lacks, wanted))
             is_settled &= not missing and own <= kept
@@ -185,6 +200,7 @@ class Whereabouts:
                 unrecorded |= missing
         self.has_entries, self._is_new = has_entries, False
 
+        # Create the missing reservations, for the addresses that are recorded as this node's.
         for pool, own in using:
             shared = [ip_pool for ip_pool in ip_pools if ip_pool.is_for(pool)]
             needed = _reservations(pool, shared, own - duplicates - unrecorded)
@@ -200,7 +216,7 @@ class Whereabouts:
         return problems
 
     def _reserve(self, wanted: Iterable[OverlappingReservation]) -> set[int]:
-        """Create the reservations. Returns the addresses to avoid if one of them is reserved for another, else none."""
+        """Create the reservations, up to the first that another holds. Returns the addresses to avoid then, or none."""
         try:
             return next(filter(None, map(self.reservations.take, wanted)), set())
         except ApiRefused as error:
@@ -276,6 +292,7 @@ class Whereabouts:
         if entries == ip_pool.entries:
             return True
 
+        # An IPPool's key for an address is its offset from the start of the range.
         spec = ip_pool.body["spec"] | {"allocations": {str(address - start): entries[address] for address in entries}}
         body = ip_pool.body | {"apiVersion": API_VERSION, "kind": "IPPool", "spec": spec}
         collection = api_path(f"/apis/{API_VERSION}/namespaces", metadata["namespace"], "ippools")
@@ -335,5 +352,5 @@ def _unrecorded(pool: Pool) -> Problem:
 
 
 def _plain(addresses: Iterable[int]) -> set[int]:
-    """Return the addresses numbered on the default network, because an IPPool knows nothing of our networks."""
+    """Return the addresses without their network's name, because an IPPool knows nothing of our networks."""
     return {ipset.on_network(address, "") for address in addresses}

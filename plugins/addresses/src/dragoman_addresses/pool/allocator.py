@@ -2,6 +2,9 @@
 
 A *block* is a small part of a pool that the node has claimed with an AddressBlock object (see ``blocks``). Addresses
 from its blocks are assigned to *leases*, one for each device, without a write to the API server.
+
+Addresses are integers, see ``ipset``. ``block.network`` is a block's range of them, whereas ``pool.network`` is the
+name of the pool's layer 2 network. A block is *wanted* if another node has asked for its free addresses.
 """
 
 from __future__ import annotations
@@ -40,6 +43,7 @@ class NodeAllocator:
         unrecorded: Callable[[], Iterable[str]] = tuple,
     ) -> None:
         self.node = blocks
+        """The node's blocks."""
         self.leases = dict(leases)
         """The addresses of each lease."""
         self._clock = clock
@@ -69,8 +73,10 @@ class NodeAllocator:
         free addresses are returned now. For that it is split: each address in use gets a block of its own first.
         """
         used = self.used(ipset.network_name(block.network.start)).intersection(block.network)
+        # Each ``return`` keeps the block. One that is ``RETURNING`` was given up earlier, so its deletion is repeated.
         if block.state is not State.RETURNING:
             if block.wanted or scarce.within(block.network):
+                # Keep it if it has no free address, or if an address in use cannot get a block of its own.
                 if len(used) == len(block.network) or not all(map(self._hold_alone, used)):
                     return
             elif used or self._clock() - max(map(self._released_at, block.network), default=-math.inf) < idle:
@@ -83,13 +89,15 @@ class NodeAllocator:
     def protect(self) -> list[int]:
         """Create blocks for the leased addresses whose block is gone. Returns those that are in another's block by now.
 
-        The other node is asked to return them, which it does unless it has assigned them too. So call this again.
+        The other node is asked to return them, which it does unless it has assigned them too. The caller must therefore
+        call this again until the result is empty.
         """
         leased = self._leased()
         kept = (block for block in self.node.blocks.values() if block.state is not State.RETURNING)
         uncovered = leased.difference(*(block.network for block in kept))
 
-        # Recorded first, because a request that fails can leave an unverified block which seems to cover the address.
+        # Mark the addresses as contested before any request. A request that fails can leave an unverified block, which
+        # would hide from the next call that the address is uncovered.
         doubtful = sorted(uncovered | leased.intersection(self.contested))
         self.contested = {address: self.contested.get(address, self._clock()) for address in doubtful}
         for address in doubtful:
@@ -136,6 +144,7 @@ class NodeAllocator:
             if address in usable and is_assignable(free[address].uid):
                 return address
 
+        # No block has a free address. Take one that is as large as the number of the pool's addresses in use here.
         size = min(max(sum(number in usable for number in used), FIRST_BLOCK), LARGEST_BLOCK)
         # An address in use is in no block between the deletion of its block and the next ``protect``.
         candidates = usable - IpSet.of(used)

@@ -3,10 +3,15 @@
 A block is a small subnet of a pool from which only one node assigns addresses. The node claims it by creating an
 AddressBlock object.
 
-A block is named after its network, so the API server picks the winner among nodes that want the same one. Blocks of
+A block is named after its subnet, so the API server picks the winner among nodes that want the same one. Blocks of
 different sizes can still overlap. A node therefore lists the neighbouring blocks after creating its own, and uses it
 only if no other node's block overlaps it. Lists are consistent reads: of two competitors, at least the later one sees
 the other. The guarantee does not depend on pools, so it holds while they are edited, deleted and recreated.
+
+The neighbours are the blocks of the same *segment*, an aligned run of 256 addresses that a label on each block names.
+
+Addresses are integers (see ``ipset``), and a variable ``network`` is a subnet as a range of them. The integers also
+encode the name of the pool's layer 2 network, if it has one. That is called a *named network*.
 
 A node's block has no owner reference, because pods can outlive their Node object. The controller frees such blocks.
 """
@@ -30,6 +35,7 @@ from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, Obj
 
 ADDRESS_BLOCKS = ObjectKind(API_VERSION, "AddressBlock", "addressblocks")
 HOLDER_LABEL = "dragoman.dev/holder"
+"""Label that says whose block it is. ``holder_label`` computes the value."""
 SEGMENT_LABEL = "dragoman.dev/segment"
 SHUT_DOWN_LABEL = "dragoman.dev/node-shut-down"
 """Label by which the controller shows that it frees a block as soon as Kubernetes has deleted the pods of its node."""
@@ -113,6 +119,7 @@ class NodeBlocks:
             segment = ipset.enclosing(candidates.nth(self._random.randrange(candidates.size)), SEGMENT)
             free = usable.within(segment) - IpSet(map(network_of, self._segment(segment.start)))
             if not free:
+                # This segment is full. Look up where addresses are left, instead of trying more segments at random.
                 candidates = self._unclaimed(usable - IpSet([segment]))
             elif block := self.create(self._random.choice(_largest(free, min(size, free.size // _SHARE)))):
                 if self.verify(block):
@@ -122,6 +129,7 @@ class NodeBlocks:
 
     def create(self, network: range) -> Block | None:
         """Create an unverified block. Returns None if that very block exists."""
+        # The second label value is for a named network.
         holder = self._holders[bool(ipset.network_name(network.start))]
         metadata = {
             "name": _name(network),
@@ -266,6 +274,7 @@ def network_of(body: JsonObject) -> range:
 
 def _largest(free: IpSet, limit: int) -> list[range]:
     """Return the largest networks in a non-empty set that have at most ``limit`` addresses, or single addresses."""
+    # Start with the largest power of two that does not exceed the limit.
     size = 1 << max(limit.bit_length() - 1, 0)
     while not (networks := list(free.networks(size))):
         size //= 2
@@ -280,5 +289,6 @@ def segment_label(address: int) -> str:
 
 
 def _name(network: range) -> str:
+    """Return a block's object name, such as ``10.0.0.16-28``, followed by its network's name if there is one."""
     name = f"{ipset.ip(network.start).exploded.replace(':', '.')}-{ipset.prefix_length(network)}"
     return f"{name}.{ipset.network_name(network.start)}".removesuffix(".")

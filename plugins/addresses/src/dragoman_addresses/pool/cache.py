@@ -26,7 +26,7 @@ from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, api
 from dragoman_kit.controllers import Informer
 
 ANY_REFUSAL = range(HTTPStatus.BAD_REQUEST, HTTPStatus.INTERNAL_SERVER_ERROR)
-"""What an informer must tolerate if nothing restarts it."""
+"""All 4xx statuses. An informer that nothing restarts must tolerate them, or one refusal would end it for good."""
 _SYNC_TIMEOUT = 10.0
 _REREAD_SECONDS = 600.0
 """How late a node sees the edit of a pool in use if no controller runs."""
@@ -52,7 +52,9 @@ class PoolCache:
         self._block_events: queue.SimpleQueue[tuple[str, JsonObject]] = queue.SimpleQueue()
         self._pools: dict[str, Pool] = {}
         self._read_at: dict[str, float] = {}
+        """When each pool was last read, in monotonic seconds."""
         self._outdated: set[str] = set()
+        """The pools that the next ``keep`` reads again."""
         self._sources: dict[str, list[str]] = {}
         """The pools that could have assigned each address without a lease."""
 
@@ -93,6 +95,7 @@ class PoolCache:
         if stored is None:
             raise DeviceError(f"AddressPool {name} does not exist; create it, or correct addressFrom")
 
+        # ``other_gateways`` is set once the controller has compared this pool with the others. Until then, do it here.
         pool = stored.pool
         if isinstance(pool, Pool) and pool.other_gateways is not None:
             pool = pool.without(IpSet.of(pool.other_gateways))
@@ -122,6 +125,7 @@ class PoolCache:
         ``in_use`` names the pools of leases. ``unrecorded`` are the addresses that pods have without a lease.
         """
         blocks = self._blocks.blocks.copy().values()
+        # A block's ``shared_pool`` names a pool that shares the block's addresses with the IPAM plugin whereabouts.
         names = {*in_use, *self._sources_of(unrecorded), *(block.shared_pool for block in blocks if block.shared_pool)}
 
         overdue = time.monotonic() - _REREAD_SECONDS

@@ -4,8 +4,10 @@ An ordinary device gets addresses from the node's *blocks*, the small parts of a
 (``NodeAllocator``). One that must keep them beyond its pod gets those of a reservation (``StableAddresses``). Either
 way, the agent records them as the device's *lease*. A *guest* is a KubeVirt virtual machine.
 
-A background thread returns idle blocks, recreates lost ones, and keeps the node's records up to date in the IPAM plugin
-whereabouts, if a pool shares its ranges with that.
+A background thread returns idle blocks and recreates lost ones. If a pool shares its ranges with the IPAM plugin
+whereabouts, the thread also keeps the node's *entries* in whereabouts' list of used addresses up to date.
+
+An address is *contested* if a pod here has it, but its block was lost and another node or a reservation has claimed it.
 """
 
 from __future__ import annotations
@@ -55,6 +57,7 @@ from dragoman_kit.wording import some
 _PAUSE = 1.0
 """Least seconds between two maintenance passes."""
 _RECHECK = 10.0
+"""Most seconds between two maintenance passes while there is a problem or a contested address."""
 _CONTEST_SECONDS = 15.0
 """How long another node may take to return an address that is in use here, before that is reported."""
 _SHUTDOWN_WAIT = 27.0
@@ -125,6 +128,7 @@ class _Session:
         leases = {lease: addresses_of(answer) for lease, answer in answers.items() if STATE_KEY not in answer.state}
 
         self.idle = idle
+        """For how many seconds the node keeps an unused block."""
         self._context = context
         self._logger = context.logger
         self._cluster = cluster
@@ -132,6 +136,7 @@ class _Session:
         self._sources = {lease.id: lease.source for lease in known.leases if lease.id in leases}
         """The pool of each lease."""
         self._unrecorded = known.unrecorded
+        """Returns the addresses that pods on this node have although the ledger does not know them."""
 
         ip_pools = IpPoolReader(cluster, container_id(context.driver_name, context.node_name))
         self._stable = StableAddresses(context, cluster, known, ip_pools)
@@ -146,6 +151,7 @@ class _Session:
         self._closed = threading.Event()
         self._waiters = Waiters(self._closed)
         self._wakeup = threading.Event()
+        """Set to make the background thread run a maintenance pass."""
 
         self._blocks = NodeBlocks(cluster, context.node_name, context.driver_name)
         self._allocator = NodeAllocator(self._blocks, leases, time.monotonic, known.unrecorded)
@@ -159,6 +165,7 @@ class _Session:
         threading.Thread(target=self._run, name="dragoman address blocks", daemon=True).start()
 
     def assign(self, request: AssignAddresses, timeout: float) -> AssignedAddresses:
+        """Assign a device's addresses. For a guest, also queue a check that warns if it may not keep them."""
         # An error in this lookup must fail the claim: a guest taken for an ordinary pod would lose its addresses.
         guest = GuestLink.find(self._context, self._cluster, self._pods, request)
         assigned = self._wait_for_addresses(request, guest, timeout)
@@ -170,6 +177,7 @@ class _Session:
         self, request: AssignAddresses, guest: GuestLink | None, timeout: float
     ) -> AssignedAddresses:
         """Try to assign for ``timeout`` seconds, or longer if a node that is shut down has suitable addresses."""
+        # Both lookups ask the API server, so they run only when needed, and once for all attempts.
         identity = functools.cache(lambda: identify(self._cluster, self._pods, request, self._driver))
         all_pools = functools.cache(self._cache.all_pools)
         attempt = functools.partial(self._assign, request, identity, guest, all_pools)
@@ -206,6 +214,7 @@ class _Session:
         except Exhausted as error:
             # The controller asks nodes for their free addresses once it has marked the pool as low. It does not while
             # it is down, or if whereabouts has most of the addresses. Then this node asks.
+            # ``other_gateways`` is None until the controller has accepted the pool's present spec.
             controller_asks = pool.low and pool.other_gateways is not None
             if not controller_asks and self._asking.acquire(blocking=False):
                 try:
@@ -218,6 +227,8 @@ class _Session:
         self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None], guest: GuestLink | None
     ) -> AssignedAddresses:
         """Assign from the device's reservation if it has a lasting identity, and otherwise from the node's blocks."""
+        # ``held`` are the addresses that nodes and devices have from elsewhere. ``routers`` are gateways, which are
+        # assigned only to a claim that asks for them.
         held, routers = _known.held(request, pool), _known.routers(request, pool)
         wanted = requested(request, pool, held)
         routers -= IpSet.of(wanted.values())
@@ -241,7 +252,11 @@ class _Session:
     def _lasting_identity(
         self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None], guest: GuestLink | None
     ) -> Identity | None:
-        """Return the reservation in which the device keeps its addresses, or None if it gets ordinary ones."""
+        """Return what identifies the reservation that keeps the device's addresses, or None if it gets ordinary ones.
+
+        An IPAMClaim is an object that a pod names in order to keep its addresses. ``identity`` looks up the pod's
+        StatefulSet or claim, for a pool with stable addresses.
+        """
         # A guest keeps the reservation that it runs with. An IPAMClaim that it has gained counts from its next start.
         if guest and guest.is_reserved():
             return guest.identity()
@@ -270,7 +285,8 @@ class _Session:
         self._allocator.release(lease)
         self._stable.release(lease)
         if source := self._sources.pop(lease, None):
-            self._cache.outdate(source)  # If it is low by now, the address is returned at once.
+            # Have the pool read again: if it is running low by now, the address is returned without the idle time.
+            self._cache.outdate(source)
         if source or self._blocks.blocks or self._whereabouts.has_entries:
             self._wakeup.set()
 
@@ -285,6 +301,7 @@ class _Session:
             self._report_problems(())
 
     def _run(self) -> None:
+        """Run maintenance passes until the session is closed. This is the background thread."""
         self._wait_for_work()
         backoff = _PAUSE
         while not self._closed.is_set():
@@ -303,7 +320,8 @@ class _Session:
 
     def _next_pass(self) -> float:
         """Return the seconds until the next maintenance pass, unless something wakes the thread."""
-        # Nothing announces that another node has returned a block, or that a missing right was granted.
+        # Poll, because nothing announces that another node has returned a block, or that a missing right was granted.
+        # While an address is contested but not yet overdue, only the minimum pause separates the passes.
         if len(self._allocator.contested) > len(self._not_returned()):
             return 0.0
         return min(self.idle / 2, _RECHECK) if self._problems or self._allocator.contested else self.idle / 2
@@ -328,6 +346,7 @@ class _Session:
                 # A 403 is not final: an API server that is starting denies everything.
                 if not (isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND):
                     continue
+            # The node has nothing, or the CRD is not installed. Only an assignment can change that.
             self._wakeup.wait()
 
     def _maintain(self) -> None:
@@ -337,11 +356,13 @@ class _Session:
                 return
             self._cache.refresh()
             self._cache.reread_unwatched()
-            known = set(self._allocator.contested)
-            for address in set(self._allocator.protect()) - known:
+            # ``protect`` recreates the lost blocks of leased addresses, and returns the addresses that are contested.
+            already_contested = set(self._allocator.contested)
+            for address in set(self._allocator.protect()) - already_contested:
                 self._logger.warning("address %s is in use here, but in another's block", ipset.label(address))
             blocks = list(self._blocks.blocks.values())
 
+        # Reread the pools in use, to learn which are running low. Their free addresses are returned at once.
         self._cache.keep(self._sources.copy().values(), tuple(self._unrecorded()))
         scarce = self._cache.scarce
         for block in blocks:
@@ -354,6 +375,7 @@ class _Session:
                 self._update_problems()
 
     def _update_problems(self) -> None:
+        """Repair the node's entries in whereabouts, report all problems, and log the new ones."""
         problems = self._whereabouts.update(self._cache.shared, self._allocator.used)
         if addresses := self._not_returned():
             problems = [_contested(addresses), *problems]

@@ -1,6 +1,10 @@
 """Loads the policies, pods, claims and other objects from which ``dragoman policy check`` decides a connection.
 
 They come from a cluster or from files. ``for_bundle`` collects the same objects for the support bundle.
+
+A policy names a *network* either as ``namespace/name`` of a Multus definition, or by a DeviceClass. It selects its
+peers with a *query*. The controller publishes their addresses in PeerSet objects, of which one query can have several,
+its *shards*.
 """
 
 from __future__ import annotations
@@ -35,6 +39,7 @@ class Objects:
     source: str
     """Where the objects are from, for messages: "the cluster" or "the dump"."""
     topology: Topology = field(default_factory=Topology)
+    """The index of the pods' links and addresses."""
     policies: list[_policy.Policy] = field(default_factory=list)
     pods: dict[str, str] = field(default_factory=dict)
     """Every pod by ``namespace/name``, with the reason to show in case it has no extra link."""
@@ -90,6 +95,7 @@ class Objects:
         return Answer.joined(shard.answer for shard in shards) if is_complete else Answer()
 
     def _why_no_endpoint(self, body: JsonObject, pod: _pods.PodInfo | None) -> str:
+        """Return the end of the sentence "pod NAME ...", for the case that the pod turns out to have no extra link."""
         phase = (body.get("status") or {}).get("phase")
         if phase in ("Succeeded", "Failed"):
             return "has ended"
@@ -154,8 +160,10 @@ def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> 
 def _add_networks(reader: CompactReader, objects: Objects, namespaces: Collection[str]) -> None:
     """Add the classes and definitions. No verdict depends on them, so a user who may not list them still gets one."""
     named = {network.rpartition("/")[0] for policy in objects.policies for network in policy.networks} - {""}
+    # ``named`` are the namespaces of the definitions that policies name.
 
     def add(kind: ObjectKind, covered: Iterable[str], namespace: str = "") -> bool:
+        """List a kind, and note the namespaces ``covered`` as complete. Return whether the user may list it."""
         if (bodies := reader.list(kind, namespace)) is not None:
             objects.networks_listed.update(covered)
             for body in bodies:
@@ -163,6 +171,7 @@ def _add_networks(reader: CompactReader, objects: Objects, namespaces: Collectio
         return bodies is not None
 
     add(kinds.DEVICE_CLASSES, [""])
+    # A user who may not list the definitions of all namespaces may still list those of the pods in question.
     if named and not add(kinds.NETWORK_DEFINITIONS, named):
         for namespace in named.intersection(namespaces):
             add(kinds.NETWORK_DEFINITIONS, [namespace], namespace)

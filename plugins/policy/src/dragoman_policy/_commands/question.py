@@ -2,6 +2,9 @@
 
 A pod can have several links and addresses, and a port's name several numbers. So one question can stand for several
 *flows*, each of which gets a verdict and a row in the output.
+
+An *endpoint* is one link of a pod. An *end* is one address of such a link, or of a host that is no pod. ``home`` is the
+namespace of the pods and networks for which the user names none.
 """
 
 from __future__ import annotations
@@ -93,6 +96,7 @@ def _target(text: str, hint: str) -> _Target:
 
     *namespace, name = text.split("/")
     namespace = namespace[1:] if namespace and namespace[0] in ("pod", "pods", "po") else namespace
+    # Each function of ``rules`` returns an error text, which is empty for a valid name.
     is_pod = len(namespace) < 2 and not any([*map(rules.dns_label, namespace), rules.dns_subdomain(name)])
     # Three or more numbers with dots are a valid pod name, but far more likely a mistyped address.
     if not is_pod or re.fullmatch(r"\d+(\.\d+){2,}", name):
@@ -107,6 +111,7 @@ def _port(text: str) -> _Port:
 
     protocols = get_args(_spec.Protocol)
     port, slash, protocol = text.partition("/")
+    # The protocol may also come first, as in ``udp/53``.
     if port.upper() in protocols and protocol.upper() not in (*protocols, ""):
         port, protocol = protocol, port
     if slash and protocol.upper() not in protocols:
@@ -125,6 +130,7 @@ def _networks(name: str | None, home: str) -> frozenset[str] | None:
     """Return the networks that ``--network`` can mean, or None without that option."""
     if not name:
         return None
+    # A name without a namespace can be a Multus definition in ``home``, or a DeviceClass.
     return frozenset([name] if "/" in name else [f"{home}/{name}", class_network(name)])
 
 
@@ -140,6 +146,7 @@ def _ends(objects: Objects, target: _Target, home: str, networks: frozenset[str]
     # The members of a bond have no traffic of their own.
     endpoints = [link for link in objects.topology.of_pod(key) if not (link.device and link.device.bond)]
     if not endpoints:
+        # ``objects.pods`` has the reason why a pod has no link.
         raise DragomanError(f"pod {key} {objects.pods[key]}")
 
     chosen = [link for link in endpoints if networks is None or link.networks & networks]
@@ -186,7 +193,8 @@ def _pairs(
     if not pairs:
         raise DragomanError(f"{names} have no IP family in common")
 
-    # If two of the sender's links have the destination's subnet, the kernel chooses, whatever their networks are.
+    # If two of the sender's links have the destination's subnet, the kernel chooses, whatever their networks are. So a
+    # link on another network is checked too if it has that subnet.
     reached = {destination.address for source, destination in pairs if source.shared_networks(destination)}
     connected = [
         (source, destination)

@@ -4,6 +4,10 @@ The sender's egress and the receiver's ingress must both allow it. Each side is 
 nodes compile, each a combination of a rule's peers and ports. A grant selects its peers with a *query*, whose *answer*
 is the addresses that the controller publishes in PeerSets. A ``Verdict`` also has the rules that match or miss, and
 *doubts*: reasons why real traffic may not follow it.
+
+``Objects`` is what the command has read from the cluster or from files. A link is *isolated* in a direction if a policy
+selects it for that direction; only then is anything dropped. ``near`` is the end whose rules are being judged, and
+``far`` the other end.
 """
 
 from __future__ import annotations
@@ -93,6 +97,7 @@ class Side:
     doubts: Sequence[str] = ()
     """Why real traffic may fare differently. They are shown as warnings."""
     notes: Sequence[str] = ()
+    """Caveats that are too unlikely to count as doubts."""
 
     @property
     def allows(self) -> bool:
@@ -145,6 +150,7 @@ def _missing_route(objects: Objects, near: End, far: End, word: str) -> Iterator
     link = objects.links.get((near.endpoint.pod.uid, near.endpoint.interface)) if near.endpoint else None
     if near.endpoint is None or link is None or link.learns_routes or not (near.address and far.address):
         return
+    # An IPv6 link with an autoconfigured address gets routes from routers, and a link-local address needs no route.
     hears_routers = far.version == 6 and near.endpoint.device and near.endpoint.device.autoconfigured
     if hears_routers or unreported.is_link_local(far.address):
         return
@@ -169,6 +175,8 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
     grants = grants_of(policies, endpoint.pod)[direction]
     matched = flow.admitted_by(grants, direction, objects.topology.answer)
 
+    # A denial needs an explanation for each rule, and is doubtful if the flow could pass all the same. An allowed flow
+    # is doubtful if the sender may use a source address that the receiver's rules do not know.
     misses: list[Miss] = []
     notes: list[str] = []
     if not matched:
@@ -184,6 +192,8 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
                 doubts.append(caveat.text)
             else:
                 notes.append(caveat.text)
+
+    # If nothing else is in doubt, check that the controller has published the same peers as were computed here.
     if endpoint.device and not doubts:
         doubts += _unpublished(objects, flow, direction, grants, policies, is_allowed=bool(matched))
 
@@ -213,11 +223,13 @@ def _unknown_holder(objects: Objects, address: str) -> Iterator[str]:
 def _other_sources(flow: Flow, matched: Sequence[Grant]) -> Iterator[unreported.Caveat]:
     """Yield caveats about the sender's other addresses: its kernel may prefer one that the rules do not know."""
     sender, receiver = flow.source.endpoint, flow.destination.endpoint
+    # The source address does not matter if a matching grant has neither selectors nor ipBlocks, and so allows anyone.
     if sender is None or receiver is None or any(not (grant.peers or grant.blocks) for grant in matched):
         return
     if flow.destination.version == 6:
         yield from unreported.of_sender(sender)
-    elif not any(":" in address for address in sender.addresses):  # then no row is about IPv6
+    elif not any(":" in address for address in sender.addresses):
+        # The sender reports no IPv6 address, so the output has no IPv6 flow that would show these caveats.
         yield from (caveat for caveat in unreported.of_sender(sender) if caveat.is_likely)
 
 
@@ -238,6 +250,7 @@ def _ignored_exclusion(objects: Objects, flow: Flow, direction: Direction, grant
 def _misses(objects: Objects, policy: Policy, direction: Direction, flow: Flow, far: End) -> Iterator[Miss]:
     """Yield why each rule of a policy does not allow the flow, and then the policy's mistakes that may be to blame."""
     for rule in policy.rules[direction]:
+        # These grants ignore the rule's ports. If they allow the flow, the peer is right and only the port is wrong.
         grants = list(peer_grants(policy, rule))
         if flow.admitted_by(grants, direction, objects.topology.answer):
             yield Miss(policy.name, rule.index, reasons.ports(rule, flow.destination.endpoint))
@@ -316,6 +329,7 @@ def _unpublished(
 
 
 def _notes(objects: Objects, flow: Flow, *, is_allowed: bool) -> Iterator[str]:
+    """Yield the notes on the flow as a whole: mistakes in the policies of its pods, and what the verdict assumes."""
     for end in flow[:2]:
         if end.endpoint:
             yield from _mistakes(objects, end.endpoint.pod, is_allowed=is_allowed)

@@ -39,7 +39,7 @@ _REPORT_SECONDS: Final = 1.0
 _CRD_SECONDS: Final = 10.0
 """The time between writes while the PeerSet CRD is outdated.
 
-The controller may not watch CRDs, so only another write shows that it was replaced.
+The controller has no right to watch CRDs, so only another write shows that the CRD was replaced.
 """
 
 
@@ -73,9 +73,12 @@ class _Reconciler:
         self._reports = Reports(cluster, context)
 
         self._sets = WorkQueue(self._reconcile_set, logger, workers=4)
+        """The ids of the queries whose PeerSets must be written."""
         self._checks = WorkQueue(self._check_policy, logger, workers=2)
+        """The policies to check for problems, as ``namespace/name``."""
 
         self._by_peers = Index[str, Policy](lambda _, policy: queries_of(policy))
+        """The policies, by the ids of their queries."""
         self._by_network = Index[str, Policy](lambda _, policy: policy.networks)
         self._shards = Index[str, Shard](lambda _, shard: [shard.query])
         self._served = Index[str, frozenset[str]](lambda _, networks: networks)
@@ -84,6 +87,7 @@ class _Reconciler:
         self._shards.listeners.append(self._enqueue_set)
         self._served.listeners.append(self._network_changed)
 
+        # The watches. ``_stored`` has the PeerSets, and ``_inputs`` all from which answers and findings are computed.
         informer: Callable[..., Informer[Any]] = partial(
             Informer,
             cluster,
@@ -157,6 +161,7 @@ class _Reconciler:
             self._topology.watch(id_, query)
             answer = self._topology.answer(query) if query else None
 
+        # ``is_whole`` is false if the installed CRD could not store all of the answer.
         is_whole = self._peer_sets.write(id_, answer, {shard.index: shard.answer for shard in self._shards.get(id_)})
         if is_whole and id_ not in self._incomplete:
             return

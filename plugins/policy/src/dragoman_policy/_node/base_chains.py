@@ -8,7 +8,11 @@ A packet passes three kinds of chain:
 3. The policies' chains, which ``ruleset`` compiles, accept what a rule allows.
 
 Besides, ``output`` drops packets with a forged source, and a table of the family ``arp`` keeps each link from answering
-for the addresses of another. Labels and chain names are stored in running pods, so they must not change.
+for the addresses of another. A rule's first argument is its *label*. Labels and chain names are stored in running pods,
+so they must not change.
+
+Who has opened a connection comes from conntrack (``ct``): ``original`` packets go from the client to the server, and
+``reply`` packets back. ``th`` is nft's word for the transport header.
 """
 
 from __future__ import annotations
@@ -110,6 +114,7 @@ def _label_earlier_connections(way: _Way) -> Iterator[NftRule]:
     no_syn = match({"&": [header("tcp", "flags"), {"|": ["syn", "ack"]}]}, "syn", "!=")
     yield rule("missed handshake", is_first, _is("TCP"), no_syn, label)
 
+    # A packet from a server's port to an ephemeral one, as clients use, is probably a reply.
     like_a_reply = (
         match(header("th", "sport"), FIRST_EPHEMERAL_PORT, "<"),
         match(header("th", "dport"), FIRST_EPHEMERAL_PORT, ">="),
@@ -174,6 +179,7 @@ def _judge(way: _Way, policies: Ruleset) -> Iterator[NftRule]:
     to_a_server = match(header("th", "dport"), FIRST_EPHEMERAL_PORT, "<")
     yield rule("stream of its own", reply, _is("UDP"), to_a_server, _go("goto", backwards(way.direction)))
 
+    # Drop what the policies' chains have not accepted: replies, and then all other packets if this way is isolated.
     yield isolated(way.opposite, reply)
     if way.direction in policies.grants:  # also for a packet that belongs to no connection
         yield isolated(way.direction)
@@ -209,6 +215,7 @@ def _answer_arp(addresses: Addresses) -> Iterator[NftRule]:
     Otherwise a neighbour may send an open link's packets to the filtered one, which drops them.
     """
     own = [address for address in addresses.own if address.version == 4]
+    # Drop a request that arrives on this link for another link's address, or on another link for this link's address.
     for label, operator, targets in (
         ("another link's address", "==", list(addresses.others)),
         ("on another link", "!=", own),

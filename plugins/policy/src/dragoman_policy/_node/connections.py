@@ -2,8 +2,8 @@
 
 A link's nftables rules judge a connection as ingress or as egress by the direction that conntrack has for it. But the
 kernel starts to track a pod's connections only when the pod gets its first rules. It then *picks up* each connection
-that is already open, and takes whoever sends the next packet for the client. So this module reads the true direction
-from the pod's sockets, and writes it into conntrack.
+that is already open, and assumes that whoever sends the next packet is the client. So this module reads the true
+direction from the pod's sockets, and writes it into conntrack.
 
 Not every connection has a socket that shows its direction. The rules cover the rest: they put the conntrack label
 "unknown direction" on an entry whose first packet does not look like the start of a connection, and check such an entry
@@ -51,7 +51,8 @@ class Connections:
         The kernel starts tracking a moment before the rules apply. An entry that it picks up in that moment misses the
         label "unknown direction". Such an entry is deleted, so that the next packet creates it again under the rules.
         """
-        # The empty set remains if conntrack cannot be read, because ``_conntrack`` suppresses that error.
+        # Track the connections that sockets show. Then note all entries, to recognize those that appear during the
+        # load. ``before`` stays empty if conntrack cannot be read, because ``_conntrack`` suppresses that error.
         ports, before = self.track_open(), set[Entry]()
         with self._conntrack() as conntrack:
             before = set(conntrack.entries())
@@ -66,13 +67,16 @@ class Connections:
                 # An entry with the label has already passed the rules. One with NAT would lose its translation.
                 if is_picked_up and not (entry.has_unknown_direction or entry.is_translated):
                     conntrack.delete(entry.original)
+
+        # A connection whose entry was just deleted, or that is new, gets an entry in the direction its socket shows.
         self.track_open()
 
     def forget_forbidden_exchanges(self, is_forbidden: Callable[[Flow], bool]) -> None:
         """Delete the entries of forbidden UDP exchanges that the other end could just as well have opened.
 
-        That is so if the direction is unknown, or if both ends use the same port. The other end may be allowed to open
-        the exchange. But while the entry exists, its packets are dropped as replies, and each keeps the entry alive.
+        That is so if the direction is unknown, or if both ends use the same port. The rules may allow the other end to
+        open the exchange. But while the entry exists, that end's packets count as replies and are dropped, and each
+        dropped packet keeps the entry from expiring.
         """
         with self._conntrack() as conntrack:
             for entry in conntrack.udp_entries():
@@ -106,6 +110,7 @@ def _track(conntrack: Conntrack, connection: Connection) -> None:
     flow = connection.flow
     for _ in range(_ATTEMPTS):
         entry = conntrack.get(flow)
+        # An existing entry is replaced only if it may be wrong, and the socket shows the direction for certain.
         if entry and not (connection.is_certain and _is_doubtful(entry, flow)):
             return
         with contextlib.suppress(FileExistsError, FileNotFoundError):

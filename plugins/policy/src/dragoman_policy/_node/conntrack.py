@@ -107,6 +107,7 @@ class Conntrack:
             pack(_TIMEOUT, _TIMEOUT_SECONDS[original.protocol].to_bytes(4)),
         ]
         if original.protocol == socket.IPPROTO_TCP:
+            # Each value is the flags, and the mask of the flags to set.
             flags = (pack(key, bytes([_BE_LIBERAL, _BE_LIBERAL])) for key in (_TCP_FLAGS_ORIGINAL, _TCP_FLAGS_REPLY))
             attributes.append(nested(_PROTOINFO, nested(_TCP, pack(_TCP_STATE, bytes([_TCP_ESTABLISHED])), *flags)))
 
@@ -163,6 +164,7 @@ def _entry(attributes: dict[int, bytes]) -> Entry:
 
 def _flow(attributes: dict[int, bytes], direction: int) -> Flow:
     addresses, ports = (descend(attributes, direction, key) for key in (_ADDRESSES, _PORTS))
+    # In both IP versions, the source address has the lower attribute type.
     source, destination = (ip_address(addresses[key]) for key in sorted(addresses))
     source_port, destination_port = (int.from_bytes(ports[key]) for key in (_SOURCE_PORT, _DESTINATION_PORT))
     return Flow(ports[_PROTOCOL][0], source, source_port, destination, destination_port)

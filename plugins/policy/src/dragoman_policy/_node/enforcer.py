@@ -6,6 +6,10 @@ links, for compiling a namespace's policies, and for chores such as storing the 
 
 A policy selects its peers by labels, which is a *query*. The controller publishes the addresses of those pods, the
 query's *answer*, in PeerSet objects.
+
+An *attachment* is the agent's description of a link in a pod, and a ``Link`` is this plugin's state for it. A link's
+*note* is a file that keeps its pod's data, and whether it has rules, across restarts. *Damage* is a change of the rules
+that somebody else has made.
 """
 
 from __future__ import annotations
@@ -29,6 +33,7 @@ from dragoman_policy._pods import PodInfo, read_pod
 from dragoman_policy._settings import PolicySettings
 
 _BATCH_SECONDS: Final = 0.02
+"""How long an update is delayed, so that a burst of changes causes only one."""
 _HOUSEKEEPING_SECONDS: Final = 5.0
 _COMPILE_SECONDS: Final = 1.0
 """How long a hook waits for the policies to be compiled. After that, the agent repeats the hook."""
@@ -51,7 +56,7 @@ class Enforcer:
         self._detached: dict[str, PodInfo | None] = {}
         """The pod of each link that has left since the last sweep, by link id. A lost link returns under its id."""
         self._started: set[object] = set()
-        """What ``_is_first`` has been called with."""
+        """A key for each one-time step that has been taken, such as the start of a watch. See ``_is_first``."""
 
         self.policies = Policies(context, self._policies_changed, required=settings.required)
         self._peers = Peers(context, lambda query: self._enqueue(lambda link: query in link.queries))
@@ -128,6 +133,7 @@ class Enforcer:
             return ""
         with link.filter.lock, contextlib.suppress(FileNotFoundError):
             try:
+                # ``check`` records any damage in ``link.filter``, and returns whether the addresses have changed.
                 if link.check():
                     self._updates.add(attachment.id)
             except DeviceError as error:
@@ -136,7 +142,7 @@ class Enforcer:
         return ""
 
     def release(self, attachment: Attachment, namespace: Netns | None) -> None:
-        """Remove a link's rules. Raises ``DeviceError``."""
+        """Remove a link's rules. ``namespace`` is the pod's network namespace, if any. Raises ``DeviceError``."""
         with self._lock:
             link = self._links.pop(attachment.id, None) or self._new_link(attachment)
             self._detached[attachment.id] = link.note.pod
@@ -177,11 +183,13 @@ class Enforcer:
             link = self._links[attachment.id] = link or self._new_link(attachment, entering=entering)
             link.attachment = attachment
 
+        # An update is queued only for a verified link, because an entering link is reconciled by its hook.
         if needs_update and not entering:
             self._updates.add(attachment.id)
         return link
 
     def _new_link(self, attachment: Attachment, *, entering: bool = False) -> Link:
+        """Create a ``Link`` from its stored note. One that returns to its pod gets the pod data it had when it left."""
         note = self._notes.read(attachment.id)
         if pod := self._detached.pop(attachment.id, None):
             note = Note(pod=pod)
@@ -197,7 +205,8 @@ class Enforcer:
         """Reconcile a link in the background."""
         if link := self._links.get(link_id):
             self.policies.wait()
-            self._compile(link.attachment.pod.namespace)  # without the lock, for which hooks wait
+            # Compile before taking the link's lock, because hooks wait for that lock.
+            self._compile(link.attachment.pod.namespace)
             with link.filter.lock, contextlib.suppress(FileNotFoundError):
                 if self._links.get(link_id) is link and not self._stopped.is_set():
                     self._reconcile(link, LinkState.IN_USE)
@@ -215,13 +224,15 @@ class Enforcer:
 
     def _facts(self, link: Link) -> Facts:
         """Return the policies and the pod from which a link's rules are compiled."""
-        # Read the state before the list. Otherwise a list from disk could count as live, if the watch answers between.
+        # The policies are live if they come from the watch, and stored if they come from the copy on disk. Read that
+        # state before the list. Otherwise a list from disk could count as live, if the watch answers in between.
         state = ListState.LIVE if self.policies.is_live else ListState.STORED
         if (policies := self.policies.of(link.attachment.pod.namespace)) is None:
             policies, state = [], ListState.MISSING
         elif lacks_class(link.attachment.record, policies):
             state = ListState.CLASS_UNKNOWN
 
+        # Without a policy the pod does not matter, so its watch is not started.
         pod, pod_state = self._pod(link) if policies else (None, PodState.LIVE)
         return Facts(policies=policies, policies_state=state, pod=pod, pod_state=pod_state)
 
@@ -260,10 +271,12 @@ class Enforcer:
         self._enqueue(lambda link: new is not None and new.uid == link.attachment.pod.uid)
 
     def _follow_peers(self) -> None:
+        """Watch the PeerSets of exactly the queries that some link needs."""
         self._peers.follow({query for link in self._all() for query in link.queries})
 
     def _keep_house(self) -> None:
         """Do the periodic work: notice the first list of policies, probe the kernel once, and report problems."""
+        # Repeat more often until the first list of policies has arrived.
         self._chores.add(self._keep_house, after=_HOUSEKEEPING_SECONDS if self.policies.is_current else 0.25)
 
         # The watch's first list causes no event for a stored policy that is gone, and none at all if the list is empty.

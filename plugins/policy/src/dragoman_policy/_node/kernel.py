@@ -57,6 +57,7 @@ _VALID_SECONDS: Final = 5.0
 _FIX: Final = "load its module and restart the agent, or use another kernel"
 _ACCEPT: Final = "to do without it, add {} to pluginConfigs.policy.acceptMissing"
 _IPV4, _IPV6, _OTHER = map(ip_address, ("192.0.2.1", "2001:db8::1", "192.0.2.2"))
+"""Sample addresses for probes, from the ranges that are reserved for documentation."""
 
 
 class KernelSupport:
@@ -91,7 +92,10 @@ class KernelSupport:
             yield Problem(reason="KernelOptionMissing", message=_describe(option), advice=advice)
 
     def check_takeover(self, pods: Collection[Netns]) -> None:
-        """Raise ``DeviceError`` unless this agent can load every kind of rule that is in force in these pods."""
+        """Raise ``DeviceError`` unless this agent can load every kind of rule that is in force in these pods.
+
+        A new agent calls this before it takes over from the running one, so that an upgrade costs no protection.
+        """
         if next(_tables_in_force(pods), None) is None:
             return
 
@@ -100,6 +104,7 @@ class KernelSupport:
         except DeviceError as error:
             raise DeviceError(f"it cannot load the rules that running pods have: {error}") from error
 
+        # Refuse only for a missing option that the settings do not accept, and that a running pod's rules really use.
         if not (at_risk := (self.missing & _USED_BY_RULES) - self._accepted):
             return
         for options in _tables_in_force(pods):
@@ -122,6 +127,7 @@ class KernelSupport:
 
     def _missing_for_rules(self) -> Iterator[KernelOption]:
         """Yield the options that rules cannot use. Raises ``Unsupported`` if not even the essential rules load."""
+        # If the sample loads with all its rules, no option is missing.
         with contextlib.suppress(Unsupported):
             self._load_sample(without=frozenset())
             return
@@ -143,7 +149,7 @@ class KernelSupport:
         return ""
 
     def _load_sample(self, without: Set[KernelOption]) -> None:
-        """Load a policy that has every kind of condition."""
+        """Load a policy with every kind of condition, leaving out the rules that need the options ``without``."""
         peers = PodQuery(networks=frozenset(), port=PortName("sample", "TCP"))
         blocks = {version: Ranges(type_, ((1, 9),)) for version, type_ in ADDRESS_TYPES.items()}
         ports = Ranges(PORT_TYPE, ((1, 9),))

@@ -5,6 +5,9 @@ to do. If it loads rules, it also corrects the pod's tracked connections.
 
 A policy selects its peers by labels, which is a *query*. The controller publishes the query's *answer* in PeerSet
 objects: the addresses of those pods, called its *members*. New rules wait a while for their answers, see ``rollout``.
+
+Three sets of rules occur here. The *installed* rules are those in the kernel. The *wanted* rules follow from the
+present policies. The *applied* rules are the newest that have stopped waiting, and are the ones that get loaded.
 """
 
 from __future__ import annotations
@@ -107,7 +110,10 @@ class Link:
         """The table with which the tracked connections were last compared."""
 
     def reconcile(self, facts: Facts, where: LinkState) -> float | None:
-        """Bring the rules up to date. Return the seconds after which to call again."""
+        """Bring the rules up to date. Return the seconds after which to call again, or None if there is no need.
+
+        ``where`` says whether the link is just entering its pod, or is already in use.
+        """
         installed = None
         try:
             installed = self.filter.read(self.attachment.netns)
@@ -126,7 +132,10 @@ class Link:
         return delay
 
     def check(self) -> bool:
-        """Look for damage, and return whether the pod's addresses differ from those in the rules."""
+        """Return whether the pod's addresses differ from those in the rules.
+
+        It also reads the installed rules, by which ``filter.damage`` records if somebody else has changed them.
+        """
         if self._compiled_for:
             self.filter.read(self.attachment.netns)
         return self._addresses is not None and self._addresses != read_addresses(self.attachment)
@@ -142,7 +151,7 @@ class Link:
             self._compiled_for = inputs
 
     def _table(self, installed: Content) -> TableState:
-        """Compare the installed rules with the wanted ones."""
+        """Compare the installed rules with the wanted ones by their comments. If they differ, return whose they are."""
         can_count = "NFT_OBJREF" not in self._node.kernel.missing
         wanted = (self._wanted if can_count else self._wanted.without_counters()).comments
         if all(installed.rules.get(chain) == wanted.get(chain) for chain in POLICY_CHAINS):
@@ -168,12 +177,14 @@ class Link:
             if answer is not None:
                 answers[query] = answer
         self.unknown = {query: self.unknown.get(query, now) for query in self._wanted.peers if query not in answers}
+        # A query without an answer keeps the members that the installed rules have for it.
         known = {**installed.members, **answers}
         delay = self.rollout.advance(known, now, at_once=action is Action.APPLY)
 
         if ruleset := self.rollout.applied:
             if not ruleset.chains:
-                # Before the rules are removed, or an agent that restarts in between would report them as damaged.
+                # Note that the link has no rules before they are removed. Otherwise an agent that restarts in between
+                # would report the missing rules as damage.
                 self._store(Note(pod=facts.pod))
             members = {query: known.get(query, frozenset()) for query in ruleset.peers}
             try:
@@ -187,6 +198,7 @@ class Link:
     def _write(self, ruleset: Ruleset, members: Mapping[str, Set[Member]], old: Content, where: LinkState) -> None:
         """Load a ruleset in place of the ``old`` content, and correct the tracked connections."""
         link, in_use = self.attachment, where is LinkState.IN_USE
+        # ``addresses`` is None if the link gets no rules, and each step that only rules need is then skipped.
         addresses = read_addresses(link) if ruleset.chains else None
         tables = link_tables(
             ruleset, addresses or Addresses(), allow_icmp=self._node.allow_icmp, missing=self._node.kernel.missing
@@ -205,10 +217,12 @@ class Link:
                 write(earlier_ports=ports)
         else:
             if addresses and self._judged is None:
-                # Release 0.1.2 did not track them, and the previous agent may have been killed before it did.
+                # This agent's first write over existing rules. The open connections may lack entries: release 0.1.2 did
+                # not track them, and the previous agent may have been killed before it did.
                 connections.track_open()
             write(earlier_ports=())
 
+        # If the new rules may be stricter, delete the conntrack entries of UDP exchanges that they forbid.
         new = self.filter.read(link.netns)
         if addresses and in_use and (self._judged is None or new.may_forbid_more_than(self._judged)):
             connections.forget_forbidden_exchanges(_forbids(ruleset, members, addresses))

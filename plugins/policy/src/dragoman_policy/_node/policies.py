@@ -24,6 +24,7 @@ from dragoman_policy._policy import Policy, read_policy, trimmed
 REFUSALS: Final = frozenset(
     {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND, HTTPStatus.METHOD_NOT_ALLOWED}
 )
+"""The API server's answers if the agent lacks the right to watch a kind, or the kind does not exist."""
 _FRESH_SECONDS: Final = 2.0
 """How long after its start the watch is waited for, because the list on disk may be from before a long downtime."""
 
@@ -65,9 +66,11 @@ class Policies:
         self._required = required
         self._path = context.state_dir / "policies.json"
         self._stored = self._read()
+        """The list on disk, by ``namespace/name``. None if there is none."""
         self._is_served = True
         """Whether the API server has the policies' CRD, as far as the node knows."""
         self._fresh_by = 0.0
+        """The monotonic time until which ``wait`` waits for the watch's first list."""
         self._informer: Informer[_Entry] = Informer(
             context.cluster,
             POLICIES,
@@ -143,6 +146,7 @@ class Policies:
 
     def problem(self) -> Problem | None:
         """Return why the list is not kept up to date, unless that is an outage of the API server."""
+        # A refusal is no problem if the cluster simply lacks the CRD.
         error = self._informer.error or (self._is_served and self._informer.refusal)
         if not error:
             return None

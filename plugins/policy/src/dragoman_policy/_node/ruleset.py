@@ -98,6 +98,7 @@ def isolated(direction: Direction, *conditions: JsonObject) -> NftRule:
 
 
 def _rules(ruleset: Ruleset, direction: Direction, side: str, verdict: JsonObject) -> Iterator[NftRule]:
+    """Yield the nftables rules for a direction's grants, each labelled with the policy and the rule that it is from."""
     for grant in ruleset.grants[direction]:
         label = f"{grant.policy[:_MAX_COMMENT]} {direction}[{grant.rule}]"[-_MAX_COMMENT:]
         yield from (rule(label, *matches, verdict) for matches in _conditions(ruleset, grant, direction, side))
@@ -109,10 +110,12 @@ def _conditions(ruleset: Ruleset, grant: Grant, direction: Direction, side: str)
     ``side`` is the conntrack tuple, "original" or "reply", that the far end sends. It has what is on the wire, also if
     the pod translates addresses.
     """
+    # The port is the server's: the far end sends to it on ingress, and from it on egress.
     port = {"ct": {"key": "proto-dst" if direction is Direction.INGRESS else "proto-src", "dir": side}}
     common = [match(meta("l4proto"), PROTOCOLS[grant.protocol])] if grant.protocol else []
     if grant.ports is not None:
         common.append(match(port, _constant(ruleset, grant.ports)))
+    # A grant without ipBlocks or selectors is for all addresses. Any other needs a rule for each IP version.
     if grant.blocks is None and grant.peers is None:
         yield common
         return

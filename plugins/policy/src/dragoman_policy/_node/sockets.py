@@ -59,6 +59,7 @@ def read_sockets(namespace: Netns, protocol: int) -> list[Socket]:
     sockets: list[Socket] = []
     with _netlink.connected(namespace, _netlink.SOCK_DIAG) as netlink:
         for family in (socket.AF_INET, socket.AF_INET6):
+            # The bitmap of attributes counts from 1, so attribute N is bit N - 1.
             request = _REQUEST.pack(family, protocol, 1 << _INFO - 1, sum(1 << state for state in _STATES))
             sockets += (_socket(protocol, reply) for reply in netlink.exchange((_BY_FAMILY, NLM_F_DUMP, request)))
     return sockets
@@ -73,12 +74,15 @@ def open_connections(sockets: Sequence[Socket]) -> Iterator[Connection]:
             continue
         if flow.protocol == socket.IPPROTO_TCP:
             yield from filter(None, [_tcp_connection(sock, has_listener=flow.source_port in listening)])
-        elif is_like_a_reply(flow.reply):  # a fixed port does not prove a server: RTP sends from one
+        # A UDP socket that sends from an ephemeral port to a fixed one is probably the client. The reverse proves no
+        # server, because RTP sends from a fixed port.
+        elif is_like_a_reply(flow.reply):
             yield Connection(flow, is_certain=False)
 
 
 def _tcp_connection(own: Socket, *, has_listener: bool) -> Connection | None:
     """Infer the direction of a TCP socket's connection. Returns None if the evidence is not enough."""
+    # A result with ``flow`` makes the pod the client, and one with ``flow.reply`` the server.
     flow = own.flow
     # The counters are certain only while the socket is not sending. Otherwise a listener on its port outweighs them.
     if own.sent_first_syn and not (own.is_sending and has_listener):
@@ -86,6 +90,7 @@ def _tcp_connection(own: Socket, *, has_listener: bool) -> Connection | None:
     if has_listener:
         return Connection(flow.reply, is_certain=True)
 
+    # Without a listener or counters that show a client, go by the port numbers.
     if own.sent_first_syn is None and flow.source_port >= FIRST_EPHEMERAL_PORT:
         return Connection(flow, is_certain=False)
     if is_like_a_reply(flow):

@@ -9,7 +9,7 @@ Besides its rules, a table has three kinds of set:
   with that ID. The query's *members* are the addresses of the selected pods, and change as pods come and go.
 - *Constants*: the address ranges or port ranges that a policy lists. Each is named after a hash of its content.
 - Two *fixed* sets, whose names never vary. One holds the link's name. The other holds the *earlier ports*: the UDP
-  ports that the pod had open before its first rules, by which the rules recognise exchanges that are older than they.
+  ports that the pod had open before its first rules. They let the rules recognise exchanges that began before them.
 """
 
 from __future__ import annotations
@@ -77,6 +77,7 @@ class Content:
             elif nft_set := entry.get("set"):
                 sets[nft_set["name"]] = nft_set.get("elem", [])
 
+        # A query counts as installed only if it has its sets for both IP versions.
         members = {}
         for query in {name.partition("_")[2] for name in sets if name.startswith("peers")}:
             names = [peer_set(query, version) for version in ADDRESS_TYPES]
@@ -107,6 +108,7 @@ ABSENT = Content()
 
 def _member(element: Any) -> Member:
     """Parse an element of a set of peers in nft's listing."""
+    # nft lists a bare address, or an address and a port as ``concat``. Either may be wrapped in ``elem``.
     value = element["elem"]["val"] if isinstance(element, dict) and "elem" in element else element
     if isinstance(value, str):
         return Member(canonical(value))
@@ -136,6 +138,7 @@ class Table:
             # Nothing to prepare. The second transaction removes the table, if there is one.
             return [], [] if old == ABSENT else self.removal()
 
+        # A table that counts as absent may still exist without rules, so remove it and start afresh.
         prepare = [*self.removal(), {"add": self._table}] if old == ABSENT else []
         switch: Transaction = []
         prepare += self._fixed_sets(old, new, earlier_ports)
@@ -145,6 +148,7 @@ class Table:
                 options: JsonObject = {"type": ranges.type, "flags": ["interval"]}
                 prepare += self._set(name, options, msgspec.Raw(ranges.nft_set.elements))
 
+        # A new query gets its sets in advance. The members of an existing one change together with the rules.
         for id_, query in ruleset.peers.items():
             if id_ not in old.members:
                 for version, type_ in ADDRESS_TYPES.items():

@@ -3,6 +3,10 @@
 A link has up to three tables. One in the pod checks the frames that the link sends. One on the node checks them again,
 if the link has a veth peer or a VLAN parent there. A third, in the pod, drops the pod's own router advertisements
 before they loop back to it.
+
+The *source check* lets a pod send only with its own MAC and addresses. The link's ``Plan`` says where the check runs:
+``outside`` is the index of the node's link, and ``outside_only`` means that the pod controls its own network namespace,
+so that neither rules nor addresses in there can be trusted. A *hook* attaches a table to a link, by the link's name.
 """
 
 from __future__ import annotations
@@ -34,6 +38,7 @@ class _State(NamedTuple):
     """The facts about a link from which its rules are built."""
 
     own: SourceAddresses
+    """The MACs and addresses with which the pod may send."""
     present: Mapping[str, int]
     """The indexes of the hooked links that are in the pod, by name."""
     link_index: int | None
@@ -61,7 +66,10 @@ class LinkCheck:
         self._written: _State | None = None
         """What this agent has last written the rules for."""
         self._verified: object = None
-        """The circumstances in which the rules were last found intact. Reading them costs ten times as much."""
+        """The node link's name and the tables' generations when the rules were last found intact.
+
+        While these stay the same, the rules are not read again, which would cost ten times as much.
+        """
 
     @property
     def is_written(self) -> bool:
@@ -102,7 +110,8 @@ class LinkCheck:
             installed, place = table.read(), "in the pod" if table.pod else "on the node"
             if not installed.comments:
                 return f"its source check {place} was removed"
-            # The previous agent's rules may be for other addresses, or of another release.
+            # Rules are compared, by their comments, only if this agent has written them. The previous agent's rules
+            # may be for other addresses, or of another release.
             if not wanted.hooks <= installed.hooks or (self._written and installed.comments != wanted.comments):
                 return f"its source check {place} was changed"
         self._verified = circumstances
@@ -128,6 +137,7 @@ class LinkCheck:
         return total
 
     def _observe(self) -> ObservedLink | None:
+        """Return what the kernel shows of the link, or None if it is not in the pod or is checked only on the node."""
         if self.plan.outside_only:
             return None
         with _as_device_error():
@@ -146,6 +156,7 @@ class LinkCheck:
 
         self._devices |= {link.name for link in (observed.link, *observed.members)}
         present = {name: index for name, index in observed.indexes.items() if name in self._devices}
+        # An IPv4 address that Dragoman has not assigned is taken for the one from DHCP.
         has_lease = any(":" not in address for address in observed.own.addresses - assigned.addresses)
         own = SourceAddresses(
             assigned.macs | observed.own.macs,
@@ -162,6 +173,7 @@ class LinkCheck:
             expected = {Hook(EGRESS, name) for name in self._devices}
             yield self._inside, Wanted(chains=_frame_rules(state.own, allowed, None), hooks=hooks, expected=expected)
         if outside:
+            # The pod's frames arrive at a veth peer, but leave through a VLAN's parent.
             hook = Hook(INGRESS if self.plan.vlan is None else EGRESS, outside)
             yield self._outside, Wanted(chains=_frame_rules(state.own, allowed, self.plan.vlan), hooks={hook})
         if state.link_index and not allowed.router:
@@ -182,6 +194,7 @@ class LinkCheck:
             False: parameters.interface_sysctl_ipv4.get("arp_notify"),
             True: parameters.interface_sysctl_ipv6.get("ndisc_notify"),
         }
+        # After a change of the MAC, all addresses are announced again. The sysctl value "0" turns announcements off.
         known = before.addresses if observed.link.mac in before.macs else frozenset()
         fresh = [ip for ip in sorted(observed.usable & (own.addresses - known)) if notify_by_is_ipv6[":" in ip] != "0"]
         if fresh and observed.link.up:

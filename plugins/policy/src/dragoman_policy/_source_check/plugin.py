@@ -2,6 +2,9 @@
 
 The hooks refuse pods that could defeat the check, and load the rules when a link is attached. Afterwards a ``Watcher``
 reports changes of the pod's links and addresses, and a work queue updates the rules.
+
+A link's ``Plan`` says where its rules go: on the link's egress hook in the pod, on an ingress hook *outside* the pod in
+the node's namespace, or both. An *obstacle* is a reason why the pod could get past those rules, such as a capability.
 """
 
 from __future__ import annotations
@@ -47,6 +50,7 @@ from dragoman_policy._source_check.table import EGRESS, INGRESS, Table
 from dragoman_policy._source_check.watcher import Watcher
 
 _FIRST_LIST_SECONDS: Final = 1.0
+"""How long ``plan_link`` waits for the first list of the node's pods."""
 
 
 class SourceCheck:
@@ -69,7 +73,7 @@ class SourceCheck:
         self._is_active = False
         self._checks: dict[str, LinkCheck] = {}
         self._detached: set[str] = set()
-        """The links that have left since the last sweep. A verification that began earlier still names them."""
+        """The links that have left since the last sweep, which a verification that began earlier must not add again."""
 
         self._updates = WorkQueue(self._update, context.logger, workers=2, max_backoff=5)
         self._watcher = Watcher(self._updates.add)
@@ -79,7 +83,7 @@ class SourceCheck:
 
     @hookimpl
     def check_takeover(self, request: CheckTakeover) -> None:
-        """Refuse unless the rules that running pods have can be loaded."""
+        """Refuse to take over from the running agent if pods have rules that this agent could not load."""
         if any(map(self._has_rules, request.namespaces)):
             self._kernel.require(EGRESS)
         elif self._has_node_tables.exists() and self._has_rules(None):
@@ -173,6 +177,7 @@ class SourceCheck:
                 self._watcher.remove([check.link.id])
 
         if self._has_node_tables.exists():
+            # A table's name ends with the first 16 characters of its link's ID.
             needed = {f"{self._prefix}{link_id[:16]}" for link_id in keep}
             for table in self._tables(None):
                 if table.name not in needed:
@@ -212,8 +217,10 @@ class SourceCheck:
             with check.lock:
                 if not self._is_current(check):
                     return ""
-                # Do not watch the link yet, which only a write does: an event could undo damage before it is reported.
+                # Look for damage before the link is watched, which only ``_write`` starts. Otherwise an event could
+                # cause a write that undoes the damage before it is reported.
                 damage = check.damage()
+                # An intact link that this agent has not written yet gets its first update, and with that its watch.
                 if not (damage or check.is_written):
                     self._updates.add(link.id)
         except FileNotFoundError:
@@ -253,6 +260,7 @@ class SourceCheck:
         return check
 
     def _is_current(self, check: LinkCheck) -> bool:
+        """Return whether a check is still its link's, and the plugin has not stopped. Otherwise it must not write."""
         return self._checks.get(check.link.id) is check and not self._stopped.is_set()
 
     def _activate(self) -> None:

@@ -8,6 +8,9 @@ and the *noted protocol*, which the kernel keeps beside the packet's bytes. A pa
 
 A frame passes unless a rule drops it, and a comparison past the end of a frame is false. So a chain that asks whether
 a field is the pod's own returns on a match, and ends with a drop.
+
+The rules run in the pod, or on the node at the *parent* of a VLAN link. ``_Compiler._is(offset, size, value)`` builds
+each comparison. The second argument of ``_add`` is only the rule's label.
 """
 
 from __future__ import annotations
@@ -30,12 +33,16 @@ _Matches = list[JsonObject]
 
 _UDP, _ICMP, _ICMPV6 = (PROTOCOLS[name] for name in ("UDP", "ICMP", "ICMPv6"))
 _IPV4, _ARP, _IPV6, _DOT1Q = 0x0800, 0x0806, 0x86DD, 0x8100
+# The Ethernet types of 802.1Q, of 802.1ad, and three that older switches use for stacked tags.
 _VLAN_TYPES: Final = (_DOT1Q, 0x88A8, 0x9100, 0x9200, 0x9300)
+# IPv6 extension headers. The unnamed ones are AH, mobility, HIP, shim6 and two for experiments.
 _HOP_BY_HOP, _ROUTING, _FRAGMENT, _DESTINATION = 0, 43, 44, 60
 _EXTENSIONS: Final = (_HOP_BY_HOP, _ROUTING, _FRAGMENT, 51, _DESTINATION, 135, 139, 140, 253, 254)  # RFC 7045
+# The ICMPv6 types of neighbour discovery, and the options of its messages.
 _SOLICIT_ROUTER, _ADVERTISE_ROUTER, _SOLICIT, _ADVERTISE, _REDIRECT = range(133, 138)
 _SOURCE_OPTION, _TARGET_OPTION, _NONCE_OPTION = 0x0101, 0x0201, 0x0E01  # each with its length of eight bytes
 _MLD_REPORTS: Final = (131, 132, 143)
+"""The ICMPv6 types with which a host joins and leaves multicast groups."""
 
 
 class Reason(enum.StrEnum):
@@ -107,6 +114,7 @@ class _Compiler:
         self._sources = [*self._held, *map(ip_network, allowed.routed)]
         """The addresses from which the pod may send."""
 
+        # A parent also carries other links' frames. Pick those whose 802.1Q tag has this link's 12-bit VLAN ID.
         tagged = [] if vlan is None else [*self._is(-6, 2, _DOT1Q), *self._is(-4, 2, vlan, mask=0xFFF)]
         self._add(ENTRY, "from the pod", *tagged, _goto("frame"))
         if vlan is not None:
@@ -128,11 +136,13 @@ class _Compiler:
         # A short frame from a packet socket can lack the header too, such as an ARP request on another VLAN link.
         # It has a noted protocol, and the rules in a checked pod have already dropped it.
         from_xdp_socket = match(meta("protocol"), 0)
+        # One of these two comparisons is true whenever the header's first byte can be read at all.
         any_first_byte = [self._is(-self._start, 1, 0, operator=operator) for operator in ("==", "!=")]
         self._add(ENTRY, "hidden tag", from_xdp_socket, self._require("link_header", any_first_byte, None))
 
     def _frame(self) -> None:
         """Check the Ethernet header, and pass the frame on to its protocol's chain."""
+        # The source MAC begins at the frame's byte 6.
         self._add("frame", "source MAC", self._require_mac("source_mac", 6 - self._start, Reason.MAC))
         for type_ in _VLAN_TYPES:
             self._add("frame", "VLAN tag", *self._is(-2, 2, type_), *_drop(Reason.VLAN))
@@ -145,6 +155,7 @@ class _Compiler:
         for chain, type_ in (("ipv4", _IPV4), ("ipv6", _IPV6), ("arp_packet", _ARP)):
             self._add("frame", chain, *self._is(-2, 2, type_), _goto(chain))
         # Below 0x600 the field is a length. LLC follows, which can carry IP, ARP and the spanning tree protocol.
+        # The two masks cover 0 to 0x3FF, and 0x400 to 0x5FF.
         for value, mask in ((0, 0xFC00), (0x400, 0xFE00)):
             self._add("frame", "LLC", *self._is(-2, 2, value, mask=mask), *_drop(Reason.UNREADABLE))
 
@@ -156,6 +167,7 @@ class _Compiler:
             other = self._is(offset, size, value, operator="!=")
             self._add(chain, "not for IPv4 on Ethernet", *other, *_drop(Reason.UNREADABLE))
 
+        # The sender's MAC is at 8, and its IP address at 14.
         self._add(chain, "sender MAC", self._require_mac("arp_mac", 8, Reason.NEIGHBOUR))
         # A probe is a request (operation 1) from the address 0.0.0.0.
         self._add(chain, "probe", *self._is(6, 2, 1), *self._is(14, 4, 0), ACCEPT)
@@ -184,6 +196,7 @@ class _Compiler:
             self._add(chain, target, *self._is(9, 1, protocol), *is_first, _goto(target))
 
         # The offset of the UDP or ICMP header depends on the IP header's length, so there are rules for each length.
+        # That length is in the low four bits of the first byte, and counts words of four bytes.
         for words in range(5, 16):
             length, start = self._is(0, 1, words, mask=0x0F), 4 * words
             if not self._allowed.dhcp_server:
@@ -192,6 +205,7 @@ class _Compiler:
             if not self._allowed.router:
                 for type_ in (5, 9):  # redirect, router advertisement
                     self._add("icmp4", "router", *length, *self._is(start, 1, type_), *_drop(Reason.ROUTER))
+            # Nearly all packets have the shortest header. Accepting them here spares them the other lengths' rules.
             if words == 5:
                 self._add("udp4", "no options", *length, ACCEPT)
                 self._add("icmp4", "no options", *length, ACCEPT)
@@ -202,6 +216,7 @@ class _Compiler:
         chain, unspecified = "ipv6", self._within(8, ip_network("::/128"))
         solicits = [*self._is(6, 1, _ICMPV6), *self._is(40, 1, _SOLICIT)]
         self._add(chain, "duplicate address detection", *unspecified, *solicits, _goto("solicitation"))
+        # An MLD report follows a hop-by-hop header of eight bytes, which names ICMPv6 and has the length field 0.
         for type_ in _MLD_REPORTS:
             reports = [*self._is(6, 1, _HOP_BY_HOP), *self._is(40, 2, _ICMPV6 << 8), *self._is(48, 1, type_)]
             self._add(chain, "MLD without an address", *unspecified, *reports, ACCEPT)
@@ -212,6 +227,7 @@ class _Compiler:
         self._add(chain, "UDP", *self._is(6, 1, _UDP), ACCEPT)
         self._add(chain, "ICMPv6", *self._is(6, 1, _ICMPV6), _goto("icmp6"))
 
+        # A fragment whose offset is not 0 has no UDP or ICMPv6 header to check.
         later = self._is(42, 2, 0, mask=0xFFF8, operator="!=")
         self._add(chain, "later fragment", *self._is(6, 1, _FRAGMENT), *later, ACCEPT)
         for type_ in _EXTENSIONS:
@@ -234,6 +250,7 @@ class _Compiler:
             self._add(chain, "short options", *self._is(6, 1, type_), *self._is(41, 1, 0), _goto("extended"))
         self._add(chain, "long header", *_drop(Reason.UNREADABLE))
 
+        # The chain "extended" gets UDP and ICMPv6 behind one such header, so their own header is at 48.
         self._refuse_dhcpv6("extended", self._is(40, 1, _UDP), 48)
         for type_ in range(_SOLICIT_ROUTER, _REDIRECT + 1):
             hidden = [*self._is(40, 1, _ICMPV6), *self._is(48, 1, type_)]

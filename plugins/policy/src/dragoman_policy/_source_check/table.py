@@ -1,6 +1,9 @@
 """Reads, writes and removes one nftables table of the source check, in the pod's network namespace or the node's.
 
-The rules are loaded with ``nft``. The base chains that attach them to a link are added through netlink.
+The *source check* lets a pod send only with its own MAC and addresses. Its rules are loaded with ``nft``. A *base
+chain* attaches them to a netfilter hook, such as a link's egress. The base chains are added through netlink.
+
+Each rule's comment has a digest of the rule, so tables are compared by their comments.
 """
 
 from __future__ import annotations
@@ -25,6 +28,7 @@ T = TypeVar("T")
 INGRESS, EGRESS, POSTROUTING = "ingress", "egress", "postrouting"
 
 _BASE_CHAIN: Final = "hook_"
+"""Begins the names of the base chains."""
 _HOOK_NUMBERS: Final = {INGRESS: 0, EGRESS: 1, POSTROUTING: 4}
 """The kernel's numbers for the hooks. The names of the base chains in running pods are derived from these."""
 _PRIORITY: Final = 1 << 30
@@ -134,6 +138,7 @@ class Table:
                         raise _not_attached(hook, error) from error
 
     def _ask(self, request: Callable[[TableSocket], T], without_nftables: T) -> T:
+        """Make a netlink request about the table. Returns ``without_nftables`` on a kernel that lacks nftables."""
         return ask(self._namespace, self.family, self.name, request, without_nftables)
 
 
