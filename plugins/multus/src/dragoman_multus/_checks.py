@@ -1,6 +1,10 @@
 """Checks NetworkAttachmentDefinitions and the annotation of pods for ``dragoman config check``.
 
 What fails under Multus too is an error. What only Dragoman refuses is a warning, because Multus may keep serving it.
+
+A ``Fault`` is an error unless it is a ``ConfigWarning``. A pod template is ``partial`` if the object's kind is unknown
+and only the shape suggests a pod. Its ``prefix`` is its path in the document, and it ``surges`` if an update starts a
+new pod before it stops the old one. A *mention* is any place in a document that asks for networks.
 """
 
 from __future__ import annotations
@@ -54,11 +58,13 @@ class _Checker:
 
     def __init__(self) -> None:
         self._networks: dict[NetworkName, Network | None] = {}
-        """None for a definition without a translation, or with several, as in overlays."""
+        """The definitions by name. None for one without a translation, or with several, as in Kustomize overlays."""
         self._without_namespace: set[str] = set()
         """The names of the definitions that have no namespace."""
         self._suggestions = 0
+        """How many missing networks were reported so far."""
         self.rules = Rules()
+        """The checks against the administrator's rules for namespaces."""
         self._other_drivers = doubled.OtherDrivers()
 
     def definitions(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
@@ -70,6 +76,7 @@ class _Checker:
             if network:
                 footprints[index] = footprint(network, body)
 
+        # A footprint is what a definition occupies, such as its parent link and addresses.
         neighbours = Footprints(footprints.values())
         for index, own in footprints.items():
             results[index] += map(_conflict_warning, neighbours.conflicts(own))
@@ -113,6 +120,7 @@ class _Checker:
     def _document(self, body: JsonObject) -> Iterator[Fault]:
         """Check a document's requests for networks, except those on pod templates, which ``workloads`` checks."""
         templates = pod_templates(body, include_missing=True) if "kind" in body and "apiVersion" in body else []
+        # Leave a workload of a known kind entirely to ``workloads``.
         if not all(template.partial for template in templates):
             return
 
@@ -124,6 +132,7 @@ class _Checker:
             if mention.is_template:
                 yield Fault(mention.path, f"is a template or invalid YAML; to check it, {mentions.RENDER_FIRST}")
             elif not (mention.program or mention.replaces_eth0 or mention.path.startswith(checked)):
+                # Check the annotation as if it stood on a pod.
                 pod = {"metadata": {"annotations": {NETWORKS_ANNOTATION: mention.value}}}
                 template = PodTemplate(body=pod, prefix="", spec_path="", surges=doubled.chart_surges(mention))
                 yield from map(mention.located, self._template(mention.namespace, template))
@@ -136,12 +145,14 @@ class _Checker:
             faults = [*network.warnings, *addressing.gateway_warnings(network)]
             faults += self.rules.of_definition(body)
         except InvalidConfig as error:
+            # Bad syntax stays an error. The rest become warnings, or are dropped if the definition is left to Multus.
             faults = [fault if isinstance(fault, SyntaxFault) else _unserved(fault) for fault in error.faults]
             if self.rules.leave_to_multus(text_at(body, "metadata", "name")):
                 faults = [fault for fault in faults if isinstance(fault, SyntaxFault)]
 
         with contextlib.suppress(InvalidConfig):
             name = translate.name_of(body)
+            # A second, different version of the same definition makes its translation unknown.
             self._networks[name] = network if self._networks.get(name, network) == network else None
             if not object_at(body, "metadata").get("namespace"):
                 self._without_namespace.add(name.name)
@@ -159,6 +170,7 @@ class _Checker:
                     yield template.finding(located(fault, template.prefix))
 
     def _template(self, namespace: str, template: PodTemplate) -> list[Fault]:
+        """Return the faults of a pod template's networks annotation. ``namespace`` is "" if it is unknown."""
         pod = template.body
         if (text := object_at(pod, "metadata", "annotations").get(NETWORKS_ANNOTATION)) in (None, ""):
             return []
@@ -204,7 +216,10 @@ class _Checker:
         return warnings
 
     def _given(self, name: NetworkName, namespace: str) -> NetworkName | None:
-        """Return the definition that a pod means. An object without a namespace may be applied in any."""
+        """Return the definition that a pod means by ``name``, or None. ``namespace`` is the pod's, or "" if unknown.
+
+        An object without a namespace may be applied in any. Such definitions are stored under "default".
+        """
         if name in self._networks:
             return name
         if name.name in self._without_namespace:
@@ -286,4 +301,5 @@ def _conflict_warning(conflict: Fault) -> Fault:
 
 
 def _unserved(fault: Fault) -> Fault:
+    """Return an error as a warning, for something that only Dragoman refuses."""
     return ConfigWarning(fault.path, f"{fault.message} (Dragoman cannot serve it)", location=fault.location)

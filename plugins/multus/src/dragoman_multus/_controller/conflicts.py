@@ -58,7 +58,7 @@ class Footprint:
     """The node labels that it selects, as key and value. Empty for all nodes."""
     parent: str
     use: str
-    """How it occupies ``parent``, if that can exclude others."""
+    """How it occupies ``parent``, such as "macvlan" or "host-device", or "" if its use cannot exclude others."""
     wire: Wire
     space: tuple[str, str]
     """The IPAM plugin and its address space, within which pooled addresses are unique."""
@@ -163,7 +163,10 @@ def _wire(network: Network) -> Wire:
 
 
 def _parent_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[Fault]:
-    # A definition that has itself lost the parent on all the nodes that it shares with this one is no rival.
+    """Yield a conflict if an earlier definition excludes this one from its parent. ``others`` are by precedence."""
+    # Collect the earlier definitions that nodes really offer, one for each use and node selector. A definition that has
+    # itself lost the parent on all the nodes that it shares with this one is no rival. Note that a selector with fewer
+    # labels matches more nodes: ``a <= b`` means that every node which matches ``b`` also matches ``a``.
     offered: dict[object, Footprint] = {}
     rivals = (other for other in others if own.use and other.use and other.parent == own.parent)
     earlier_rivals = (rival for rival in rivals if rival.precedence < own.precedence)
@@ -211,6 +214,7 @@ def _takes_from(one: Footprint, other: Footprint) -> bool:
     node's bridge the same gateway address.
     """
     fixed = [*other.static, *other.on_node]
+    # Pools of one space never assign the same address, nor each other's gateways. Pools of different spaces can.
     if one.space == other.space:
         in_use = [*address_spans.without([*fixed, *other.routers], other.pool_gateways)]
     else:

@@ -2,6 +2,9 @@
 
 The result is a ``Definition``, with either a refusal or the pool, fragment and classes that the controller should
 write. Nothing here talks to a cluster.
+
+A *rule* is the administrator's setting of what the definitions of a namespace may use, such as subnets. The setting
+``coexist`` says that Multus still runs beside Dragoman.
 """
 
 from __future__ import annotations
@@ -25,7 +28,7 @@ DRIVER_LABEL: Final = "multus.dragoman.dev/driver"
 """Marks generated objects. Its value keeps the objects of two releases apart."""
 DEFINITION_ANNOTATION: Final = "multus.dragoman.dev/definition"
 _ORIGIN_ANNOTATION: Final = "dragoman.dev/origin"
-"""The nodes' messages show it instead of the name of a fragment or pool."""
+"""On a fragment or pool: the text that the nodes' messages show instead of the object's generated name."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,6 +40,7 @@ class Definition:
     network: Network | None = None
     """The translation. None if the definition is refused, is left to Multus, or no served namespace may use it."""
     footprint: Footprint | None = None
+    """What the network occupies, for finding conflicts with other definitions."""
     objects: tuple[JsonObject, ...] = ()
     """The generated objects, in the order of creation: a class allocates only once its devices and addresses exist."""
     refusal: str = ""
@@ -60,6 +64,7 @@ class Definition:
 def evaluate(body: JsonObject, settings: MultusSettings, driver: str, routing: Routing = Routing.MULTUS) -> Definition:
     """Translate a stored definition, and apply the rules."""
     name = NetworkName(body["metadata"]["namespace"], body["metadata"]["name"])
+    # Ignore the definition if no namespace that Dragoman serves may use it.
     if not settings.users(name.namespace):
         return Definition(name=name, body=body)
     if name.name in settings.left_to_multus:
@@ -81,6 +86,7 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str, routing: R
     objects = _objects(network, occupied, settings, driver)
     definition = Definition(name=name, body=body, network=network, footprint=occupied, objects=objects)
 
+    # If the network can share the device of a trunk or bridge, return that form and keep the other as an alternative.
     if (shared := sharing.shared_form(network, settings.trunks)) is None:
         return definition
     objects = _objects(shared, occupied, settings, driver)
@@ -103,6 +109,8 @@ def for_older_agents(definition: Definition, settings: MultusSettings, driver: s
     network = definition.network
     if network is None or network.routing is not Routing.MULTUS:
         return definition
+
+    # Evaluate again if the routing affects the class. Keep the form, shared or not, that was chosen before.
     if network.confines_routes or network.has_leased_default:
         older = evaluate(definition.body, settings, driver, Routing.UNTIL_UPGRADED)
         return next((form for form in older.forms if form.entry == definition.entry), older)
@@ -112,7 +120,10 @@ def for_older_agents(definition: Definition, settings: MultusSettings, driver: s
 def _generate(
     network: Network, users: tuple[str, ...], rule: NamespaceRule | None, driver: str
 ) -> tuple[JsonObject, ...]:
-    """Return the network's pool, fragment and classes, restricted to what the rule allows. The link's class is last."""
+    """Return the network's pool, fragment and classes, restricted to what the rule allows. The link's class is last.
+
+    ``users`` are the namespaces whose pods may use the network.
+    """
     pool, fragment = generated.pool(network), generated.fragment(network)
     device_class = generated.device_class(network, driver)
     parameters = device_class["spec"]["config"][0]["opaque"]["parameters"]
@@ -144,6 +155,7 @@ def _generate(
 def _demand_source_check(parameters: JsonObject, network: Network, rule: NamespaceRule) -> None:
     """Add the link plugin sourceCheck to a class's parameters. An agent without it refuses the class's claims."""
     parameters["linkPlugins"] = parameters.get("linkPlugins", {}) | {"sourceCheck": schema.encode(rule.source_check)}
+    # A pod may choose its own MAC only if the rule grants that privilege.
     if {ALL, "mac"}.isdisjoint(rule.privileged):
         parameters["allowed"].pop("mac", None)
     # Outside the pod, only the card can check a VF's frames, and the card allows just one MAC. So turn that check on

@@ -3,6 +3,13 @@
 It writes the class, fragment and pool of each definition, and reports the outcome on the definition. ``templates``
 looks up that outcome to build the claims of pods. A generated object is *outdated* if its definition was deleted or no
 longer yields it. Such an object is removed once no claim needs it.
+
+Other terms:
+
+- A definition's *footprint* is what it occupies, such as a host link. Definitions on the same *wire* are *neighbours*,
+  and can conflict.
+- A definition on a VLAN can have two *forms*: with a device of its own, or sharing the device of a trunk or bridge.
+- An *entry* is the item in the agents' settings that makes nodes offer a definition's device.
 """
 
 from __future__ import annotations
@@ -69,9 +76,10 @@ class Networks:
         self._forms = Forms(watches, settings.grace_seconds)
         self._kept_fragments = KeptFragments(cluster)
         self._outcomes: dict[NetworkName, Outcome] = {}
+        """The result of each definition's last reconciliation."""
         self._footprints: dict[NetworkName, Footprint] = {}
         self._outdated: dict[NetworkName, dict[str, float]] = {}
-        """When each object, by its UID, was first seen to be outdated."""
+        """For each definition: when each of its objects, by UID, was first seen to be outdated."""
         self._unoffered: set[NetworkName] = set()
         """The definitions that no node offers. They are reconciled again when a slice or a NodeReport changes."""
         self._problem_queue = WorkQueue(self._report_problems, context.logger)
@@ -110,10 +118,12 @@ class Networks:
         return outcome
 
     def _claims_changed(self, name: NetworkName) -> None:
+        """Reconcile a definition again if it has outdated objects, which may have waited for these claims to go."""
         if name in self._outdated:
             self.queue.add(name, after=0.5)
 
     def _offers_changed(self, entry: str) -> None:
+        """Reconcile the definitions that use this entry, if they were not offered before or are not offered now."""
         for definition in self._watches.entries.get(entry):
             if definition.name in self._unoffered or not self._watches.offers.first(entry):
                 self.queue.add(definition.name, after=1)
@@ -127,6 +137,7 @@ class Networks:
             self.queue.add(name)
 
     def _reconcile(self, name: NetworkName) -> None:
+        """Write a definition's objects, remove its outdated ones, and report the outcome."""
         definition = self._choose_form(name)
         if definition and not self._watches.agents.are_upgraded:
             definition = for_older_agents(definition, self._settings, self._context.driver_name)
@@ -140,6 +151,7 @@ class Networks:
             for body in index.get(name)
         }
 
+        # A change of the class can be delayed, to give the nodes time to offer the new device.
         delay = self.rollout.delay(name, definition)
         try:
             for key, body in wanted.items():
@@ -157,12 +169,14 @@ class Networks:
             self.queue.add(name, after=delay)
             return
 
+        # The address controller can refuse a pool after it was stored. That refuses the definition too.
         refusals = (refusal for key in wanted.keys() & stored.keys() for refusal in _refusals(stored[key], wanted[key]))
         self._record(name, self._outcome(definition, next(refusals, ""), _counted_as(stored, wanted)))
         self._remove(name, {key: body for key, body in stored.items() if key not in wanted})
         self._show(name, definition)
 
     def _choose_form(self, name: NetworkName) -> Definition | None:
+        """Return the definition in the form that applies now, or None if the definition was deleted."""
         definition = self._watches.definitions.first(name)
         neighbours = self._neighbours(definition.footprint) if definition and definition.unshared else ()
         choice = self._forms.choose(name, definition, neighbours)
@@ -183,7 +197,10 @@ class Networks:
             self._footprints[name] = footprint
 
     def _outcome(self, definition: Definition | None, error: str, counted_as: str = "") -> Outcome | None:
-        """Return the outcome with its notes, or None for a deleted definition. ``error`` is about generated objects."""
+        """Return the outcome with its notes, or None for a deleted definition.
+
+        ``error`` is why a generated object was refused, or "". ``counted_as`` is the result of ``_counted_as``.
+        """
         if definition is None:
             return None
         if error or not (definition.network and definition.footprint):
@@ -196,7 +213,7 @@ class Networks:
         return Outcome(network=definition.network, counted_as=counted_as, notes=notes)
 
     def _not_offered(self, network: Network, entry: str) -> list[NotOffered]:
-        """Return a note if no node offers the network, and each reports why."""
+        """Return notes with the causes if no node offers the network's device and every node has reported why."""
         if not entry:
             return []
         # Add the name before reading the caches, so that a change during the reading queues the definition again.
@@ -207,6 +224,7 @@ class Networks:
 
         nodes = [report.causes for report in self._watches.nodes.get(None)]
         causes = why_not_offered(network, nodes, are_all=True)
+        # Say nothing while some node has no cause. A cause that lists no nodes applies to all of them.
         if sum(len(cause.nodes or nodes) for cause in causes) < len(nodes):
             return []
         return [NotOffered("", cause.text, cause.advice) for cause in causes]
@@ -223,12 +241,16 @@ class Networks:
                     raise
             else:
                 return
+
+            # The name exists, although the cache has no such object for this definition. Take the object over only if
+            # it was generated: its annotation names this definition, or its label names this driver.
             stored = self._cluster.get(path)
             if annotation(stored, DEFINITION_ANNOTATION) != annotation(body, DEFINITION_ANNOTATION) and (
                 (stored["metadata"].get("labels") or {}).get(DRIVER_LABEL) != self._context.driver_name
             ):
                 raise _NameTaken(f"{body['kind']} {metadata['name']} exists and was not generated: delete it")
 
+        # The object is wanted, so it loses any mark of being outdated. Labels and annotations of others are kept.
         repaired = annotated(stored, _LAST_CLAIM, "") | {"spec": body["spec"]}
         for part in ("labels", "annotations"):
             repaired["metadata"][part] = (repaired["metadata"].get(part) or {}) | metadata[part]
@@ -240,8 +262,9 @@ class Networks:
     def _renew_resource(self, gone: JsonObject) -> None:
         """Update another class that has the extended resource which ``gone`` had.
 
-        When any of a resource's classes goes, Kubernetes forgets the resource until one of the others changes, and its
-        quotas stop counting claims (dynamic-resource-allocation, deviceclass/extendedresourcecache).
+        When one of the classes with an extended resource is deleted, Kubernetes forgets the resource until one of the
+        other classes changes. Meanwhile, quotas for the resource do not count claims. So this makes such a change.
+        See deviceclass/extendedresourcecache in Kubernetes' dynamic-resource-allocation.
         """
         if not _resource(gone):
             return
@@ -288,6 +311,7 @@ class Networks:
                 self._cluster.delete(path, uid=uid)
 
     def _record(self, name: NetworkName, outcome: Outcome | None) -> None:
+        """Store the outcome for ``find``, and notify the listeners unless it is unchanged. None forgets it."""
         if outcome is None:
             self._outcomes.pop(name, None)
         elif outcome == self._outcomes.get(name):
@@ -303,6 +327,7 @@ class Networks:
         self._context.report_problems(problem for name, outcome in outcomes for problem in outcome.problems(name))
 
     def _show(self, name: NetworkName, definition: Definition | None) -> None:
+        """Write the outcome onto the definition, and queue it again if the writer asks for another pass."""
         if definition is None:
             self._status.forget(name)
         elif (seconds := self._status.write(definition, self._outcomes[name])) is not None:
@@ -316,7 +341,8 @@ def _resource(body: JsonObject) -> str:
 def _counted_as(stored: _Objects, wanted: _Objects) -> str:
     """Return the extended resource whose quotas count the definition's devices, or "".
 
-    The stored class must name the resource too: the API server drops ``extendedResourceName`` if its gate is off.
+    The stored class must name the resource too, because the API server drops ``extendedResourceName`` if the feature
+    gate for that field is off.
     """
     resources = (_resource(stored[key]) for key in stored.keys() & wanted.keys())
     return next((resource for resource in resources if resource and resource in map(_resource, wanted.values())), "")

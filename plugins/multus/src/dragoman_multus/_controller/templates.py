@@ -91,6 +91,7 @@ class Templates:
         self._notices = notices.writer(cluster, context)
         self._missing_claims = MissingClaims(cluster, watches)
         self._unused_since: dict[TemplateName, float] = {}
+        """When each stored template was first seen without pods."""
 
         watches.templates.listeners.append(self.queue.add)
         watches.pods.listeners.append(self._pods_changed)
@@ -126,12 +127,13 @@ class Templates:
         return any(state.is_stale or state.stale_claims for state in map(self._state, self._users(network)))
 
     def _texts(self) -> Iterator[tuple[TemplateName, str]]:
+        """Yield the name and the networks annotation of each template that exists or that a pod names."""
         for index in (self._watches.pods, self._watches.templates):
             yield from ((name, holder.text.networks) for name, holder in index.snapshot().items())
 
     def _users(self, network: NetworkName) -> set[TemplateName]:
         """Return the templates whose annotation may name the network."""
-        # JSON can spell a name with escapes.
+        # Searching the text is enough, except that JSON can spell a name with escapes. So a backslash counts too.
         return {name for name, text in self._texts() if network.name in text or "\\" in text}
 
     def _state(self, name: TemplateName) -> _State:
@@ -139,6 +141,7 @@ class Templates:
         texts = dict.fromkeys([*([stored.text] if stored else []), *(pod.text for pod in pods)])
         text = next((candidate for candidate in texts if _leads_to(candidate, name)), None)
 
+        # A guest is a virtual machine that runs in the pod.
         for_guest = any(pod.is_virtual_machine for pod in pods)
         request, refusal = None, None
         try:
@@ -157,6 +160,7 @@ class Templates:
             self._delete(state.stored)
             return
 
+        # Delete what is stale, because it cannot be updated.
         # A template's spec is immutable. Kubernetes creates a deleted claim again, from the new template.
         if state.stored and state.is_stale:
             self._delete(state.stored)
@@ -165,16 +169,19 @@ class Templates:
                 path = _path(name.namespace, "resourceclaims", claim.name)
                 self._cluster.delete(path, uid=claim.uid, resource_version=claim.version)
 
+        # Create the missing template, unless its networks are not ready for it yet.
         refusal = state.refusal
         if state.request and not state.request.is_pending and (state.stored is None or state.is_stale):
             refusal = self._create(name, state.request)
 
+        # Report the pods' warnings. This step and the next return the seconds after which they need another pass.
         warnings = (notice for pod in state.pods for notice in _notices(pod, state, refusal))
         if (
             seconds := self._notices.report(name, warnings, annotations=notices.facts(state.pods, refusal))
         ) is not None:
             self.queue.add(name, after=seconds)
 
+        # Help the pods that wait for a claim which no longer exists.
         in_force = state.request if state.stored and not state.is_stale else None
         served = (pod for pod in state.pods if pod.text == state.text)
         if (seconds := self._missing_claims.restore(name, served, in_force)) is not None:
@@ -229,6 +236,7 @@ class Templates:
 
 
 def _leads_to(text: RequestText, name: TemplateName) -> bool:
+    """Return whether admission derives this template's name from these annotations."""
     return len(text.networks + text.sysctls) <= MAX_LENGTH and template_name(text.networks, text.sysctls) == name.name
 
 

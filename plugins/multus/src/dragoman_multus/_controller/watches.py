@@ -89,8 +89,9 @@ class Claim:
     """The creation time by the API server's clock. It sorts as text."""
     is_allocated: bool
     node: str = ""
+    """The node on which it is allocated, or ""."""
     pod_uid: str = ""
-    """Set only for the claim of a converted pod that the scheduler has not begun to allocate."""
+    """Its pod's UID. Set only if it is a converted pod's claim, and the scheduler has not begun to allocate it."""
     version: str = ""
     """The resource version. Set only together with ``pod_uid``."""
     claim_hash: str = ""
@@ -104,6 +105,7 @@ class Pod:
     name: str
     uid: str
     template: TemplateName
+    """The template that its claim is created from."""
     text: RequestText
     requested: str
     """The networks annotation as the pod's owner last wrote it. It differs from ``text`` if it was edited since."""
@@ -127,7 +129,7 @@ class Template:
     created: str
     text: RequestText
     claim_hash: str
-    """Stands for the spec, which cannot be compared because the API server adds defaults to it."""
+    """A hash of the spec. It is compared instead of the spec, to which the API server adds defaults."""
 
 
 class Watches:
@@ -143,6 +145,7 @@ class Watches:
         self.wires = Index[Wire, Definition](
             lambda _, definition: definition.footprint.wires if definition.footprint else ()
         )
+        """The definitions by the layer-2 networks that they use, for finding conflicts."""
         self.generated = {kind: Index(_owner) for kind in COLLECTIONS}
         """For each kind, the generated objects by their definition."""
         self.claims = Index[NetworkName, Claim](lambda _, claim: claim.networks if claim.is_allocated else ())
@@ -159,11 +162,16 @@ class Watches:
         self.nodes = Index[None, Report](lambda *_: [None])
         """All NodeReports, under the key None."""
         self.agents = Agents()
+        """What slices and NodeReports show about the versions of the agents."""
         self.vf_count = {kind: Index[str, JsonObject](lambda name, _: {name} & {vf_count.NAME}) for kind in COLLECTIONS}
-        """For each kind, the object for the counting of VFs, under the key ``vf_count.NAME``."""
+        """For each kind, the generated object that serves the counting of a node's VFs (``_pod.vf_count``).
+
+        The index has only the key ``vf_count.NAME``, and leaves out the objects with other names.
+        """
         self.queues = Index[str, str](lambda _, namespace: [namespace])
         """The namespaces that have a LocalQueue of Kueue."""
         self.quotas = Index[str, Quota](lambda _, quota: [quota.namespace])
+        """The ResourceQuotas by namespace."""
 
         ours, dra = {DRIVER_LABEL: context.driver_name}, f"/apis/{DRA_VERSION}"
         self._watch(DEFINITIONS, self._definition, self.wires, self.entries, self.definitions)
@@ -197,10 +205,15 @@ class Watches:
         self.informers.append(self.queue_informer)
         optional = (node_informer, self.quota_informer, self.queue_informer)
         self.required = [informer for informer in self.informers if informer not in optional]
+        """The informers without which the controller cannot work."""
 
     def _watch(
         self, path: str, read: Callable[[JsonObject], T | None], *indexes: Index[Any, T], optional: bool = False
     ) -> Informer[T]:
+        """Add an informer that reduces each object at ``path`` with ``read``, and puts the result into the indexes.
+
+        The informer keeps trying while the kind's CRD or the RBAC permission is missing.
+        """
         informer = Informer(
             self._cluster,
             path,
@@ -236,6 +249,7 @@ def annotated(body: JsonObject, key: str, value: str) -> JsonObject:
 
 
 def _owner(_key: str, body: JsonObject) -> list[NetworkName]:
+    """Return the definition from which an object was generated, as a list of index keys."""
     namespace, _, name = annotation(body, DEFINITION_ANNOTATION).partition("/")
     return [NetworkName(namespace, name)] if name else []
 
@@ -257,9 +271,12 @@ def _claim(body: JsonObject, driver: str) -> Claim | None:
         networks=networks,
         created=metadata["creationTimestamp"],
         is_allocated=bool((body.get("status") or {}).get("allocation")),
+        # The driver's DRA pool is named after the node.
         node=next((result["pool"] for result in results if result["driver"] == driver), ""),
     )
 
+    # The controller may delete a converted pod's claim to renew it, but only until the scheduler takes it. So only such
+    # a claim gets the fields that this needs.
     pods = [owner["uid"] for owner in metadata.get("ownerReferences") or () if owner["kind"] == "Pod"]
     # The scheduler adds its finalizer just before the allocation.
     is_taken = claim.is_allocated or _SCHEDULERS_FINALIZER in (metadata.get("finalizers") or ())

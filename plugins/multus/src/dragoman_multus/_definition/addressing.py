@@ -2,6 +2,10 @@
 
 CNI plugins leave much implied: a route without a gateway takes that of the address, and ``isDefaultGateway`` and the
 source-based routing plugin (sbr) add default routes. This module spells all of that out.
+
+sbr normally moves a link's routes from the main table to a table of its choice (``has_own_table``). If its key
+``table`` is set, it only adds rules that lead to that table. The *unspecified* gateway, 0.0.0.0 or ::, marks a route
+that needs no router.
 """
 
 from __future__ import annotations
@@ -33,6 +37,8 @@ def parameters(network: Network) -> JsonObject:
         "confineRoutes": network.confines_routes,
     }
 
+    # sbr's addSourceHints (``keeps_subnet``) leaves the subnet in the main table. Where confineRoutes would take it
+    # out, list a route for it.
     if network.keeps_subnet and network.confines_routes:
         for subnet, _ in ipam.gateways:
             if (direct := encode(Route(destination=subnet))) not in derived["routes"]:
@@ -209,10 +215,12 @@ def _is_exception(route: Route, routes: list[Route]) -> bool:
 
 
 def _as_default(route: Route) -> Route:
+    """Return the default route with the same gateway and options."""
     return replace(route, destination=DEFAULT[route.destination.version])
 
 
 def _implied_defaults(network: Network) -> Iterator[Route]:
+    """Yield the default routes that ``isDefaultGateway`` and sbr add although the IPAM section does not list them."""
     sbr = network.source_routing
     if network.is_default_gateway or (sbr and not sbr.table):
         for version in sorted({subnet.version for subnet, via in _gateways(network) if via and not via.is_unspecified}):
@@ -222,6 +230,7 @@ def _implied_defaults(network: Network) -> Iterator[Route]:
 
 
 def _overrides_subnet_route(route: Route, network: Network) -> bool:
+    """Return whether this is a plain IPv4 route that sends one of the link's own subnets to a router."""
     is_routed = route.gateway and not route.gateway.is_unspecified and route.destination.version == 4
     if not is_routed or {"metric", "table"} & set(route.options):
         return False

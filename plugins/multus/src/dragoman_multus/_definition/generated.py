@@ -1,7 +1,8 @@
 """Builds the manifests for a translated network.
 
 The DeviceClass selects the device and holds the parameters, the ConfigFragment makes nodes offer the device, and the
-AddressPool has the addresses. A network with a node selector also gets a class for its node tag (``_node_tags``).
+AddressPool has the addresses. A network with a node selector also gets a class for its *node tag*: a placeholder device
+that only the selected nodes offer, so that a pod which claims it runs on one of them (``_node_tags``).
 """
 
 from __future__ import annotations
@@ -95,7 +96,11 @@ def class_parameters(network: Network) -> JsonObject:
 
 
 def _allowed(network: Network) -> JsonObject:
-    """Allow what a pod can set under Multus. ``default-route`` changes the routes."""
+    """Return the parameters that a claim may set although the class locks all: those that Multus lets a pod choose.
+
+    Each key is a parameter. Its value restricts that parameter, and is ``{}`` if anything goes. ``routes`` is always
+    allowed, because ``default-route`` in a pod's annotation changes the routes.
+    """
     allowed: JsonObject = {"podIfName": {}, "routes": {}} | ({"members": {}} if network.link.members else {})
     allowed |= {parameter: {} for key, parameter in PARAMETER_OF_KEY.items() if key in network.accepts}
     if "ipam-claim-reference" in network.accepts:
@@ -109,7 +114,7 @@ def _allowed(network: Network) -> JsonObject:
         allowed["addresses"] = {} if network.ipam.addresses or network.ipam.ranges else {"required": True}
         allowed |= {"rules": {}} if network.source_routing and network.source_routing.table else {}
     if network.ipam.plugin and not network.ipam.is_external and network.uses_main_table and "rules" not in allowed:
-        # For a pod with another link in this subnet.
+        # A pod with another link in the same subnet needs routing rules that lead to the main table.
         allowed |= {"rules.source": {}, "rules.destination": {}, "rules.table": {"values": [addressing.MAIN_TABLE]}}
     return allowed | {name: {} for name in sysctls.allowed(network)}
 
@@ -124,13 +129,17 @@ def _selectors(required: Mapping[str, str], optional: Mapping[str, str], driver:
     def equals(key: str, text: str, default: str = "") -> str:
         return f"device.attributes[{domain}].?{key}.orValue({json.dumps(default)}) == {json.dumps(text)}"
 
+    # ``deviceManager`` is sorted last, because it rejects fewer devices than the other attributes.
     terms = [equals(key, required[key]) for key in sorted(required, key=lambda key: key == "deviceManager")]
     terms += [equals(key, text, default=text) for key, text in optional.items()]
     return [{"cel": {"expression": " && ".join([*terms, f"device.driver == {domain}"])}}]
 
 
 def selected_values(body: JsonObject) -> frozenset[str]:
-    """Return the strings in the selectors of a generated class. Each release has the same ones for the same devices."""
+    """Return the string literals in the selectors of a generated class.
+
+    They identify the selected devices: every release of Dragoman writes the same strings for the same devices.
+    """
     expressions = (text_at(selector, "cel", "expression") for selector in list_at(body, "spec", "selectors"))
     # Of the pieces between double quotes, every second one is a string literal.
     return frozenset(text for expression in expressions for text in expression.split('"')[1::2] if text)

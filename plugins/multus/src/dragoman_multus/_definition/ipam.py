@@ -2,6 +2,7 @@
 
 ``READERS`` has a function for each IPAM plugin: static, host-local, whereabouts, dhcp and nv-ipam. A reader records
 errors and notes on the section's keys and goes on, so that one run reports all mistakes.
+On the keys, ``refuse`` records an error for a key that is set, and ``drop`` records a note that it has no effect.
 """
 
 from __future__ import annotations
@@ -31,10 +32,14 @@ _WHEREABOUTS_OWN = """
     reconciler_cron_expression sleep_for_race etcd_host etcd_username etcd_password etcd_key_file etcd_cert_file
     etcd_ca_cert_file
 """
+"""The keys that configure the whereabouts program rather than the addresses."""
 
 
 def read_ipam(section: Fields, network: str) -> Ipam:
-    """Translate the section of the CNI configuration called ``network``. Its type is empty or in ``READERS``."""
+    """Translate the ``ipam`` section, whose type must be empty or in ``READERS``.
+
+    ``network`` is the name of the CNI configuration.
+    """
     if not (plugin := section.text("type")):
         section.finish("CNI, because ipam has no type")
         return Ipam()
@@ -138,6 +143,7 @@ def _host_local_range(entry: Fields) -> Range | None:
         entry.error("rangeEnd", f"{end} is before rangeStart {start}")
         return None
 
+    # host-local's default gateway is the subnet's first address.
     span = Range(subnet=subnet, start=start, end=end, gateway=gateway or subnet[1])
     return _not_empty(span, entry, "rangeStart" if start else "rangeEnd", entry)
 
@@ -156,6 +162,7 @@ def _whereabouts(section: Fields, _network: str) -> Ipam:
     for entry in entries:
         if span := _whereabouts_range(entry):
             span = replace(span, gateway=gateway) if gateway and gateway.version == span.subnet.version else span
+            # The key to blame if the range turns out to be empty.
             bound = next((key for key in ("range_start", "range_end") if entry.raw(key)), "range")
             ranges += (_not_empty(span, entry, bound, section),)
 
@@ -225,7 +232,7 @@ def _excluded(text: str) -> Subnet:
 
 
 def _without_leading_zeros(text: str) -> str:
-    """Whereabouts reads 192.168.001.010 as decimal numbers."""
+    """Remove leading zeros from an IPv4 address. Python refuses 192.168.001.010; whereabouts reads it as decimal."""
     return text if ":" in text else re.sub(r"\b0+(?=[0-9])", "", text)
 
 
@@ -253,7 +260,10 @@ def _check_ranges(section: Fields, key: str, ranges: tuple[Range, ...]) -> None:
 
 
 def _not_empty(span: Range, entry: Fields, bound: str, section: Fields) -> Range:
-    """Record an error for the key that leaves a range empty: its ``bound``, exclusions, or the section's gateway."""
+    """Return the range unchanged. If it has no address to assign, record an error for the key that causes this.
+
+    That is the key named ``bound`` or ``exclude`` of the range's ``entry``, or ``gateway`` of the ``ipam`` section.
+    """
     if _has_addresses(span):
         return span
 
@@ -277,9 +287,11 @@ def _bounds(span: Range) -> tuple[int, int]:
 
 
 def _has_addresses(span: Range) -> bool:
+    """Return whether the range has an address left beside its exclusions and its gateway."""
     free, last = _bounds(span)
     taken = [(int(block[0]), int(block[-1])) for block in span.exclude if block.version == span.subnet.version]
     taken += [(int(span.gateway), int(span.gateway))] if span.gateway else []
+    # Move the first candidate past each taken block that covers it.
     for low, high in sorted(taken):
         if low <= free <= high:
             free = high + 1
@@ -290,6 +302,7 @@ def _dhcp(section: Fields, _network: str) -> Ipam:
     section.drop("not needed: the agent is the DHCP client", "daemonSocketPath")
     section.refuse("the agent's DHCP client chooses the metric of its routes", "priority")
 
+    # The plugin requests the router (DHCP option 3) by default. After skipDefault, it does so only if that is listed.
     skips_defaults = names_router = False
     for entry in section.sections("request"):
         skips_defaults |= bool(entry.raw("skipDefault"))

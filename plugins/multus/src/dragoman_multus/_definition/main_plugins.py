@@ -2,6 +2,8 @@
 
 ``READERS`` has a function for each plugin type. It takes the plugin's keys and the definition's extended resource, if
 any. It returns the device to offer and the link's parameters, and records errors and notes on the keys.
+
+On the keys, ``refuse`` records an error for a key that is set, and ``drop`` records a note that it has no effect.
 """
 
 from __future__ import annotations
@@ -37,7 +39,9 @@ class Main:
     takes_mac: bool = False
     """Whether a pod's annotation may set the link's MAC."""
     is_gateway: bool = False
+    """Whether the node's bridge gets the address of the pods' gateway."""
     is_default_gateway: bool = False
+    """Whether the pod's default route also leads to that bridge."""
 
 
 def mtu(plugin: Fields, key: str = "mtu") -> int | None:
@@ -109,6 +113,7 @@ def _bridge(plugin: Fields, resource: str) -> Main:
         plugin.warn("master", f"the bridge plugin ignores it, so pods are not connected to {master}; {advice}")
     plugin.drop("other addresses of the bridge are never removed", "forceAddress")
 
+    # ``vlan`` is the port's untagged VLAN, and ``trunk`` its tagged ones. cni0 is the bridge plugin's default name.
     name, vlan, trunk = plugin.link_name("bridge") or "cni0", plugin.number("vlan", 0, 4094), _trunk(plugin)
     vlans = (range(vlan, vlan + 1), *trunk) if vlan else trunk
     # With KubeVirt's bridge marker as the resource, somebody else creates the bridge, and only on some nodes.
@@ -119,6 +124,7 @@ def _bridge(plugin: Fields, resource: str) -> Main:
     keeps_default = plugin.flag("preserveDefaultVlan")
     if trunk and not vlan and keeps_default is False:
         plugin.warn("preserveDefaultVlan", "the port stays in the bridge's default VLAN; set vlan to take it out")
+    # The pod also reaches the bridge's untagged network, unless ``vlan`` takes the port out of the default VLAN.
     reached = vlans if vlan and not keeps_default else (UNTAGGED, *vlans)
     link = Link(plugin="bridge", attributes=attributes, parent=name, vlans=reached, settings=settings)
 
@@ -133,6 +139,7 @@ def _bridge(plugin: Fields, resource: str) -> Main:
     parameters: JsonObject = {key: True for key, value in switches.items() if value}
     parameters |= {"vlan": vlan or None, "vlanTrunk": _spelt(trunk) or None, "mtu": mtu(plugin) or _BRIDGE_MTU}
     parameters["mac"] = plugin.section("args").section("cni").mac("mac")
+    # DAD is the duplicate address detection of IPv6.
     if plugin.flag("enabledad"):
         parameters["interfaceSysctlIPv6"] = {"accept_dad": "1", "enhanced_dad": "1"}
 
@@ -142,6 +149,7 @@ def _bridge(plugin: Fields, resource: str) -> Main:
 
 
 def _trunk(plugin: Fields) -> tuple[range, ...]:
+    """Return the VLANs of the bridge plugin's ``vlanTrunk``, whose entries have an ``id``, a range, or both."""
     vlans = []
     for entry in plugin.sections("vlanTrunk"):
         single, low, high = (entry.number(key, 1, 4094) for key in ("id", "minID", "maxID"))
@@ -166,6 +174,7 @@ def _of_resource(plugin: str, resource: str, vlans: tuple[range, ...] = ()) -> L
 
 
 def _host_device(plugin: Fields, resource: str) -> Main:
+    """Translate host-device, which moves a device of the node into the pod. The first key that is set chooses it."""
     keys = ("device", "hwaddr", "kernelpath", "pciBusID")
     set_keys = [key for key in keys if plugin.text(key)]
     # Multus writes the allocated device into pciBusID, which the plugin tries last.
@@ -189,8 +198,8 @@ def _host_selector(plugin: Fields, key: str) -> tuple[str, JsonObject]:
         return mac, {"macs": [mac]}
     if key == "device":
         name = plugin.text(key)
-        # An alternative name may have 127 characters, more than a link's name. The class is printable ASCII without
-        # "/" and ":". For any other text, link_name() records the error.
+        # An alternative name may have 127 characters, more than a link's name. The pattern allows printable ASCII
+        # without "/" and ":". For any other text, link_name() records the error.
         if not re.fullmatch(r"[!-.0-9;-~]{1,127}", name) or unrendered(name):
             plugin.link_name(key)
         return name, {"ifNames": [literal_pattern(name)]}
@@ -209,6 +218,7 @@ def _host_selector(plugin: Fields, key: str) -> tuple[str, JsonObject]:
 
 def literal_pattern(name: str) -> str:
     """Return the pattern of ``ifNames`` that matches only this name."""
+    # Put each wildcard character into brackets, where it stands for itself.
     return re.sub(r"[*?[]", r"[\g<0>]", name)
 
 
@@ -224,6 +234,7 @@ def _vf(plugin: Fields, kind: str, resource: str, vlans: tuple[range, ...] = ())
         plugin.error("", f"needs the annotation {RESOURCE_ANNOTATION}, which names the pool of VFs")
     entry = {"selectors": [{"pciAddrs": [address]}]}
     attributes, settings = offered("sriov", "groups", entry, f"vf-{address}")
+    # The manager's settings are under "sriov", but its devices publish the name with a hyphen.
     attributes["deviceManager"] = "sr-iov"
     return Link(plugin=kind, attributes=attributes, parent=address, vlans=vlans, settings=settings)
 

@@ -1,6 +1,9 @@
 """``Network``, the typed result of translating a NetworkAttachmentDefinition, with its parts and its kinds of notes.
 
 A note is a ``Fault`` that does not refuse the definition. Its class's ``reason`` is that of the event that reports it.
+
+"sbr" is the CNI plugin for source-based routing, which moves a link's routes from the pod's main routing table to a
+table of their own. The parameter ``vrf`` also takes them out of the main table. nv-ipam is NVIDIA's IPAM plugin.
 """
 
 from __future__ import annotations
@@ -160,6 +163,7 @@ class Ipam:
     @property
     def has_known_subnets(self) -> bool:
         """Whether a pod's subnets are known before it has its addresses."""
+        # The subnet is uncertain if the ranges have several subnets of one IP family, as the pod gets only one of them.
         pooled = {span.subnet for span in self.ranges}
         return not self.is_external and len(pooled) == len({subnet.version for subnet in pooled})
 
@@ -175,9 +179,11 @@ class SourceRouting:
     """The settings of sbr, the CNI plugin for source-based routing."""
 
     table: int | None = None
+    """The number of a routing table that the definition names. If None, sbr chooses a table and moves the routes."""
     gateways: tuple[Ip, ...] = ()
+    """The gateways for the link's default routes, in place of those of its addresses."""
     keeps_subnet: bool = False
-    """The key ``addSourceHints``."""
+    """The key ``addSourceHints``, with which the route to the link's subnet stays in the main table."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -203,7 +209,7 @@ class Network:
     chained: tuple[str, ...] = ()
     """The types of the plugins after the main one."""
     marker: str = ""
-    """The resource by which KubeVirt's bridge marker would choose nodes."""
+    """The extended resource by which KubeVirt would send the pod to nodes that have a certain bridge, or ""."""
     node_label: NodeLabel | None = None
     """The label that the pod's node must have, from the definition's nodeSelector annotation."""
     keeps_cluster_routes: bool = False

@@ -16,7 +16,7 @@ NAME: Final = "nv-ipam"
 """The name of the plugin, and of its entry in the agents' settings."""
 _FIXED_ADDRESS: Final = ("allocateDefaultGateway", "allocateIPWithIndex")
 ARGUMENTS: Final = ("poolNames", "poolType", *_FIXED_ADDRESS)
-"""The keys of ``args.cni`` and of a pod's ``cni-args`` that it reads, besides ``ips``."""
+"""The keys of ``args.cni`` and of a pod's ``cni-args`` that nv-ipam reads, besides ``ips``."""
 
 _ENTRY: Final = f"the entry {NAME} in pluginConfigs.cniIpam.networks"
 _POOL_TYPES: Final = ("ippool", "cidrpool")
@@ -25,8 +25,10 @@ _POOL_TYPES: Final = ("ippool", "cidrpool")
 def read(section: Fields, network: str) -> Ipam:
     """Translate the ``ipam`` section of the CNI configuration called ``network``. ``with_arguments`` checks it."""
     section.note("type", f"{NAME} must keep running, and the agents need {_ENTRY}; its pools were not checked")
-    of_program = ("daemonSocket", "daemonCallTimeoutSeconds", "confDir", "logFile", "logLevel")
-    section.drop(f"not passed on; set it under ipam of {_ENTRY}", *of_program)
+    program_keys = ("daemonSocket", "daemonCallTimeoutSeconds", "confDir", "logFile", "logLevel")
+    section.drop(f"not passed on; set it under ipam of {_ENTRY}", *program_keys)
+
+    # Without poolName, the pool is named after the network, unless forcePoolName demands an explicit name.
     default = "" if section.flag("forcePoolName") else network
     names = section.text("poolName") or default
     pool_type = section.choice("poolType", *_POOL_TYPES) or _POOL_TYPES[0]
@@ -45,6 +47,7 @@ def with_arguments(plugin: Fields, ipam: Ipam) -> Ipam:
     pools = overriding or ipam.pools
     if not 1 <= len(pools) <= 2:
         place.error(key, f"must name one or two pools, not {len(pools)}")
+    # ``dns_subdomain`` returns an error message, so the filter keeps the invalid names.
     for name in filter(rules.dns_subdomain, pools[:2]):
         place.invalid(key, name, f"{shown(name)} is not the name of a pool")
     return replace(ipam, pools=pools, pool_type=arguments.choice("poolType", *_POOL_TYPES) or ipam.pool_type)

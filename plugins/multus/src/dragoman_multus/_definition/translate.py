@@ -2,6 +2,10 @@
 
 ``translate`` parses the CNI configuration, reads the main plugin and its IPAM section, applies each chained plugin and
 the definition's annotations, and then checks the result as the agent and the API server would.
+
+The *main plugin* is the first CNI plugin of the configuration, which creates the link. Those after it are *chained*.
+The configuration is read through ``Fields``, which remembers the keys that were read and records what is amiss in one
+shared ``Findings``. An *error* refuses the definition. A *note* only informs its author, for example of an ignored key.
 """
 
 from __future__ import annotations
@@ -41,7 +45,10 @@ from dragoman_multus._json.syntax_faults import SyntaxFault, unrendered
 
 
 def name_of(definition: JsonObject, namespace: str = "default") -> NetworkName:
-    """Return a definition's name; ``namespace`` is that of one that names none. Raises ``InvalidConfig``."""
+    """Return a definition's namespace and name. Raises ``InvalidConfig``.
+
+    ``namespace`` is used if the definition has no ``metadata.namespace``.
+    """
     findings = Findings()
     metadata = Fields(definition, findings).section("metadata")
     name = NetworkName(metadata.text("namespace") or namespace, metadata.text("name"))
@@ -49,6 +56,8 @@ def name_of(definition: JsonObject, namespace: str = "default") -> NetworkName:
 
     for key, text in (("namespace", name.namespace), ("name", name.name)):
         _check_rendered(f"metadata.{key}", text)
+
+    # The functions in ``rules`` return an error message, so a true result means that the name is invalid.
     if message := rules.dns_label(name.namespace):
         raise InvalidConfig.at("metadata.namespace", message)
     if rules.dns_subdomain(name.name):
@@ -65,10 +74,11 @@ def translate(
     keep_cluster_routes: bool = False,
     routing: Routing = Routing.MULTUS,
 ) -> Network:
-    """Translate a definition; ``namespace`` is that of one that names none.
+    """Translate a definition. ``namespace`` is used if the definition has no ``metadata.namespace``.
 
     ``keep_cluster_routes`` and ``routing`` apply unless the definition's annotations say otherwise.
-    Raises ``InvalidConfig`` with every key that cannot be translated, or its subclass ``StaysWithMultus``.
+    Raises ``InvalidConfig`` with every key that cannot be translated. Raises its subclass ``StaysWithMultus`` if the
+    definition needs a CNI plugin that Dragoman cannot replace, such as an overlay.
     """
     name, findings = name_of(definition, namespace), Findings()
     body = Fields(definition, findings)
@@ -77,15 +87,20 @@ def translate(
     main, *later_plugins = _plugins(config)
     plugin_types.check(main, later_plugins)
 
+    # Start with the main plugin's network, and let each chained plugin change it. The prefix "cnv-" only marks
+    # OpenShift Virtualization's copy of a plugin, so the plugin is recorded under its usual name.
     network = _main(main, name, _annotation(annotations, RESOURCE_ANNOTATION), config.text("name") or name.name)
     network = persistent_ips.read(config, main, network)
     for plugin in later_plugins:
         kind = plugin.text("type")
         network = replace(chained.READERS[kind](plugin, network), chained=(*network.chained, kind.removeprefix("cnv-")))
     network = bonds.without_ignored_mac(main, network)
+
+    # Warn of routes that send the link's own subnet to a router.
     findings.notes += addressing.routed_subnets(network, main.section("ipam").path("routes"))
 
-    # Each key that no reader has used gets a note.
+    # Account for the keys that nothing has read. ``skip`` accepts keys silently, and ``refuse`` records an error for a
+    # key that is set. ``finish(reader)`` gives each remaining key the note "ignored, as by <reader>".
     main.section("args").finish(f"the {main.text('type')} plugin", free_form=True)
     for plugin in (main, *later_plugins):
         plugin.skip("cniVersion", "cniVersions", "name", "capabilities")
@@ -94,16 +109,24 @@ def translate(
     config.skip("cniVersion", "cniVersions", "name", "disableCheck", "disableGC", "loadOnlyInlinedPlugins")
     config.finish("CNI outside the list of plugins")
 
+    # An annotation can ask for the routes that release 0.1.3 gave pods ("legacy") instead of those that match Multus.
     network = replace(network, routing=Routing.LEGACY if _flag(annotations, LEGACY_ROUTES_ANNOTATION) else routing)
+    # Add notes on traffic that will take another path than under Multus.
     findings.notes += changed_flows.of_definition(network)
+
+    # If the link's routes would take traffic to Services and DNS away from eth0, prevent that or add a note.
+    # ``findings.check()`` raises the errors that were recorded so far. If there are none, it returns the notes.
     network = cluster_routes.decide(
         replace(network, notes=findings.check(), node_label=_node_label(annotations)),
         main.path("isDefaultGateway") if network.is_default_gateway else main.section("ipam").path("routes"),
         annotated=_flag(annotations, KEEP_ROUTES_ANNOTATION),
         default=keep_cluster_routes,
     )
+
+    # Another annotation turns on the link plugin that lets a node reach its own macvlan and ipvlan pods.
     network = node_access.enabled(network) if _flag(annotations, node_access.ANNOTATION) else network
 
+    # Refuse now what the agent or the API server would refuse later.
     findings.errors += (
         Fault("spec.config", f"gives an invalid parameter {fault}")
         for fault in parameter_faults(class_parameters(network))
@@ -114,7 +137,10 @@ def translate(
 
 
 def located(fault: Fault) -> Fault:
-    """Return an error or note of ``translate`` with its location in the definition."""
+    """Return an error or note of ``translate`` with its ``location``: the full path from the top of the definition.
+
+    The fault's ``path`` can be shorter: the bare key of an annotation, or a path within the JSON of ``spec.config``.
+    """
     if fault.path.partition(".")[0] in ("", "spec", "metadata"):
         return fault
     is_annotation = "/" in fault.path
@@ -132,11 +158,13 @@ def _annotation(annotations: JsonObject, key: str) -> str:
 
 
 def _check_rendered(path: str, text: str) -> None:
+    """Raise ``InvalidConfig`` if the text still has a template's variable that no tool has filled in."""
     if message := unrendered(text):
         raise InvalidConfig([SyntaxFault(path, message)])
 
 
 def _flag(annotations: JsonObject, key: str) -> bool | None:
+    """Return the value of a boolean annotation, or None if it is not set. Raises ``InvalidConfig``."""
     text = _annotation(annotations, key)
     if text and values.BOOLEAN.error(text):
         raise InvalidConfig.at(key, f'must be "true" or "false", not {shown(text)}')
@@ -168,6 +196,7 @@ def _config(spec: Fields) -> Fields:
     if not isinstance(data, dict):
         raise InvalidConfig.at("spec.config", f"must be a JSON object, not {shown(data)}")
     if not data:
+        # Keys beside ``config`` may explain why it is empty, so the notes on those keys become part of the error.
         spec.finish("Multus")
         empty = Fault("spec.config", "is empty, so Multus reads a file on each node; copy that file into it")
         raise InvalidConfig([empty, *(Fault(note.path, note.message) for note in spec.findings.notes)])
@@ -175,6 +204,7 @@ def _config(spec: Fields) -> Fields:
 
 
 def _plugins(config: Fields) -> list[Fields]:
+    """Return the CNI plugins in order. A configuration is either one plugin with a ``type``, or lists ``plugins``."""
     plugins = [config] if config.raw("type") else config.sections("plugins")
     if not plugins and not config.findings.errors:
         config.error("spec.config", "needs a type, or a list of plugins")
@@ -186,11 +216,18 @@ def _plugins(config: Fields) -> list[Fields]:
 
 
 def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) -> Network:
-    """Return the network that the main plugin and its ``ipam`` section describe."""
+    """Return the network that the main plugin and its ``ipam`` section describe.
+
+    ``resource`` is the extended resource in the definition's annotation, or "". ``config_name`` is the CNI
+    configuration's own name.
+    """
     main = main_plugins.READERS[plugin.text("type")](plugin, resource)
     report = {"name": str(name)} | _dns(plugin)
     ipam = read_ipam(plugin.section("ipam"), config_name)
 
+    # The resource can be a pool of devices from which the link comes. Or it is a *marker*: KubeVirt advertises one for
+    # each bridge of a node, so that pods go to nodes with that bridge. A marker for the link's own parent needs no
+    # note. Any other resource is not translated, so a pod that needs it must list it in ``resources.limits``.
     marker = resource if resource.startswith(main_plugins.BRIDGE_RESOURCE) else ""
     if main.link.resource_name:
         plugin.findings.errors += (
@@ -202,6 +239,7 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
             message = f"ignored: pods go to the nodes that have {main.link.parent or 'a default route'}"
         plugin.findings.notes.append(Fault(RESOURCE_ANNOTATION, message))
 
+    # The optional keys of a pod's networks annotation that this plugin acts on.
     accepts = {
         "mac": main.takes_mac,
         "ips": chained.has_capability(plugin, "ips"),
@@ -233,6 +271,7 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
 
 
 def _with_arguments(plugin: Fields, ipam: Ipam) -> Ipam:
+    """Return the IPAM settings with the overrides in ``args.cni`` of the main plugin."""
     arguments = plugin.section("args").section("cni")
     if ipam.takes_requests:
         arguments.refuse("would give every pod the same address; use ips in the pod's annotation", "ips")

@@ -32,6 +32,7 @@ _SUGGESTIONS = 20
 """After this many notes, unknown keys get no "did you mean", which is slow to find."""
 _TYPE_NAMES = {str: "a string", bool: "true or false", int: "a whole number", list: "a list", dict: "an object"}
 _LITERALS: dict[type, str] = {bool: "true|false", int: "0|-?[1-9][0-9]*"}
+"""Patterns for a boolean and an integer in JSON. A string that matches one was probably quoted by mistake."""
 
 
 def parse(text: str, path: str) -> Any:
@@ -55,6 +56,7 @@ def _no_constant(name: str) -> NoReturn:
 def _number(text: str) -> float:
     """Parse a JSON number that has a fraction or an exponent. A whole one, such as 1500.0, becomes an integer."""
     number = float(text)
+    # Go's integers have at most 64 bits.
     return int(number) if number.is_integer() and abs(number) < 2**64 else number
 
 
@@ -90,7 +92,7 @@ class Unsupported(Fault):
 
 @dataclass(slots=True)
 class Findings:
-    """Errors and notes, each with the path of its key."""
+    """Errors and notes, each with the path of its key. An error refuses the input; a note only informs its author."""
 
     errors: list[Fault] = field(default_factory=list)
     notes: list[Fault] = field(default_factory=list)
@@ -116,7 +118,7 @@ class Fields:
         self._asked: dict[str, str] = {}
         """The keys that were read, by their case-folded form."""
         self._texts: dict[str, str] = {}
-        """The strings that were read, in which ``finish`` looks for unrendered variables."""
+        """The strings that were read. ``finish`` searches them for template variables that were not filled in."""
         self._children: dict[str, Fields] = {}
 
         # Go encodes a map in the order of its keys, so of "MTU" and "mtu" the second wins.
@@ -126,6 +128,7 @@ class Fields:
 
     def path(self, key: str) -> str:
         """Return the path of a key, as the user spelt it."""
+        # Here and below, ``max`` picks the spelling that Go would use: the last in sorted order.
         return ".".join(filter(None, (self._path, max(self._spellings.get(key.casefold(), [key])))))
 
     def error(self, key: str, message: str, kind: type[Fault] = Fault) -> None:
@@ -269,7 +272,8 @@ class Fields:
     def finish(self, reader: str, *, free_form: bool = False) -> None:
         """Report the unread keys and the unrendered variables of this object and of those below it.
 
-        ``reader`` names the program that ignores such keys too. They are warnings, unless the object is ``free_form``.
+        ``reader`` names the program that ignores such keys too, for the message "ignored, as by <reader>".
+        The reports are warnings. If the object is ``free_form``, which means that any key is legal, they are notes.
         """
         known, record = list(self._asked.values()), self.note if free_form else self.warn
         for key, text in self._texts.items():
@@ -284,6 +288,7 @@ class Fields:
             child.finish(reader, free_form=free_form)
 
     def _ignored(self, key: str, known: list[str], reader: str, *, free_form: bool) -> Fault:
+        """Return the note for an unread key. It suggests a similar key from ``known``, if there is one."""
         close = close_keys(key[:64], known) if len(self.findings.notes) < _SUGGESTIONS else []
         message = f"ignored, as by {reader}" + (f"; did you mean {close[0]}?" if close else "")
         if free_form:
@@ -295,6 +300,7 @@ class Fields:
         return self._children.setdefault(path, Fields(data, self.findings, path))
 
     def _typed(self, key: str, value: object, kind: type[_T]) -> _T | None:
+        """Return the value if it has the type ``kind``. Otherwise return None, with an error unless it is absent."""
         if value is None:
             return None
         # In Python a bool is also an int, but in JSON it is not a number.

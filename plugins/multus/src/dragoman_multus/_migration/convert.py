@@ -2,6 +2,10 @@
 
 Resources and definitions go first, because the workloads and quotas that use them need their translations. An object
 that cannot be converted stays as it is, with its errors, and does not stop the others.
+
+A *resource* is an extended resource of the SR-IOV device plugin: a pool of VFs, named ``prefix/name``. A node policy or
+the device plugin's ConfigMap defines it, and it becomes a ConfigFragment. An *error* keeps an object from being
+converted, and a *note* only informs the user.
 """
 
 from __future__ import annotations
@@ -108,10 +112,15 @@ class _Converter:
         self._unserved: list[Network] = []
         """The cluster's networks that have no status from the controller."""
         self._fragments: dict[str, JsonObject] = {}
+        """The ConfigFragments of the resources, by name, to detect a resource that is defined twice."""
         self._resources: set[str] = set()
+        """The names of the converted resources. A name may lack its prefix."""
         self._footprints: dict[NetworkName, Footprint] = {}
+        """What each definition occupies, such as its parent link and addresses."""
         self._neighbours = Footprints()
+        """The same footprints, indexed for finding conflicts."""
         self._limits = {name for manifest in manifests for name in workloads.limits(manifest.body)}
+        """The resources for which any container in the input has a limit."""
         self._quotas = [
             _quota(manifest.body, options.namespace) for manifest in manifests if _kind(manifest.body) == QUOTA
         ]
@@ -138,6 +147,7 @@ class _Converter:
         if kind == DEFINITION:
             return self._definition
         if kind == QUOTA:
+            # A quota for a resource does not count the claims that replace that resource, so it may need a companion.
             networks = quota_check.by_resource(self._networks.values())
             lost = quota_check.lost_limits(_quota(body, self._options.namespace), self._quotas, networks)
             return partial(_add_replacements, lost) if lost else None
@@ -156,6 +166,7 @@ class _Converter:
         return self._workloads.convert(body, findings)
 
     def _is_replaced(self, resource: str) -> bool:
+        """Return whether claims replace an extended resource, because it was converted or a network uses it."""
         if "/" not in resource:
             return False
         is_defined = not self._resources.isdisjoint((resource, _bare(resource)))
@@ -175,6 +186,7 @@ class _Converter:
 
     def _definition(self, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
         name = name_of(body, self._options.namespace)
+        # The reason in ``_blocked`` is stored before each step that can raise. It is unused if all of them succeed.
         self._blocked.setdefault(name, "cannot be translated")
         network = translate(body, self._options.namespace, keep_cluster_routes=self._options.keep_cluster_routes)
         if self._options.in_cluster:
@@ -203,6 +215,7 @@ class _Converter:
 
         Add its network and its conflicts, and move it to the device that a trunk's VLANs share if that is possible.
         """
+        # Find the definition by the name of its generated class. Results without such a class stay as they are.
         generated_objects = result.objects if result.concerns_multus and not result.errors else ()
         classes = (body["metadata"]["name"] for body in generated_objects if body.get("kind") == "DeviceClass")
         if (name := next(map(network_of, classes), None)) is None:
@@ -226,6 +239,7 @@ class _Converter:
 
     @cached_property
     def _needed_values(self) -> dict[NetworkName, list[Fault]]:
+        """For each network that the controller does not serve yet, notes on the chart values that it needs."""
         return needed_values(self._unserved, self._workloads.users)
 
     def _sriov_network(self, plugin: str, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
@@ -262,6 +276,7 @@ class _Converter:
 
 
 def _bare(resource: str) -> str:
+    """Return a resource's name without its prefix."""
     return resource.rpartition("/")[2]
 
 
@@ -299,6 +314,7 @@ def _quota(body: JsonObject, namespace: str) -> Quota:
 def _add_replacements(
     lost: Sequence[quota_check.LostLimit], body: JsonObject, findings: Findings
 ) -> Sequence[JsonObject]:
+    """Return a ResourceQuota, followed by new quotas that limit claims as its ``lost`` limits did resources."""
     added = []
     for limit in lost:
         if quota := limit.replacement:

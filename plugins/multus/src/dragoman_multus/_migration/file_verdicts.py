@@ -88,19 +88,24 @@ class Assessment:
         """The definitions whose namespace was taken from the workloads that name them."""
         self.layout = Layout(repository)
 
+        # Settle the namespaces. ``requests`` has, for each document, the places where it asks for networks. The
+        # documents that could not be parsed (``unread``) come last.
         applied = [*map(self._as_applied, repository.objects), *repository.others]
         documents = [*applied, *repository.unread]
         requests = [list(mentions.find(manifest.body)) for manifest in documents]
         self._sought = self._sought_namespaces(documents, requests)
         parsed = [self._placed(manifest) for manifest in applied]
 
+        # Judge the definitions first, because a workload inherits from their verdicts.
         self.results = convert.convert(parsed, options)
         self.verdicts = [self._definition(result) for result in self.results if _is_definition(result)]
-        for result, own in zip(self.results, requests, strict=False):
-            if not _is_definition(result) and (verdict := self._other(result, own)):
+        for result, its_requests in zip(self.results, requests, strict=False):
+            if not _is_definition(result) and (verdict := self._other(result, its_requests)):
                 self.verdicts.append(verdict)
-        for manifest, own in zip(repository.unread, requests[len(parsed) :], strict=True):
-            if own or _is_definition_text(text_of(manifest)):
+
+        # An unparsed document that seems to concern Multus gets the verdict "unknown".
+        for manifest, its_requests in zip(repository.unread, requests[len(parsed) :], strict=True):
+            if its_requests or _is_definition_text(text_of(manifest)):
                 self.verdicts.append(Verdict(manifest, self._default_namespace(manifest), doubts=[_NEEDS_RENDERING]))
 
     def _as_applied(self, manifest: Manifest) -> Manifest:
@@ -113,8 +118,8 @@ class Assessment:
     ) -> dict[str, set[str]]:
         """Return, for each name of a definition, the namespaces in which workloads look for it."""
         sought: dict[str, set[str]] = defaultdict(set)
-        for manifest, own in zip(documents, requests, strict=True):
-            for mention in own:
+        for manifest, its_requests in zip(documents, requests, strict=True):
+            for mention in its_requests:
                 namespace = mention.namespace or self._default_namespace(manifest)
                 with contextlib.suppress(InvalidConfig):
                     for attachment in parse_annotation(str(mention.value), namespace):
@@ -140,6 +145,7 @@ class Assessment:
         return text_at(body, "metadata", "namespace") or self._options.namespace
 
     def _definition(self, result: Result) -> Verdict:
+        """Return the verdict on one version of a definition, and add it to ``definitions``."""
         body = result.manifest.body
         # The error may only be that the input has another version of this definition, so convert it again alone.
         if result.errors:
@@ -148,6 +154,7 @@ class Assessment:
         namespace = text_at(body, "spec", "networkNamespace") or self._namespace(body)
         name = NetworkName(UNSET if unrendered(namespace) else namespace, text_at(body, "metadata", "name"))
         verdict = Verdict(result.manifest, name.namespace, notes=[*result.notes], defines=name, network=result.network)
+        # An error may go away once a template's variable is filled in, so with a variable it is only a doubt.
         has_variable = unrendered(f"{namespace} {name.name} {body.get('spec')}")
         (verdict.doubts if has_variable else verdict.errors).extend(map(str, result.errors))
         self.definitions[name].append(verdict)
@@ -164,6 +171,7 @@ class Assessment:
         elif body.get("kind") in (convert.POLICY, convert.NETWORK_POLICY, "ConfigMap") and result.concerns_multus:
             verdict.errors += map(str, result.errors)
         elif body.get("kind") == convert.QUOTA and len(result.objects) > 1:
+            # The conversion has added a quota, because this one limits a resource that claims replace.
             verdict.notes = []
             verdict.errors.append("does not count claims; without --report, the output has its replacement")
         elif not requests and not verdict.notes:
@@ -176,6 +184,7 @@ class Assessment:
         return verdict
 
     def _request(self, mention: Mention, verdict: Verdict) -> None:
+        """Judge one place where a document asks for networks, and add the result to the document's verdict."""
         if mention.is_template:
             verdict.doubts.append(f"{mention.path} {_NEEDS_RENDERING}")
         elif mention.replaces_eth0:
@@ -200,6 +209,7 @@ class Assessment:
             networks = dict(zip(names, chosen, strict=True))
             verdict.notes += claim_spec(attachments, networks, self._options.driver).notes
             verdict.notes += pod_notes.find(body, verdict.namespace, networks, lambda _: False, self._other_drivers)
+            # A chart that starts a new pod before it stops the old one would have a fixed MAC in use twice.
             for index, attachment in enumerate(attachments if doubled.chart_surges(mention) else ()):
                 if message := doubled.fixed_mac(attachment, networks[attachment.network]):
                     verdict.notes.append(ConfigWarning(f"networks[{index}]", message))
@@ -219,6 +229,7 @@ class Assessment:
         return [verdict.network for verdict in versions if verdict.network]
 
     def _namesakes(self, name: NetworkName) -> Iterator[NetworkName]:
+        """Yield the definitions of the same name that may be meant, because one of the two namespaces is unknown."""
         return (own for own in self.definitions if own.name == name.name and UNSET in (own.namespace, name.namespace))
 
 
@@ -242,6 +253,7 @@ def _holds_definition(body: JsonObject) -> bool:
 
 
 def _is_definition_text(text: str) -> bool:
+    """Return whether unparsed text has a definition. A text with ``openAPIV3Schema`` is the kind's CRD instead."""
     return DEFINITION in text and "openAPIV3Schema" not in text and _KIND_IN_TEXT.search(text) is not None
 
 

@@ -2,6 +2,9 @@
 
 Kueue admits a pod with a claim only if its configuration maps the claim's classes to resources that have a quota. This
 module finds Kueue and the queued workloads, in files or in a cluster, and words what must change before they move.
+
+A *mapping* is one entry of ``deviceClassMappings`` in that configuration. The advice is one ``Row`` of the report.
+A *NUMA token* is an extended resource that a converted pod may get to keep its CPUs near its VFs.
 """
 
 from __future__ import annotations
@@ -78,18 +81,22 @@ class _Installation:
 
     @property
     def demands_quotas(self) -> bool:
+        """Whether Kueue admits a pod only if each resource that it asks for has a quota."""
         return object_at(self.config or {}, "resources").get("quotaCheckStrategy") != "IgnoreUndeclared"
 
     @property
     def excludes_tokens(self) -> bool:
+        """Whether the configuration tells Kueue to ignore NUMA tokens."""
         prefixes = object_at(self.config or {}, "resources").get("excludeResourcePrefixes")
         return isinstance(prefixes, list) and any(NUMA_TOKEN_PREFIX.startswith(str(prefix)) for prefix in prefixes)
 
     @property
     def has_topology(self) -> bool:
+        """Whether a ResourceFlavor uses topology-aware scheduling."""
         return any(object_at(flavor, "spec").get("topologyName") for flavor in self.queues)
 
     def is_queued(self, workload: JsonObject) -> bool:
+        """Return whether Kueue manages a workload: by a global setting, by its label, or by a default LocalQueue."""
         if self.config and self.config.get("manageJobsWithoutQueueName") is True:
             return True
         if any(_QUEUE_LABEL in object_at(part, "labels") for _, part in nested_objects(workload)):
@@ -129,7 +136,10 @@ def section(row: Row | None) -> list[str]:
 
 
 def _row(kueue_objects: Sequence[JsonObject], kueue: _Installation, results: Sequence[Result]) -> Row | None:
-    """Return the advice, unless no network needs a mapping."""
+    """Return the advice, unless no network needs a mapping.
+
+    ``kueue_objects`` show that Kueue is installed. The row is named after the first, or else after a queued workload.
+    """
     queued = [result for result in results if _claim_parts(result) and kueue.is_queued(result.manifest.body)]
     used, unused = _networks_by_use(results, queued)
     # If Kueue is installed, map every network, because a later job may use any. The number of mappings is limited, so
@@ -139,6 +149,7 @@ def _row(kueue_objects: Sequence[JsonObject], kueue: _Installation, results: Seq
         return None
 
     mappings = Mappings.of(wanted, _existing_mappings(kueue.config) or ())
+    # A claim for many VFs can have an additional request that counts them. Its class needs a mapping too.
     if any(part.get("deviceClassName") == vf_count.NAME for result in queued for part in _claim_parts(result)):
         mappings.add_vf_count()
 

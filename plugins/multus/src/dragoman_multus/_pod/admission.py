@@ -2,7 +2,8 @@
 
 The sandbox calls ``admit`` in place of the policy, and the controller uses the names here to read converted pods.
 The policy is in ``deploy/chart/templates/multus-admission.yaml``. tests/cluster/test_multus_admission.py compares them.
-Only the policy adds NUMA tokens, because the sandbox has no device plugins.
+Only the real policy adds NUMA tokens, the limits for a device plugin's resource that keep a pod's CPUs near its
+devices. This copy leaves them out, because the sandbox has no device plugins.
 """
 
 from __future__ import annotations
@@ -58,7 +59,10 @@ _LONGHORN_LINK: Final = re.compile(r'("interface"\s*:\s*"|@\s*)lhnet[12]\s*("|,|
 
 
 def template_name(networks: str, sysctls: str = "") -> str:
-    """Return the name of the ResourceClaimTemplate for a pod's annotations. Running pods depend on this function."""
+    """Return the name of the ResourceClaimTemplate for a pod's annotations.
+
+    The result must never change between releases, because running pods refer to their templates by this name.
+    """
     # The policy must compute the same name in CEL, which has no hash function. So this is a hash of plain arithmetic:
     # each character and its position give one number, which is scrambled, and the results are added up.
     text = networks + sysctls
@@ -67,17 +71,22 @@ def template_name(networks: str, sysctls: str = "") -> str:
 
 
 def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
-    """Return a new pod as a cluster without Multus stores it. Raises ``DragomanError`` if the policies refuse it."""
+    """Return a new pod as a cluster without Multus stores it. Raises ``DragomanError`` if the policies refuse it.
+
+    ``resources`` are the extended resources whose limits the claim replaces.
+    """
     annotations = pod["metadata"].get("annotations") or {}
     if pod["spec"].get("hostNetwork"):
         return pod
     if annotations.get("v1.multus-cni.io/default-network"):
         raise DragomanError("v1.multus-cni.io/default-network needs Multus, because Dragoman does not replace eth0")
+    # The networks are in Multus's annotation or, in a copy of a converted pod, perhaps only in Dragoman's.
     texts = [annotations.get(key) or "" for key in (NETWORKS_ANNOTATION, REQUEST_ANNOTATION)]
     if not all(isinstance(text, str) for text in texts):
         raise DragomanError(f"the annotation {NETWORKS_ANNOTATION} must be a string: put JSON in quotes")
     if max(map(len, texts)) > MAX_LENGTH and any(text.strip() for text in texts):
         raise DragomanError(f"the annotation {NETWORKS_ANNOTATION} is longer than {MAX_LENGTH} characters")
+    # A mirror pod only shows a static pod of the kubelet, which cannot have claims.
     if "kubernetes.io/config.mirror" in annotations:
         return pod
     if all(map(_NO_NETWORKS.fullmatch, texts)):
@@ -91,11 +100,13 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
     if removed := _replace_limits(pod["spec"], resources):
         metadata["annotations"][LIMITS_ANNOTATION] = ",".join(removed)
 
+    # Refer to the template for this text, in place of any template that a copied pod had.
     template = template_name(text, _move_sysctls(pod, text))
     others = [claim for claim in pod["spec"].get("resourceClaims") or () if not named_template(claim)]
     pod["spec"]["resourceClaims"] = [*others, {"name": POD_CLAIM, "resourceClaimTemplateName": template}]
 
     # Only the scheduler allocates claims, so the pod must not bypass it with nodeName.
+    # With nodeName, NoSchedule taints did not keep the pod off its node, so it now tolerates them.
     if node := pod["spec"].pop("nodeName", ""):
         require_node(pod["spec"], node)
         pod["spec"]["tolerations"] = [*(pod["spec"].get("tolerations") or ()), dict(_ANY_TAINT)]

@@ -3,6 +3,9 @@
 An *attachment* is one entry of the pod's networks annotation, and a *network* is a translated definition.
 Each attachment becomes a request for its network's class. The class has what the definition sets, so the claim's
 parameters are only what the annotation adds or changes, such as the interface's name, addresses and default route.
+
+Problems are collected in ``Findings``. An *error* refuses the pod, and is ``Unsupported`` if Multus would have accepted
+the annotation. A *note* only informs the user, and a *warning* is a note about a probable mistake.
 """
 
 from __future__ import annotations
@@ -43,7 +46,10 @@ def claim_spec(
     driver: str,
     sysctls: Sequence[Sysctl] = (),
 ) -> Claim:
-    """Return the claim of a pod. Raises ``InvalidConfig``, also if ``networks`` lacks one that is attached."""
+    """Return the claim of a pod. Raises ``InvalidConfig``, also if an attachment's network is not in ``networks``.
+
+    ``sysctls`` are those of the pod's sysctls that concern the attached links. The claim sets them instead of the pod.
+    """
     link_sysctls.check_links(sysctls, [attachment.interface for attachment in attachments])
     findings, requests, configs = Findings(), [], []
     gateways = [gateway for attachment in attachments for gateway in attachment.default_route or ()]
@@ -56,6 +62,7 @@ def claim_spec(
     moved_default_notes, keeps_cluster_routes = list[Fault](), False
     links: list[routes.PodLink] = []
     for index, attachment in enumerate(attachments):
+        # ``entry`` holds no data. Here and in the helpers, it only records errors and notes under this entry's path.
         entry, request = Fields({}, findings, f"networks[{index}]"), f"net{index + 1}"
         findings.notes += attachment.notes
         if (network := networks.get(attachment.network)) is None:
@@ -66,12 +73,13 @@ def claim_spec(
         of_link = [sysctl for sysctl in sysctls if sysctl.link == attachment.interface]
         parameters |= link_sysctls.parameters(of_link, network, findings)
         links.append(routes.PodLink(entry.path(""), attachment, network, parameters))
-        merged = links[-1].merged
+        class_and_claim = links[-1].merged
         if not findings.errors:
-            _check_parameters(entry, merged)
+            _check_parameters(entry, class_and_claim)
 
-        keeps_cluster_routes |= cluster_routes.PARAMETER in merged
-        if cluster_routes.takes_default(network, merged):
+        # A link with the default route also takes traffic to Services and DNS, unless keepClusterRoutes is set.
+        keeps_cluster_routes |= cluster_routes.PARAMETER in class_and_claim
+        if cluster_routes.takes_default(network, class_and_claim):
             path = entry.path("default-route" if attachment.default_route else "")
             moved_default_notes.append(cluster_routes.note(path, attachment.interface, str(network.name)))
 
@@ -80,22 +88,33 @@ def claim_spec(
 
     # One link with keepClusterRoutes is enough: the routes that it keeps on eth0 beat the default routes of all links.
     findings.notes += () if keeps_cluster_routes else moved_default_notes
+    # Add notes on traffic that will not go where ``default-route`` asks.
     findings.notes += routes.changed_flows(links)
     if not findings.errors:
         _combine_routes(links, findings)
 
     requests += _tag_requests([networks[link.network] for link in attachments if link.network in networks], findings)
     devices = {"requests": requests, "config": configs}
+    # Bonds are connected to their member links only if the loop above has found the network of every attachment.
     if len(configs) == len(attachments):
         bond_members.connect(devices, attachments, networks, findings)
     return Claim(spec={"devices": devices}, notes=findings.check())
 
 
 def _combine_routes(links: Sequence[routes.PodLink], findings: Findings) -> None:
+    """Adjust the routes that depend on several links, so that packets leave by the same link as under Multus.
+
+    This changes each link's ``parameters`` in place. The claim's ``config`` already holds those same dictionaries.
+    """
+    # Add notes on traffic that takes another path than under Multus because links share a subnet.
     findings.notes += shared_subnets.changed_flows(links)
+    # Let a later link's default route win over one that an earlier link gets from DHCP.
     routes.rank_leases(links)
+    # Align the routes of links that are in the same subnet. This must come before the next step.
     shared_subnets.share_routers(links)
+    # Give different metrics to the routes that several links have to the same destination.
     routes.rank_equal_routes(links)
+
     for link in links:
         if message := api_limits.too_large(link.parameters):
             findings.errors.append(Unsupported(link.path, message))
@@ -110,12 +129,12 @@ def _tag_requests(attached: Sequence[Network], findings: Findings) -> list[JsonO
     """Return a request for each label that the pod's node must have."""
     by_key: dict[str, Network] = {}
     for network in attached:
-        own = network.node_label
-        if not own:
+        node_label = network.node_label
+        if not node_label:
             continue
-        first = by_key.setdefault(own.key, network)
-        if first.node_label != own:
-            needs = f"{first.name} needs a node with {first.node_label}, and {network.name} one with {own}"
+        first = by_key.setdefault(node_label.key, network)
+        if first.node_label != node_label:
+            needs = f"{first.name} needs a node with {first.node_label}, and {network.name} one with {node_label}"
             findings.errors.append(Fault("networks", f"{needs}; no node can have both"))
     if len(attached) + len(by_key) > MAX_ATTACHMENTS:
         message = f"its entries and their node selectors are more than {MAX_ATTACHMENTS}, which is the limit of a claim"
@@ -126,23 +145,33 @@ def _tag_requests(attached: Sequence[Network], findings: Findings) -> list[JsonO
 
 
 def _parameters(entry: Fields, attachment: Attachment, network: Network, *, moves_default: bool) -> JsonObject:
-    """Return the claim's parameters for one attachment, without those that its class already has."""
+    """Return the claim's parameters for one attachment, without those that its class already has.
+
+    ``moves_default`` is whether any entry of the pod's annotation has the key ``default-route``.
+    """
     parameters = _link_parameters(entry, attachment, network)
     if attachment.ips and network.ipam.takes_requests:
         parameters["requestedAddresses"] = _requested(entry, attachment, network)
     _check_nv_ipam(entry, attachment, network, moves_default=moves_default)
 
+    # Work out all addresses and routes that this link should have, whether or not the class has them too.
     of_class = class_parameters(network)
-    own: JsonObject = {"routes": []} | addressing.parameters(_with_ips(entry, attachment, network))
+    wanted: JsonObject = {"routes": []} | addressing.parameters(_with_ips(entry, attachment, network))
     if moves_default:
-        own |= routes.for_default_route(own, attachment, network)
+        wanted |= routes.for_default_route(wanted, attachment, network)
     else:
-        own |= routes.for_lease(network)
-    if network.keeps_cluster_routes and cluster_routes.takes_default(network, own):
-        own[cluster_routes.PARAMETER] = True
-    _check_gateways(entry, attachment, network, own)
+        # Without ``default-route``, the router in a DHCP lease can become the pod's default route.
+        wanted |= routes.for_lease(network)
+    if network.keeps_cluster_routes and cluster_routes.takes_default(network, wanted):
+        wanted[cluster_routes.PARAMETER] = True
+    _check_gateways(entry, attachment, network, wanted)
 
-    changed = {key: value for key, value in own.items() if value != of_class.get(key, [])}
+    # Keep what differs from the class. A key that the class lacks counts as an empty list, so that empty ``routes``
+    # go into the claim only if they must replace routes of the class.
+    changed = {key: value for key, value in wanted.items() if value != of_class.get(key, [])}
+
+    # ``gatewayAddresses`` go onto the node's bridge, so only the class may set them. Take them out of the claim, and
+    # refuse a pod whose ``ips`` would need one that the class lacks.
     if not set(changed.pop("gatewayAddresses", ())) <= set(of_class.get("gatewayAddresses", ())):
         message = f"would add a gateway address to the node's bridge; list the subnet in {network.name}"
         entry.error("ips", message, Unsupported)
@@ -150,12 +179,16 @@ def _parameters(entry: Fields, attachment: Attachment, network: Network, *, move
 
 
 def _check_nv_ipam(entry: Fields, attachment: Attachment, network: Network, *, moves_default: bool) -> None:
+    """Report what the annotation cannot do with nv-ipam, NVIDIA's IPAM plugin. Only its networks have ``pools``."""
     for key in attachment.nv_ipam:
         if network.ipam.pools:
             message = "a pod can pass only ips to nv-ipam; for other pools, use a definition that names them"
             entry.error(f"cni-args.{key}", message, Unsupported)
         else:
             entry.warn(f"cni-args.{key}", f"ignored, as under Multus, because {network.name} does not use nv-ipam")
+
+    # Another entry's ``default-route`` should remove this link's default route. But a route from an nv-ipam pool is
+    # unknown here, so it stays.
     if network.ipam.pools and moves_default and attachment.default_route is None and not network.source_routing:
         entry.note("", "if its nv-ipam pool has a default route, default-route of another entry does not remove that")
 
@@ -242,5 +275,6 @@ def _with_ips(entry: Fields, attachment: Attachment, network: Network) -> Networ
                 entry.warn("ips", f"{ip} is outside {subnets[0]}, the subnet of {network.name}")
         entry.note("ips", "as under whereabouts, the link gets these beside an address of the range")
 
+    # With the static plugin, the pod's addresses can replace the definition's. In all other cases they are added.
     replaces = requested and ipam.plugin == "static" and (attachment.replaces_addresses or "ips" in network.accepts)
     return replace(network, ipam=replace(ipam, addresses=(*(() if replaces else ipam.addresses), *requested)))

@@ -2,6 +2,9 @@
 
 The aim is that packets leave by the same link as under Multus. ``claims`` calls these functions.
 sbr is the CNI plugin for source-based routing, which moves a link's routes from the main table to a table of its own.
+The parameter ``keepClusterRoutes`` (``cluster_routes.PARAMETER``) keeps traffic to Services and DNS on eth0 although
+another link has the default route. A network's ``routing`` is normally ``MULTUS``. It is ``LEGACY`` if the definition
+asks for the routes of release 0.1.3, and ``UNTIL_UPGRADED`` while agents of that release still run.
 """
 
 from __future__ import annotations
@@ -24,7 +27,10 @@ _DEFAULTS = frozenset(map(str, addressing.DEFAULT.values()))
 
 @dataclass(frozen=True, slots=True)
 class PodLink:
-    """An entry of the annotation at ``path``, with the parameters that the claim sets for it."""
+    """One entry of the pod's networks annotation, with its translated definition and the claim's parameters for it.
+
+    ``path`` is the entry's place in messages, such as ``networks[0]``.
+    """
 
     path: str
     attachment: Attachment
@@ -50,17 +56,20 @@ def for_default_route(parameters: JsonObject, attachment: Attachment, network: N
     empty, the link keeps the default routes of its definition.
     """
     gateways, routes = attachment.default_route, parameters["routes"]
+    # Under Multus, the entry with ``default-route`` removes the default route of eth0. A vfio device is not a link.
     removes = gateways is not None and not network.is_vfio and network.routing is Routing.MULTUS
     changed: JsonObject = {"removeDefaultRoute": True} if removes else {}
     # Source routing alone would keep the default route out of the main table.
     if (network.has_own_table and (gateways or removes)) or (network.keeps_cluster_routes and removes):
         changed[cluster_routes.PARAMETER] = True
 
+    # The link keeps its default routes if its list of gateways is empty, or if it names none and has sbr's table.
     if gateways == () and network.confines_routes:
         return changed | {"routes": [_through_best_router(route, routes) for route in routes]}
     if gateways == () or (network.has_own_table and not gateways):
         return changed
 
+    # Otherwise, replace its default routes by one for each listed gateway. An entry without the key lists none.
     kept = [route for route in routes if not _is_default(route)]
     chosen = (Route(destination=addressing.DEFAULT[gateway.version], gateway=gateway) for gateway in gateways or ())
     kept += map(addressing.encode, chosen)

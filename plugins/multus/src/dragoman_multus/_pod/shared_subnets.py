@@ -63,7 +63,10 @@ def _is_on_same_wire(one: PodLink, other: PodLink) -> bool:
 
 
 def share_routers(links: Sequence[PodLink]) -> None:
-    """Change the links' parameters. Call this before the ranking of equal routes."""
+    """Change the links' parameters in place, as the module's docstring describes.
+
+    Call this before ``routes.rank_equal_routes``, which changes the metrics that are compared here.
+    """
     if any(link.network.routing is Routing.LEGACY for link in links):
         return
 
@@ -107,6 +110,7 @@ def _prefer_last_default(links: Sequence[PodLink]) -> None:
 
 
 def _first_default(link: PodLink) -> JsonObject | None:
+    """Return the link's first IPv4 default route in the main table whose metric is 0 or unset."""
     defaults = (route for route in _main_routes(link) if route["destination"] == str(addressing.DEFAULT[4]))
     return next((route for route in defaults if not route.get("metric")), None)
 
@@ -123,9 +127,11 @@ def _hops(link: PodLink, version: int) -> list[_Hop]:
 
 def _best_hops(links: Sequence[PodLink], version: int) -> list[_Hop]:
     """Return the main table's choice for each destination, unless that is the default route of ``eth0``."""
+    # Of routes with equal metrics, the last link's wins in IPv4, and the first link's in IPv6. The sort is stable.
     hops = [hop for link in (reversed(links) if version == 4 else links) for hop in _hops(link, version)]
     best: dict[Subnet, _Hop] = {}
     for hop in sorted(hops, key=lambda hop: hop.metric):
+        # A default route with a higher metric than the usual one loses to that of eth0.
         if hop.destination.prefixlen or hop.metric <= addressing.METRICS[version]:
             best.setdefault(hop.destination, hop)
     return list(best.values())
@@ -143,7 +149,10 @@ def _adopt_routes(link: PodLink, subnet: Subnet, best: Sequence[_Hop]) -> None:
 
 
 def _follow_main_table(link: PodLink, subnet: Subnet, best: Sequence[_Hop], *, is_first: bool) -> None:
-    """Add rules that send a link's packets to the main table wherever another link's route wins there."""
+    """Add rules that send a link's packets to the main table wherever another link's route wins there.
+
+    ``best`` are the winning routes. ``is_first`` is whether this is the pod's first link in the subnet.
+    """
     own, merged = _hops(link, subnet.version), link.merged
     foreign = [hop for hop in best if not any(_is_as_good(rival, hop) for rival in own)]
     # ``foreign`` are the winning routes that this link lacks. With keepClusterRoutes, the link's own table may get a
@@ -165,6 +174,10 @@ def _follow_main_table(link: PodLink, subnet: Subnet, best: Sequence[_Hop], *, i
 
 
 def _is_as_good(own: _Hop, best: _Hop) -> bool:
+    """Return whether a link's own route can stand in for the winning route to the same destination.
+
+    It can if it has the same gateway, or in IPv6 the same metric, because the kernel then balances between the two.
+    """
     is_balanced = best.destination.version == 6 and own.metric == best.metric
     return (own.gateway == best.gateway or is_balanced) and own.destination == best.destination
 
@@ -176,6 +189,7 @@ def _diverts(own: _Hop, best: _Hop) -> bool:
 
 
 def _sources(link: PodLink, subnet: Subnet) -> Iterator[str]:
+    """Yield the ``source`` of a rule for each of the link's addresses in the subnet."""
     if link.network.ipam.ranges:  # the address is not known yet
         yield str(subnet)
         return

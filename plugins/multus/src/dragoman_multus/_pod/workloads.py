@@ -1,4 +1,9 @@
-"""Replaces the networks annotation by a claim, in every pod or pod template of a manifest, for ``multus convert``."""
+"""Replaces the networks annotation by a claim, in every pod or pod template of a manifest, for ``multus convert``.
+
+Each pod gets a ResourceClaimTemplate, and loses the annotation and the containers' limits for the networks' extended
+resources. Errors and notes are collected in ``Findings``. The paths that ``nested_objects`` yields end in a dot, as
+in ``metadata.annotations.``.
+"""
 
 from __future__ import annotations
 
@@ -75,7 +80,11 @@ def is_misspelt(key: str) -> bool:
 
 
 class Workloads:
-    """Converts workloads that use the given ``networks``. ``why_missing`` returns why another one is not among them."""
+    """Converts workloads that use the given ``networks``.
+
+    ``why_missing`` returns why a network is not among them. ``namespace`` applies to workloads that name none.
+    ``alignment`` concerns keeping a pod's CPUs on the NUMA node of its devices. ``count_vfs`` is ``--count-vfs``.
+    """
 
     def __init__(
         self,
@@ -88,6 +97,7 @@ class Workloads:
         count_vfs: bool = False,
     ) -> None:
         self._count_obstacle = "" if count_vfs else _NOT_COUNTED
+        """Why claims get no request that counts their VFs, or "" if they may get one."""
         self._alignment = alignment
         self._networks, self._why_missing, self._driver, self._namespace = networks, why_missing, driver, namespace
         self.users: dict[NetworkName, set[str]] = {}
@@ -106,6 +116,7 @@ class Workloads:
         for path, pod in pods.items():
             if template := self._located(body, pod.body, path, findings):
                 templates.append(template)
+                # The object's kind is unknown, and this part of it only looks like a pod.
                 if pod.partial:
                     findings.notes.append(Fault(pod.spec_path, _UNKNOWN_KIND))
 
@@ -123,6 +134,7 @@ class Workloads:
                 findings.errors.append(Fault(path.rstrip("."), reason))
         findings.check()
 
+        # A claim that counts its VFs needs further objects for that count.
         is_counted = any(vf_count.is_counted(template["spec"]["spec"]) for template in templates)
         return [*(vf_count.objects(self._driver) if is_counted else ()), *templates, body]
 
@@ -157,6 +169,8 @@ class Workloads:
         if missing := [entry.network for entry in attachments if entry.network not in self._networks]:
             raise InvalidConfig(Fault("", f"{name} {self._why_missing(name)}") for name in dict.fromkeys(missing))
 
+        # The claim sets the sysctls of the links. Take them out of the pod: from its spec, and from the annotation to
+        # which an earlier conversion has moved them.
         sysctls = [
             *link_sysctls.decode(str(annotations.pop(link_sysctls.ANNOTATION, ""))),
             *link_sysctls.take(spec, text),
@@ -193,6 +207,9 @@ def _attach(spec: JsonObject, template: str, resources: Mapping[str, str], findi
     claims.append({"name": name, "resourceClaimTemplateName": template})
     containers = [*_list(spec, "containers"), *(_list(spec, "initContainers") if spec.get("initContainers") else ())]
     holders = _holders(containers, resources, findings)
+
+    # A container refers to each request for whose resource it had a limit, and to each request for which no container
+    # had one. If those are all requests, it refers to the claim as a whole.
     for index, container in enumerate(containers):
         _remove_bridge_limits(container)
         requests = [request for request in resources if index in holders.get(request, [index])]
@@ -233,6 +250,7 @@ def _holders(
         slots = [index for index, count in enumerate(counts) for _ in range(count)]
         if len(slots) > len(requests):
             findings.notes.append(Fault(resource, f"the pod gets one device for each attachment: {len(requests)}"))
+        # Deal the requests out to the slots. If there are more slots than requests, containers share a device.
         for position, index in enumerate(slots):
             holders.setdefault(requests[position % len(requests)], []).append(index)
     return holders
@@ -250,6 +268,7 @@ def _take_limit(container: JsonObject, resource: str) -> int:
     for key in ("requests", "limits"):
         if resource in (amounts := object_at(container, "resources", key)):
             amount = str(amounts.pop(resource))
+            # An amount that is not a plain small number, such as "1k", counts as one device.
             count = int(amount) if amount.isdecimal() and len(amount) < 10 else 1
             if not amounts:
                 del container["resources"][key]
