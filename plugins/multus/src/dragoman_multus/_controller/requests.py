@@ -95,10 +95,12 @@ class Requests:
             return None
 
         claim = claim_spec(attachments, networks, self.context.driver_name, link_sysctls.decode(text.sysctls))
+        # A virtual machine on a network with persistent addresses should refer to an IPAMClaim, which keeps them.
         unreferenced = ipam_claims.unreferenced(attachments, networks) if for_guest else []
         if unreferenced and self.settings.coexist:
             raise Unavailable(ipam_claims.refusal(unreferenced[0]))
 
+        # The pod has lost its limits for the networks' extended resources. Check that it escapes no quota by that.
         by_resource: defaultdict[str, dict[NetworkName, Outcome]] = defaultdict(dict)
         for name, network in networks.items():
             for resource in network.replaced_limits:
@@ -107,12 +109,15 @@ class Requests:
         for resource in () if is_pending else sorted(by_resource):
             self._check_quotas(namespace, resource, by_resource[resource])
 
+        # A claim for VFs also asks for their count, unless there is an obstacle. None means that this is not known yet.
         attached = [networks[attachment.network] for attachment in attachments]
         if vfs := vf_count.needed(attached).total():
             if (obstacle := self.counts.obstacle(namespace, vfs)) is None:
                 return None
             claim = vf_count.with_count(claim, attached, obstacle)
 
+        # Pass on the definitions' notes that explain a waiting pod: another definition has the parent link, or no node
+        # offers the device.
         taken = [
             ParentTaken(str(name), note.message)
             for name, outcome in outcomes.items()
@@ -126,13 +131,17 @@ class Requests:
         return Request(text=text, spec=claim.spec, notes=notes, resources=frozenset(by_resource), is_pending=is_pending)
 
     def _check_quotas(self, namespace: str, resource: str, outcomes: Mapping[NetworkName, Outcome]) -> None:
-        """Raise ``Unavailable`` if the pod's devices would escape a quota, because it has lost its limit."""
+        """Raise ``Unavailable`` if no quota would count the pod's devices now that it has no limit for ``resource``.
+
+        ``outcomes`` are those of the pod's networks that use the resource.
+        """
         refusal = self.watches.quota_informer.refusal
         if refusal and refusal.status == HTTPStatus.FORBIDDEN:
             raise Unavailable(f"a ResourceQuota may limit {resource}, and the controller cannot read them: {refusal}")
 
         quotas = self.watches.quotas.get(namespace)
         # Of two classes of one resource in a claim, Kubernetes charges only one (quota/v1/evaluator/core).
+        # So the claim is counted only if it has exactly one such network, whose class names the resource.
         is_counted = [outcome.counted_as for outcome in outcomes.values()] == [resource]
         escaped = [quota.name for quota in quotas if quota.limit(resource) and (quota.has_scopes or not is_counted)]
         if escaped and (missing := unreplaced(quotas, outcomes)):

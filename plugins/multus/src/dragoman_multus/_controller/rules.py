@@ -28,6 +28,7 @@ from dragoman_multus._definition.network import Link, Network
 _ALL_IPV4: Final = span(ip_network("0.0.0.0/0"))
 _PROXY_ARP: Final = ("proxy_arp", "proxy_arp_pvlan")
 _LISTS: Final = {"macvlan": "parents", "ipvlan": "parents", "vlan": "parents", "bridge": "bridges"}
+"""For a main CNI plugin, the rule's list that must have its host link. The other plugins use ``devices``."""
 # Other spellings of a MAC and of a PCI address in a rule's pattern, which ``_matches`` rewrites to the usual ones.
 # Shorter patterns, such as ab-* and af:*, could mean a link or a MAC, so they are not rewritten.
 _MAC_WITH_DASHES: Final = re.compile(r"([0-9a-f]{2}-){3}[0-9a-f?*-]+")
@@ -96,6 +97,7 @@ def _permits_device(link: Link, rule: NamespaceRule) -> bool:
 
 
 def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
+    """Yield the network's violations of the rule: its device, VLANs, addresses, nv-ipam pools and privileges."""
     if not network.link.members:  # A bond is on the wires of its members, whose own definitions are checked.
         key, name = _device(network.link)
         if not _permits_device(network.link, rule):
@@ -105,6 +107,7 @@ def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
         if not _is_on_vlan_link(network.link):
             yield from _vlans_outside(network, rule)
 
+    # A span is a range of addresses. ``without(a, b)`` yields the parts of the spans ``a`` that lie outside ``b``.
     subnets = [span(ip_network(subnet)) for subnet in rule.subnets]
     yield from _addresses_outside(network, subnets)
     for pool in network.ipam.pools:
@@ -118,6 +121,7 @@ def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
 
 
 def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
+    """Yield the VLANs that a pod would reach and the rule does not allow. VLAN 0 is the untagged network."""
     refused = set[int]().union(*network.link.vlans or (UNTAGGED,)).difference(*rule.vlan_ranges())
     if 0 in refused:
         cause = ""
@@ -178,6 +182,7 @@ def _privileges(network: Network, *, limits_ipv4: bool, checks_sources: bool) ->
     parameters = class_parameters(network)
     entries = network.link.settings.get("macvlan", {}).get("ifaces", ())
 
+    # Most privileges are named after a parameter, and are needed if that is set. The others are worked out here.
     # A VF's spoof check is a privilege when it is off.
     used = parameters | {"spoofCheck": parameters.get("spoofCheck") is False}
     used["passthru"] = any(entry["mode"] == "passthru" for entry in entries)

@@ -1,5 +1,8 @@
 """Decides whether generated claims ask for the count of VFs, which ``_pod.vf_count`` explains.
 
+In short: a node can publish how many VFs it has, as the capacity of one *counting device*. A *counted* claim asks for
+that capacity first, so the scheduler rejects a node with too few VFs at once instead of trying all combinations.
+
 The first pod with many VFs turns counting on, so a cluster without such pods gets no counting device. From then on
 every claim for a VF is counted, which keeps the counts exact. But a counted claim cannot run on a node that does not
 count, so no claim is counted while any node publishes VFs without a count. A node gets some time to publish its count,
@@ -43,7 +46,9 @@ class VfCounts:
         self._obstacle: str | None = None
         """Why no claim can be counted now, "" if claims can be, or None before the first pass."""
         self._is_wanted = False
+        """Whether a pod with many VFs has been seen."""
         self._created_at = -float("inf")
+        """When this controller last created an object for counting. Nodes get time from then on to publish a count."""
         self._uncounted_since: dict[str, float] = {}
         """When each node was first seen to publish VFs without a count."""
         self._lock = threading.Lock()
@@ -62,6 +67,7 @@ class VfCounts:
         if self._settings.count_vfs == "auto" and (of_kueue := self._kueue_obstacle(namespace)):
             return of_kueue
 
+        # A claim for few VFs follows the present state. One for many turns counting on, and waits until that is done.
         if vfs < vf_count.MANY:
             return self._obstacle
         if not self._is_wanted:
@@ -93,6 +99,7 @@ class VfCounts:
         self._schedule()
 
     def _reconcile(self, _key: str) -> None:
+        """Turn counting on if it is wanted and possible, and announce what keeps claims from being counted."""
         is_on = any(index.first(vf_count.NAME) for index in self._watches.vf_count.values())
         if not (is_on or self._is_wanted):
             self._announce(_NOT_YET)
@@ -114,6 +121,7 @@ class VfCounts:
             self._check_nodes()
 
     def _disturbed_class(self) -> str:
+        """Return the name of a DeviceClass that would select the counting device or fail on it, or ""."""
         if self._settings.count_vfs == "always":
             return ""
         from dragoman_multus._controller.other_classes import first_disturbed  # noqa: PLC0415 - loads CEL
@@ -129,6 +137,7 @@ class VfCounts:
             return
 
         since, node = oldest
+        # Within the grace period, the previous answer stays in force.
         grace_left = max(since, self._created_at) + 2 * self._settings.grace_seconds - time.monotonic()
         if grace_left > 0:
             self.queue.add(vf_count.NAME, after=grace_left)

@@ -2,6 +2,8 @@
 
 ``READERS`` has a function for each plugin type. It takes the plugin's keys and the network so far, records errors and
 notes on those keys, and returns the changed network.
+``refuse`` records an error for a key that is set, ``drop`` records a note, and ``skip`` accepts a key silently.
+sbr is the plugin for source-based routing.
 """
 
 from __future__ import annotations
@@ -21,6 +23,7 @@ _U32 = 2**32 - 1
 _MIN_RATE, _MAX_RATE = 8000, 10**13
 """The bounds of a rate limit, in bits per second."""
 _LINK_SYSCTL = re.compile(r"net\.ipv([46])\.conf\.IFNAME\.([^.]+)")
+"""A sysctl of the link itself, for which tuning has the placeholder IFNAME. The groups are IP version and name."""
 
 
 def _with(network: Network, parameters: JsonObject, *accepts: str) -> Network:
@@ -39,6 +42,7 @@ def has_capability(plugin: Fields, name: str) -> bool:
 
 def _tuning(plugin: Fields, network: Network) -> Network:
     plugin.drop("not needed: the agent keeps the link's previous settings", "dataDir")
+    # ``args.cni`` comes second, so its values override the plugin's own.
     for source in (plugin, plugin.section("args").section("cni")):
         parameters = {
             "mac": source.mac("mac"),
@@ -50,6 +54,7 @@ def _tuning(plugin: Fields, network: Network) -> Network:
         if parameters["mac"] and network.link.plugin in ("ipvlan", "ib-sriov"):
             source.error("mac", f"the MAC of an {network.link.plugin} link cannot be changed")
         network = _with(network, parameters | _sysctls(source))
+    # With tuning, a pod's annotation may set the MAC, on the links that allow it.
     return network if network.link.plugin in ("ipvlan", "ib-sriov") else _with(network, {}, "mac")
 
 

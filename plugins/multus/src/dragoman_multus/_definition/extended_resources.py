@@ -2,6 +2,9 @@
 
 These are the SR-IOV operator's SriovNetworkNodePolicy and the device plugin's ConfigMap. The devices get the resource's
 name as attributes, by which the class of a definition with that resource selects them.
+
+VFs are offered by *groups*, the entries in the settings of the sriov manager. Other NICs are offered by selectors of
+the netdev manager. On the input's keys, ``refuse`` records an error for a key that is set, and ``drop`` records a note.
 """
 
 from __future__ import annotations
@@ -45,6 +48,7 @@ class Resource:
     name: str
     fragment: JsonObject
     excludes_topology: bool = False
+    """The key ``excludeTopology``: whether the device plugin hides the devices' NUMA node from the kubelet."""
 
 
 def of_policy(body: Fields) -> list[Resource]:
@@ -119,6 +123,7 @@ def is_device_plugin_config(body: JsonObject) -> bool:
 
 
 def _has_resources(text: object) -> bool:
+    """Return whether a text is a JSON object with the key ``resourceList`` before any nested object."""
     return isinstance(text, str) and re.match(r'\s*\{[^{]*"resourceList"', text, re.IGNORECASE) is not None
 
 
@@ -146,6 +151,7 @@ def of_config_map(body: Fields) -> list[Resource]:
 
 
 def _of_node(name: str) -> JsonObject:
+    """Return the labels that select one node. Raises ``InvalidConfig`` if its name is not a valid label value."""
     labels = {"kubernetes.io/hostname": name}
     try:
         LabelSelector(match_labels=labels)
@@ -156,7 +162,10 @@ def _of_node(name: str) -> JsonObject:
 
 
 def _devices(entry: Fields, position: int) -> tuple[list[JsonObject], list[JsonObject]]:
-    """Return the groups of VFs, and the selectors of NICs that have no PF on the node."""
+    """Return the groups of VFs, and the selectors of NICs that have no PF on the node.
+
+    ``entry`` is the resource at ``position`` in the device plugin's ``resourceList``.
+    """
     if entry.text("deviceType") not in ("", "netDevice"):
         entry.error("deviceType", "only netDevice is supported, not accelerators or subfunctions")
         entry.skip("selectors")
@@ -177,6 +186,7 @@ def _devices(entry: Fields, position: int) -> tuple[list[JsonObject], list[JsonO
         own = {"selectors": [hardware] if hardware else None, "needVhostNet": vhost, "priority": position}
         by_pf = _by_pf(selectors, {})
         groups += [common | own | group for group in by_pf]
+        # Selectors that name no PF can also match a whole NIC, or a VF that was passed into a virtual machine.
         if hardware and not any(group.get("pfs") for group in by_pf):
             nics.append(_with_link_drivers(hardware, selectors) | common | {"standalone": True})
             selectors.drop("applies only to VFs whose PF is on the node; else set it in the class", "needVhostNet")
@@ -184,6 +194,7 @@ def _devices(entry: Fields, position: int) -> tuple[list[JsonObject], list[JsonO
 
 
 def _hardware(selectors: Fields) -> JsonObject:
+    """Translate the selectors for PCI IDs, addresses and drivers. UIO drivers are an error if no other is listed."""
     drivers = selectors.texts("drivers")
     if uio := [driver for driver in drivers if driver in _UIO_DRIVERS]:
         report = selectors.error if len(uio) == len(drivers) else selectors.note
@@ -252,6 +263,7 @@ def _choice(text: str) -> _Choice:
     pf, mark, ranges = text.partition("#")
     indexes = tuple(part.strip() for part in ranges.split(",")) if mark else ()
     for index_range in indexes:
+        # One index, or a range such as 0-3.
         match = re.fullmatch(r"([0-9]{1,5})(?:-([0-9]{1,5}))?", index_range)
         if not match or not int(match[1]) <= int(match[2] or match[1]) < _MAX_VFS:
             raise ValueError(text)
@@ -273,6 +285,7 @@ def _addressed(text: str) -> _Choice:
 def _resource_name(source: Fields, prefix: str) -> str:
     if not (name := source.text("resourceName")):
         source.error("resourceName", "is required")
+    # A name without a prefix is checked with a made-up one.
     elif "/" in name or list(vfio.resource_name_faults(f"{prefix or 'example.com'}/{name}")):
         source.error("resourceName", f"{shown(name)} is not the name of a resource")
     return f"{prefix}/{name}" if prefix else name
@@ -290,6 +303,12 @@ def _set(entry: JsonObject) -> JsonObject:
 def _resource(
     name: str, source: str, groups: Sequence[JsonObject], nics: Sequence[JsonObject], nodes: JsonObject
 ) -> Resource:
+    """Return the resource with its ConfigFragment.
+
+    ``source`` identifies the object that defines the resource, and names the fragment. ``nodes`` are the labels of the
+    nodes that it applies to. The fragment's device pool gives the devices the resource's name as attributes.
+    """
+
     def named(entries: Sequence[JsonObject]) -> list[JsonObject]:
         by_name = {label(name, source, json.dumps(_set(entry)), shown=1): _set(entry) for entry in entries}
         return [{"name": entry_name, **entry} for entry_name, entry in by_name.items()]

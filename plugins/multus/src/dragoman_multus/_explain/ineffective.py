@@ -1,6 +1,9 @@
 """Adds to ``dragoman explain`` why a pod lacks the networks that its owner asked for.
 
 Dragoman serves a pod only if it was *converted*: if admission has replaced its networks annotation with a claim.
+
+A ``Cause`` is a problem with advice, and a ``Fact`` is information only. ``request.subject`` is the pod,
+``request.stuck`` is whether it fails to start, and ``request.workload`` is its owner, such as "Deployment web".
 """
 
 from __future__ import annotations
@@ -48,6 +51,7 @@ def _findings(request: ExplainSubject) -> Iterator[Cause | Fact]:
         return
 
     annotations = object_at(pod, "metadata", "annotations")
+    # The cases, in order: the pod was converted; it asks for no network; it has hostNetwork; it was not converted.
     if template_of(pod):
         yield from _changed(request, annotations)
     elif not admission.asks_for_networks(annotations.get(NETWORKS_ANNOTATION)):
@@ -108,6 +112,7 @@ def _is_partly_converted(request: ExplainSubject) -> bool:
 
 
 def _misplaced(metadata: JsonObject, workload: str) -> Iterator[Cause]:
+    """Yield a cause for each annotation that misspells Multus's key, and for each label that has such a key."""
     where = f"the pod template of {workload}" if workload else "the pod, and recreate it"
     for key in filter(is_misspelt, map(str, object_at(metadata, "annotations"))):
         yield Cause(
@@ -153,6 +158,7 @@ def _not_converted(request: ExplainSubject) -> Cause:
     late = f"its annotation {NETWORKS_ANNOTATION} was added after it was created"
     ask = f"have {namespace} added to multus.namespaces"
 
+    # ``policies`` is None if the user cannot read them. A policy *covers* the namespaces whose pods it converts.
     policies = admission_policies(request.objects)
     covering = [policy for policy in policies or () if covers(policy, namespace)]
     if policies is not None and not covering:
@@ -162,6 +168,7 @@ def _not_converted(request: ExplainSubject) -> Cause:
     conditions = (condition for policy in covering for condition in policy["spec"].get("matchConditions") or ())
     if any(condition.get("name") == "is-not-left-to-multus" for condition in conditions):
         late = f"multus.leftToMultus names its network, or {late}"
+    # Without readable policies, another converted pod shows that the namespace is covered.
     pods = () if covering else request.objects.list(PODS, namespace) or ()
     if covering or any(admission.CONVERTED_LABEL in object_at(pod, "metadata", "labels") for pod in pods):
         return Cause(text=f"{start} {late}, or its namespace was not served then", advice=_ONLY_NEW)

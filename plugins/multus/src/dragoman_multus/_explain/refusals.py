@@ -1,4 +1,8 @@
-"""Adds to ``dragoman explain`` why a converted pod has no claim: its annotation or a definition is at fault."""
+"""Adds to ``dragoman explain`` why a converted pod has no claim: its annotation or a definition is at fault.
+
+A pod is *converted* when admission replaces its networks annotation with a claim from a template, which the controller
+must then create. A ``Cause`` is a problem with advice, and a ``Fact`` is information only.
+"""
 
 from __future__ import annotations
 
@@ -27,6 +31,7 @@ _TRY_IT: Final = "to try that, explain the output of dragoman multus convert"
 def explain_refusal(request: ExplainSubject) -> Iterator[Cause | Fact]:
     """Yield why the controller has created no template for a pod, or would not for one in a file."""
     pod = request.subject
+    # Explain a pod in a file, or a converted pod that cannot start and has no claim with a class yet.
     if _is_new(pod):
         key, explain_networks = NETWORKS_ANNOTATION, _of_new_pod
     elif template_of(pod) and request.stuck and not classes(request):
@@ -90,6 +95,7 @@ def _correct(request: ExplainSubject) -> str:
 
 def _of_definition(request: ExplainSubject, name: NetworkName) -> Iterator[Cause]:
     if (body := find_definition(request.objects, name)) is None:
+        # Call it missing only if the user can list the namespace's definitions.
         if request.objects.list(NETWORK_DEFINITIONS, name.namespace) is not None:
             yield _missing(request, name)
         return
@@ -157,7 +163,7 @@ def _of_event(request: ExplainSubject, names: Sequence[NetworkName]) -> Iterator
 
 
 def _has_passed(request: ExplainSubject, refusal: Refusal, name: NetworkName) -> bool:
-    """Return whether a definition disproves an event: events outlive their cause."""
+    """Return whether the definition's present state shows that the refusal in an old event no longer applies."""
     if (definition := find_definition(request.objects, name)) is None:
         return False
     if refusal.is_for_missing(name):

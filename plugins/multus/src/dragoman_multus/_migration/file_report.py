@@ -1,6 +1,10 @@
 """Prints the report of ``convert -f --report``: what in a repository can move, and the chart values that it needs.
 
 ``file_verdicts`` decides. The table is meant for one screen, and ``-o`` has everything.
+
+To *move* is to be served by Dragoman instead of Multus, with unchanged manifests. A ``Verdict`` says whether one
+document can: its *errors* prevent that, and its *doubts* are what the files leave open. ``UNSET`` stands for a
+namespace that the files do not show, and is printed as a placeholder.
 """
 
 from __future__ import annotations
@@ -35,7 +39,10 @@ _ANSWERS: Final = {True: "yes", False: "no", None: "unknown"}
 
 
 def report_on(files: Sequence[Path], options: Options, form: str | None, namespace: str | None) -> Output:
-    """Report on files. ``namespace`` is that of objects that name none, if known. Raises ``DragomanError``."""
+    """Report on files. Raises ``DragomanError``.
+
+    ``form`` is "json", "yaml", or None for the table. ``namespace``, if known, is used for objects that name none.
+    """
     inputs = repository.read(files, quiet=True)
     options = replace(options, namespace=namespace or UNSET, count_vfs=True)
     with manifests.within_limits("the input"):
@@ -66,7 +73,10 @@ def _program_notes(inputs: repository.Repository, namespace: str) -> Iterator[st
 
 
 def _placeholders(assessment: Assessment) -> dict[Path, str]:
-    """Return a word for each folder whose namespace is unknown. Two folders need not have the same."""
+    """Return a placeholder for each folder whose namespace is unknown.
+
+    Each folder gets its own, because the folders may be applied in different namespaces.
+    """
     unplaced = (verdict for verdict in assessment.verdicts if verdict.namespace == UNSET)
     folders = {assessment.layout.folder(verdict.manifest) for verdict in unplaced}
     if len(folders) <= 1:
@@ -88,6 +98,8 @@ def _chart_values(assessment: Assessment) -> JsonObject:
         assert definition.defines
         return NetworkName(shown(definition.namespace, definition), definition.defines.name)
 
+    # ``left`` are the names of the definitions that stay with Multus. ``users`` are the namespaces that use each other
+    # network. A namespace is ``ready`` if one of its workloads can move, and ``blocked`` if one cannot or is in doubt.
     # A workload that uses any network which stays with Multus does not decide whether its namespace is served.
     left = {verdict.defines.name for verdict in assessment.verdicts if verdict.defines and verdict.errors}
     users: dict[NetworkName, set[str]] = defaultdict(set)
@@ -105,6 +117,7 @@ def _chart_values(assessment: Assessment) -> JsonObject:
         if verdict.can_move:
             ready |= namespaces
         else:
+            # A namespace that is only a placeholder is never blocked.
             blocked |= (namespaces | {verdict.namespace}) - set(placeholders.values())
 
     networks = [replace(verdict.network, name=name_of(verdict)) for verdict in assessment.verdicts if verdict.network]
@@ -225,6 +238,7 @@ def _notes(verdicts: Sequence[Verdict], programs: Sequence[str]) -> list[str]:
             names[str(note)].append(name)
 
     notes = [*(f"{some(own, 1)}: {text}" for text, own in names.items()), *programs]
+    # The summary takes a line itself, so it never replaces a single note.
     if len(notes) > _MAX_NOTES + 1:
         notes[_MAX_NOTES:] = [f"-o yaml has {len(notes) - _MAX_NOTES} more notes."]
     return [f"- {note}" for note in notes]

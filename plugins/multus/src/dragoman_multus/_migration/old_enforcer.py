@@ -26,10 +26,12 @@ _FALSE: Final = frozenset({"0", "f", "F", "false", "False", "FALSE"})
 """The spellings of false that Go's flag parser accepts."""
 # The nftables daemon also takes its flags with one dash.
 _FLAG: Final = re.compile(r"--?([a-z0-9-]+)(?:=(.*))?", re.DOTALL)
+"""A flag, with its name as group 1 and the value after "=", if there is one, as group 2."""
 _RUNTIME_FLAG: Final = re.compile(r"--?container-runtime-endpoint(=|$)")
 _SCRIPT_OPTION: Final = re.compile(r"-[a-z]{0,3}c[a-z]{0,3}")
 """A shell's option ``-c``, alone or in a group such as ``-ec``. The script follows it."""
 _ASSIGNMENT: Final = re.compile(r"\w+\+?=(.*)", re.DOTALL)
+"""A shell's ``NAME=value`` or ``NAME+=value``, with the value as group 1."""
 _VARIABLE: Final = re.compile(r"\$(?:\([\w.-]+\)|\{\w+\}|[A-Za-z_]\w*)")
 """A variable as Kubernetes or a shell writes it: ``$(NAME)``, ``${NAME}`` or ``$NAME``."""
 _COMMENT_OR_WORD: Final = re.compile(r"""#.*|((?:"(?:\\.|[^"\\])*"|'[^']*'|\$\([\w.-]+\)|\\.|[^\s;&|()<>'"\\])+)""")
@@ -53,6 +55,7 @@ class Flag(enum.StrEnum):
 
 
 SWITCHES: Final = (Flag.ICMP, Flag.ICMPV6)
+"""The boolean flags, which never take the next word as their value."""
 _FILE_FLAGS: Final = (Flag.V4_INGRESS, Flag.V4_EGRESS, Flag.V6_INGRESS, Flag.V6_EGRESS)
 
 
@@ -93,6 +96,7 @@ def daemons(body: JsonObject) -> list[Daemon]:
     pod = object_at(body, "spec", "template", "spec")
     containers = objects_at(pod, "containers")
     running = list(filter(_runs_daemon, containers))
+    # If only the workload's name shows the daemon, take the containers that have its flags, or else the first.
     if not running and NAME.search(text_at(body, "metadata", "name")):
         running = [container for container in containers if _flags(_words(container))] or containers[:1]
     return [_daemon(container, pod) for container in running]
@@ -201,9 +205,11 @@ def _sources(path: str, container: JsonObject, pod: JsonObject) -> Iterator[Conf
     """Yield the entries of ConfigMaps that may be mounted at a path."""
     path = posixpath.normpath(posixpath.join(text_at(container, "workingDir"), path))
     mounts = {posixpath.normpath(text_at(entry, "mountPath")): entry for entry in objects_at(container, "volumeMounts")}
+    # The mount with the longest matching path is the one that holds the file.
     if not (folder := max((point for point in mounts if f"{path}/".startswith(f"{point}/")), key=len, default="")):
         return
 
+    # Find the file's path within the volume. That is the ConfigMap's key, unless ``items`` maps keys to other paths.
     mount = mounts[folder]
     inside = posixpath.normpath(posixpath.join(text_at(mount, "subPath"), path[len(folder) + 1 :]))
     for volume in (entry for entry in objects_at(pod, "volumes") if text_at(entry, "name") == text_at(mount, "name")):

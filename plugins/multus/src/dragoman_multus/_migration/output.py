@@ -1,4 +1,7 @@
-"""Runs ``dragoman multus convert`` and formats its output: converted files, a cluster's report, or its new quotas."""
+"""Runs ``dragoman multus convert`` and formats its output: converted files, a cluster's report, or its new quotas.
+
+The parameter ``form`` is the option ``-o``: "json", "yaml", or None for the default.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +43,7 @@ def of_files(files: Sequence[Path], options: Options, form: str | None) -> Outpu
     with manifests.within_limits("the input"):
         converted = convert(originals, options)
         results = kept.keep_named(converted, [*inputs.others, *inputs.unread])
+        # Several inputs can generate the same object, which is printed once.
         objects = list({json.dumps(body): body for result in results for body in result.objects}.values())
         text = _manifests(objects, form)
         other_notes = [*policy_notes.of_files(originals, options.namespace), *daemon_notes.of_files(originals)]

@@ -43,6 +43,7 @@ class _Pod:
 
     @property
     def resources(self) -> list[str]:
+        """The extended resources from which the devices of its networks come."""
         return sorted({network.link.resource_name for network in self.networks} - {""})
 
     def parts(self, pattern: str) -> Iterator[tuple[str, JsonObject]]:
@@ -88,6 +89,7 @@ def _inherited(body: JsonObject) -> JsonObject:
 
 
 def _read(template: JsonObject, namespace: str, networks: Mapping[NetworkName, Network]) -> _Pod | None:
+    """Return the pod with those of its networks that are known, or None without containers or a valid annotation."""
     spec, annotations = object_at(template, "spec"), object_at(template, "metadata", "annotations")
     if "containers" not in spec:
         return None
@@ -101,6 +103,7 @@ def _read(template: JsonObject, namespace: str, networks: Mapping[NetworkName, N
 
 
 def _limits_without_network(pod: _Pod, is_replaced: Callable[[str], bool]) -> Iterator[Fault]:
+    """Yield a note for each limit for a resource that Dragoman takes over, if no network of the pod replaces it."""
     advice = "keep the device plugin for it" if pod.spec.get("hostNetwork") else "add such a network to its annotation"
     for path, limits in pod.parts(r"resources\.limits"):
         for name in map(str, limits):
@@ -126,6 +129,7 @@ def _scheduling(pod: _Pod) -> Iterator[Fault]:
 
 
 def _remaining_sysctls(pod: _Pod) -> Iterator[Fault]:
+    """Yield notes on the sysctls that stay in the pod's spec, as opposed to those that move into its claim."""
     moved = link_sysctls.of_attachments(pod.spec, str(pod.annotations[NETWORKS_ANNOTATION]))
     for sysctl in link_sysctls.of_pod(pod.spec):
         if sysctl not in moved and (effect := _changed_effect(sysctl, pod.networks)):
@@ -140,6 +144,7 @@ def _changed_effect(sysctl: Sysctl, networks: Sequence[Network]) -> str:
     for network in networks:
         if network.parameters.get("podSysctls", {}).get(name, sysctl.value).split() != sysctl.value.split():
             return f"the tuning plugin of {network.name} now overrides it"
+    # net.*.conf.default.* applies to the links that are added afterwards.
     if sysctl.link == "default":
         return "they now inherit it"
     if (name, sysctl.value) == ("net.ipv6.conf.all.disable_ipv6", "1"):

@@ -1,6 +1,7 @@
 """Finds the other programs in a cluster that a move from Multus affects, such as KubeVirt, autoscalers and webhooks.
 
 Each becomes a ``Row`` of the migration report, with its text from ``program_advice``.
+A ``Survey`` lists the cluster's objects by kind. A row's errors block the move, and its notes do not.
 """
 
 from __future__ import annotations
@@ -42,6 +43,7 @@ def find(survey: Survey, namespace: str | None) -> Iterator[Row]:
     operator = (*survey.list("SriovOperatorConfig"), *survey.list(POLICY), *generated)
     # A managed cluster shows only the status of its autoscaler.
     autoscaler = survey.config_maps("cluster-autoscaler-status")
+    # A program is present if a workload matches its pattern, or if one of its objects exists.
     for program, workload, objects, advice in (
         ("SR-IOV operator", "sriov-network-operator", operator, program_advice.SRIOV_OPERATOR),
         ("KubeVirt", "virt-operator|virt-controller", survey.list("KubeVirt"), program_advice.KUBEVIRT),
@@ -97,6 +99,8 @@ def quotas(survey: Survey, namespace: str | None) -> Iterator[Row]:
 
     for body, quota in stored:
         errors, notes, replacements = [], [], []
+        # The cases, in order: Kubernetes charges the new claims to this very quota; a replacement quota is missing;
+        # another quota already replaces this one.
         for lost in quota_check.lost_limits(quota, by_namespace[quota.namespace], networks):
             classes = set(map(class_name, networks[lost.resource]))
             if not quota.has_scopes and classes <= _charged_classes(survey, lost.resource):
@@ -140,6 +144,7 @@ def _admission(survey: Survey) -> Iterator[Row]:
 
 
 def _knows_only_multus(policy: JsonObject) -> bool:
+    """Return whether a policy mentions Multus's annotation, but not the one that holds its text after the move."""
     text = json.dumps(policy["spec"])
     return NETWORKS_ANNOTATION in text and REQUEST_ANNOTATION not in text
 
@@ -158,7 +163,11 @@ def _for_new_pods(configuration: JsonObject) -> Sequence[JsonObject]:
 
 
 def _whereabouts(survey: Survey) -> Iterator[Row]:
-    """Yield the networks whose addresses are in several IPPools, or else the first that uses whereabouts."""
+    """Yield rows for whereabouts, an IPAM plugin that records its addresses in IPPool objects.
+
+    Each network whose addresses are spread over several IPPools, by node slices or by overlapping ranges, gets a row.
+    If there is no such network, the first that uses whereabouts gets a row with the general advice.
+    """
     definitions = [(body, network.ipam) for body, network in _networks(survey) if network.ipam.plugin == "whereabouts"]
     subnets = {(ipam.space, span.subnet) for _, ipam in definitions for span in ipam.ranges}
 

@@ -123,6 +123,7 @@ def _of_object(value: JsonObject) -> Iterator[Mention]:
 
     if "value" in value and value.get("op") not in ("test", "remove"):
         # An operation of a JSON patch, or one of Argo CD's Helm parameters.
+        # A patch writes "/" within a key as "~1", and Helm puts a backslash before each dot.
         target = (text_at(value, "path") or text_at(value, "name")).replace("~1", "/").replace("\\", "")
         if target.rstrip('"').endswith(NETWORKS_ANNOTATION):
             yield Mention(path="value", value=value["value"])
@@ -140,6 +141,7 @@ def _of_object(value: JsonObject) -> Iterator[Mention]:
 
 
 def _of_text(text: str, path: str, parents: tuple[JsonObject, ...]) -> Iterator[Mention]:
+    """Yield the requests in a string: parse it as YAML if possible, and otherwise search it for the key."""
     try:
         parsed = [part for part in documents.parse(text.encode(errors="replace")) if isinstance(part, dict | list)]
     except documents.DocumentError:
