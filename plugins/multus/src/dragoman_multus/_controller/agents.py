@@ -1,8 +1,8 @@
 """Tracks whether all agents run release 0.1.4 or later, which some generated objects require.
 
-Such an agent renews ``status.chain`` with each write of its NodeReport, and an earlier one does not, also after a
-rollback. The controller watches reports and slices anyway, so the answer costs no request, and a change of either
-looks at one node.
+Such an *upgraded* agent renews the field ``status.chain`` with each write of its NodeReport, the object in which a node
+reports its state. An earlier agent does not, also after a rollback. The controller watches reports and slices anyway,
+so this costs no request. When a report or slice changes, only its node is examined again.
 """
 
 from __future__ import annotations
@@ -95,6 +95,7 @@ class Agents:
             elif self._may_run_older_agent(node, report):
                 self._older.add(node)
 
+            # It takes one upgraded agent to become true, and only an older agent makes it false again.
             were_upgraded = self.are_upgraded
             self.are_upgraded = not self._older and (were_upgraded or bool(self._upgraded))
             if self.are_upgraded == were_upgraded:

@@ -74,8 +74,10 @@ class _Attempts:
     """The writes of one status to one version of a definition."""
 
     version: tuple[str, ...]
+    """The definition's UID, the status and the definition's spec. If any of them changes, the count starts again."""
     count: int = 0
     event_due: float = 0.0
+    """The monotonic time at which to renew the event with the status, or 0 if none has been written."""
 
 
 class StatusWriter:
@@ -127,7 +129,10 @@ class StatusWriter:
             events.warn(self._cluster, self._context, _subject(definition), reason, message)
 
     def _annotate(self, definition: Definition, text: str, attempts: _Attempts) -> bool:
-        """Write the annotation. Return False if admission refuses or removes it: no watch event would show that."""
+        """Write the annotation. Return False if admission refuses or removes it.
+
+        The caller must then fall back to an event at once, because no watch event will cause another attempt.
+        """
         name = definition.name
         path = api_path(f"/apis/{_API_VERSION}/namespaces", name.namespace, "network-attachment-definitions", name.name)
         try:

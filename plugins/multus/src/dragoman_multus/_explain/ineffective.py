@@ -3,7 +3,7 @@
 Dragoman serves a pod only if it was *converted*: if admission has replaced its networks annotation with a claim.
 
 A ``Cause`` is a problem with advice, and a ``Fact`` is information only. ``request.subject`` is the pod,
-``request.stuck`` is whether it fails to start, and ``request.workload`` is its owner, such as "Deployment web".
+``request.stuck`` is whether it cannot get its devices, and ``request.workload`` is its owner, such as "Job report".
 """
 
 from __future__ import annotations

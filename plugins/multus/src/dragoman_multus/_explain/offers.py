@@ -1,4 +1,8 @@
-"""Adds to ``dragoman explain`` why nodes have no device of a network."""
+"""Adds to ``dragoman explain`` why nodes have no device of a network.
+
+``request.unmatched`` has, for each DeviceClass, the nodes on which it selects no device. A network with a node selector
+has a second class, its *tag class*, which selects a placeholder device on the nodes that have the label.
+"""
 
 from __future__ import annotations
 
@@ -67,6 +71,7 @@ def _without_device(request: ExplainSubject, network: Network, names: Sequence[s
     causes = why_not_offered(network, nodes, are_all=len(nodes) == len(reported))
     yield from causes
 
+    # A cause that lists no nodes applies to all of them.
     explained = {name for cause in causes for name in cause.nodes or names}
     if rest := [name for name in names if name not in explained]:
         yield _unexplained(network, rest, reported)

@@ -1,4 +1,8 @@
-"""Adds to ``dragoman explain`` the mistakes in definitions that keep a pod from starting or from reaching its peers."""
+"""Adds to ``dragoman explain`` the mistakes in definitions that keep a pod from starting or from reaching its peers.
+
+A ``Cause`` is a problem with advice, and a ``Fact`` is information only. A pod is *stuck* if it cannot get or use its
+devices. A ``ReportedDevice`` is a device as the pod's claim shows it.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,8 @@ def explain_routes(request: ExplainSubject) -> Iterator[Cause | Fact]:
     claims = () if request.stuck else request.claims
     devices = [device for claim in claims for device in reported_devices(claim, request.driver)]
 
-    # A guest configures its links itself, and the members of a bond have no addresses.
+    # No missing address is reported for a virtual machine, which configures its links itself. In a pod with a bond
+    # (a device with ``members``), only the bond needs an address, because its members have none.
     is_exempt = is_virtual_machine(request.subject) or any("members" in device.parameters for device in devices)
     for device in devices:
         if device.pod_uid != uid:
@@ -92,6 +97,7 @@ def _route_warnings(definition: JsonObject, device: ReportedDevice, *, needs_add
 
 def _takes_default(network: Network, device: ReportedDevice) -> bool:
     """Return whether the device takes the default route. The definition may have gained one that the pod lacks."""
+    # A prefix length of 1 is half of a default route, which counts too.
     has_route = any(route.network.prefixlen <= 1 for route in device.routes)
     return has_route and cluster_routes.takes_default(network, device.parameters)
 
@@ -108,6 +114,8 @@ def _gateways(network: Network, device: ReportedDevice, config: str) -> Iterator
     for subnet, gateway in () if network.is_gateway or network.source_routing else dict.fromkeys(pairs):
         if gateway is None or gateway.version in routed or f'"gateway":"{gateway}"' not in written:
             continue
+        # No route of the device uses this gateway. Either the definition has gained routes since the pod started, or
+        # the gateway is unreachable, or the definition has no route of this IP family.
         if any(route.destination.version == gateway.version for route in network.ipam.routes):
             if {route.network for route in device.routes}.isdisjoint(
                 route.destination for route in network.ipam.routes

@@ -1,8 +1,9 @@
 """Adds to ``dragoman status`` how a node with too few VFs can still keep a pod with many from being scheduled anywhere.
 
-``_pod.vf_count`` explains the problem, and the count of VFs that usually prevents it. The risk remains if the claim
-does not ask for that count, or if a node passes the count and then lacks a device. Unlike a pod's event, these notes do
-not expire.
+The scheduler can spend all its time for a pod on trying combinations of VFs on such a node. To prevent that, a claim
+first asks for the node's *count* of VFs, which a *counting device* publishes (see ``_pod.vf_count``). The risk remains
+if the claim does not ask for that count, or if a node passes the count and then lacks a device. Unlike a pod's event,
+these notes do not expire.
 """
 
 from __future__ import annotations
@@ -62,6 +63,7 @@ def risks(request: ExplainStatus, networks: Sequence[Network], slices: Iterable[
 
 
 def _classes(template: JsonObject) -> Iterator[str]:
+    """Yield the class of each request. Of a request with several choices, that is the class of the first."""
     for request in objects_at(template, "spec", "spec", "devices", "requests"):
         choices = objects_at(request, "firstAvailable") or [object_at(request, "exactly")]
         yield text_at(choices[0], "deviceClassName")

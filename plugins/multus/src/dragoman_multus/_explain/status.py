@@ -42,6 +42,7 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:
 
     published = _Devices(slices, request, served.networks)
     pools = {body["metadata"]["name"]: object_at(body, "status") for body in objects.list(ADDRESS_POOLS) or ()}
+    # For each trunk, the devices of the networks on its VLANs, as pairs of node and device name.
     on_trunks: dict[str, set[tuple[str, str]]] = defaultdict(set)
     for network in served.networks:
         name, devices = network.name, published.of(network)
@@ -99,12 +100,15 @@ class _Devices:
             self._keys.update(required, optional)
             self._optional_keys.update(optional)
         self._with_value: dict[tuple[str, str], set[tuple[str, str]]] = defaultdict(set)
+        """The devices by an attribute's name and value."""
         self._with_key: dict[str, set[tuple[str, str]]] = defaultdict(set)
+        """The devices that have an optional attribute at all, by its name."""
 
         for spec in (body["spec"] for body in slices):
             node = spec["pool"]["name"]
             if spec["driver"] == request.driver and request.node in ("", node):
                 for device in spec.get("devices") or ():
+                    # In the API version v1beta1, a device's fields are under ``basic``.
                     self._add((node, device["name"]), object_at(device.get("basic", device), "attributes"))
 
     def of(self, network: Network) -> list[tuple[str, str]]:
@@ -112,8 +116,10 @@ class _Devices:
         required, optional = _selected_attributes(network)
         devices = self._having(required)
         for key, value in optional.items():
+            # Remove the devices that have this attribute with another value.
             devices -= self._with_key[key] - self._with_value[key, value]
         if network.node_label:
+            # A node shows that it has the label by offering a placeholder device, its *tag*.
             tags = self._having({"deviceManager": _node_tags.TYPE, "entry": tag_name(network.node_label)})
             nodes = {node for node, _ in tags}
             devices = {(node, name) for node, name in devices if node in nodes}

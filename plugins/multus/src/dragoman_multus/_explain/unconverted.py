@@ -1,7 +1,8 @@
 """Adds to ``dragoman status`` the pods that ask for networks, and get them neither from Dragoman nor from Multus.
 
-Such a pod starts without an error. It has no claim, so neither the agents nor the controller ever see it, and only a
-command can report it.
+Dragoman serves a pod only if an admission policy has *converted* it, that is, replaced its networks annotation with a
+claim. An unconverted pod starts without an error. It has no claim, so neither the agents nor the controller ever see
+it, and only a command can report it.
 """
 
 from __future__ import annotations
@@ -117,5 +118,6 @@ def multus_links(annotations: JsonObject) -> Iterator[Fact]:
 
 def covers(policy: JsonObject, namespace: str) -> bool:
     """Return whether an admission policy converts the pods of a namespace."""
+    # The chart's policy lists its namespaces as the values of an expression. Without expressions, it covers all.
     terms = object_at(policy, "spec", "matchConstraints", "namespaceSelector").get("matchExpressions") or ()
     return all(namespace in (term.get("values") or ()) for term in terms)

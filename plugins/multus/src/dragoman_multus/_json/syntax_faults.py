@@ -21,6 +21,7 @@ _VARIABLE: Final = re.compile(
     re.VERBOSE,
 )
 _STRING: Final = r'"(?>(?:[^"\\]++|\\.)*)"'
+"""A JSON string with its quotes and escapes. The pattern never backtracks."""
 _TOKEN: Final = re.compile(rf"({_STRING})(\s*+:)?|[][{{}}]")
 """A JSON string or a bracket. Group 1 is the string, and group 2 the colon that makes it a key."""
 _TYPOGRAPHIC_QUOTE: Final = re.compile("[\u2018-\u201f\u00ab\u00bb]")
@@ -103,6 +104,7 @@ def _unbalanced(error: json.JSONDecodeError, before: str, rest: str) -> Iterator
         elif not token[1]:
             expected.pop()
 
+    # A bracket was left open if the text ends, or if what follows belongs to the enclosing object or list.
     is_other_bracket = rest[:1] in ("]", "}") and expected[-1:] != [rest[0]]
     is_next_item = rest.startswith("{") and before.endswith(",") and expected[-2:] == ["]", "}"]
     is_next_key = rest.startswith(":") and expected[-1:] == ["]"]
@@ -115,6 +117,7 @@ def _missing(error: json.JSONDecodeError, before: str, rest: str) -> Iterator[tu
     at, is_word = error.pos, bool(re.match(r"[\w./:-]", rest))
     if rest.startswith(",") and before.endswith(","):
         yield at, "has two commas in a row; remove one"
+    # A value breaks off with no space before the error, as in an unquoted 10.0.0.1, where the parser reads only 10.0.
     if "delimiter" in error.msg and is_word and len(before) == at:
         start = len(before.rstrip("0123456789.-"))
         if before.endswith('"'):

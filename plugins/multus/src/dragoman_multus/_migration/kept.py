@@ -25,6 +25,7 @@ from dragoman_multus._pod import mentions
 from dragoman_multus._pod.annotation import parse_annotation
 
 _ANY: Final = ""
+"""As a name or a namespace, it matches every one."""
 _WORD: Final = re.compile(r"(?:([a-z0-9-]{1,63})/)?([a-z0-9][a-z0-9.-]*)")
 """A word that could be a definition's name, with an optional ``namespace/`` before it."""
 _NAME_IN_JSON: Final = re.compile(r'"name"\s*:\s*"?([^",]*)')
@@ -56,9 +57,15 @@ class _Use:
 
 
 def keep_named(results: Sequence[Result], others: Sequence[Manifest]) -> list[Result]:
-    """Return the results, without the conversions that would break a user. ``others`` are not in the output."""
+    """Return the results, with the conversions undone that would break a remaining user of a definition.
+
+    ``others`` are further input documents, which may name definitions but are not part of the output.
+    """
     final = list(results)
     definitions = {index: result for index, result in enumerate(results) if result.network}
+
+    # ``uses`` are the places that still name a network after the conversion. ``converted`` has, for each converted
+    # workload by its index, the places that would name one again if its conversion were undone.
     uses = [use for manifest in others for use in _uses(manifest, manifest.body)]
     converted: dict[int, list[_Use]] = {}
     for index, result in enumerate(results):

@@ -1,6 +1,7 @@
 """Notes on what changes for MultiNetworkPolicy when Dragoman enforces it in place of the multi-networkpolicy daemon.
 
 They cover the daemon's flags and custom rules, and the CRD, in a cluster or in files. Nothing here blocks a move.
+A ``Row`` is one item of a cluster's migration report. A CRD *prunes* if the API server drops unknown keys of a policy.
 """
 
 from __future__ import annotations

@@ -49,6 +49,7 @@ def parse_annotation(text: str, namespace: str) -> tuple[Attachment, ...]:
     """Return the attachments of a pod in ``namespace``, in order. Raises ``InvalidConfig``."""
     if not text.strip():
         return ()
+    # Like Multus, take the text for JSON if it has any of these characters.
     if any(sign in text for sign in '[{"'):
         entries = go_json.parse(text, _PATH)
         if not isinstance(entries, list) or not all(isinstance(entry, dict) for entry in entries):
@@ -104,6 +105,7 @@ def _short_entry(item: str) -> JsonObject:
 
 def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     network = NetworkName(entry.text("namespace") or namespace, entry.text("name"))
+    # ``dns_subdomain`` and ``dns_label`` return an error message, so a true result means that the name is invalid.
     if rules.dns_subdomain(network.name):
         entry.invalid("name", network.name, f"{shown(network.name)} is not the name of a network")
     if entry.text("namespace") and (message := rules.dns_label(network.namespace)):
@@ -113,6 +115,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     ipam_claim = entry.text("ipam-claim-reference")
     arguments = entry.section("cni-args")
     ips, from_arguments = (source.each("ips", _address, "a list of IP addresses") for source in (entry, arguments))
+    # A pod can give addresses and a MAC directly or in ``cni-args``, and the direct ones win.
     interface, old_spelling = entry.link_name("interface"), entry.link_name("interfaceRequest")
     mac, mac_argument = entry.mac("mac"), arguments.mac("mac")
     gateways = entry.each("default-route", parse_ip, "a list of IP addresses")

@@ -16,7 +16,9 @@ from dragoman_multus._json.go_json import Fields, Findings, shown
 from dragoman_multus._pod.annotation import Attachment
 
 _APART, _ANYWHERE = "other-pf", "any-pf"
+"""The names of a request's two choices: a VF on another PF than the other members', or any VF."""
 _KEEP_MACS: Final = 'the mode "active-backup" with "failOverMac": 1'
+"""The bond settings under which members keep their own MACs, for messages."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +37,11 @@ class _Member(NamedTuple):
 def connect(
     devices: JsonObject, attachments: Sequence[Attachment], networks: Mapping[NetworkName, Network], findings: Findings
 ) -> None:
-    """Give each bond its members in ``devices``, whose requests and configs begin with those of the attachments."""
+    """Give each bond its members, by changing ``devices`` in place.
+
+    ``devices`` is the claim's ``spec.devices``. Its requests and configs begin with those of the attachments, in order.
+    """
+    # The earlier entries that no bond has taken yet, by interface name. ``entry`` below only records errors.
     free: dict[str, _Member] = {}
     requests = {body["name"]: body for body in devices["requests"]}
     for index, (attachment, request) in enumerate(zip(attachments, requests, strict=False)):

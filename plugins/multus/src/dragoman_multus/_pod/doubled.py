@@ -55,7 +55,10 @@ def _mac(attachment: Attachment, network: Network | None) -> str | None:
 
 
 def chart_surges(mention: Mention) -> bool:
-    """Return whether the values around an annotation choose a rolling update. A chart's default is not known."""
+    """Return whether the chart values around an annotation start a new pod before they stop the old one.
+
+    The innermost object that names an update strategy decides. Without one, return False: a chart's default is unknown.
+    """
     for parent in reversed(mention.parents):
         # Charts put the strategy beside the annotations, under "controller", or under "controllers.NAME".
         holders = [parent, object_at(parent, "controller")]
@@ -105,6 +108,7 @@ class OtherDrivers:
                 )
 
     def _of_claim(self, claim: JsonObject, namespace: str) -> str:
+        """Return the other driver that an entry of ``resourceClaims`` uses, or "". An empty namespace matches any."""
         for field, kind in _CLAIM_FIELDS.items():
             for own, driver in self._drivers.get((kind, text_at(claim, field)), {}).items():
                 if not own or namespace in ("", own):

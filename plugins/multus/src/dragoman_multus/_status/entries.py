@@ -22,6 +22,7 @@ DEFAULT_INTERFACE: Final = "eth0"
 DEFAULT_NAME: Final = "default"
 """The network name of the entry for eth0. It cannot be mistaken for a definition, whose name has a slash."""
 _PCI_ATTRIBUTES: Final = {"pci-address": pci.PCI_BUS_ID, "pf-pci-address": "pfPciBusID", "rdma-device": "rdmaDevice"}
+"""For each key of an entry's ``device-info``, the device attribute that has its value."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,6 +36,7 @@ class _Link:
     gateways: Iterable[str] = ()
     """The gateways of its default routes, in any table."""
     taken_by_guest: bool = False
+    """Whether a virtual machine in the pod has taken the link."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -146,6 +148,7 @@ def _is_used(link: LinkInfo) -> bool:
 
 def _read_link(netlink: Netlink, link: LinkInfo) -> _Link:
     addresses = [entry.get("local") or entry["address"] for entry in netlink.addresses(link.index)]
+    # A route without a prefix length is a default route. Addresses in fe80: are link-local, and are left out.
     routes = (route for route in netlink.routes(link.index) if not route.get("dst_len"))
     return _Link(
         mac=link.mac,
