@@ -1,8 +1,12 @@
 """Writes deploy/chart/files/parameters.yaml: the CEL checks of the chart's admission policy, by parameter.
 
 Keys and types come from ``Parameters`` and from the managers and link plugins under plugins/, which must be installed.
-Spellings come from ``dragoman_hookspecs.values``. Other checks are restated below;
-tests/cluster/daemonset/test_admission.py compares their verdicts with those of ``config check``.
+The admission policy lets the API server refuse a class or claim with invalid parameters. In its CEL expressions, ``p``
+is the object of parameters.
+
+The *spellings* of a value, such as ``100M`` for a rate, come from its ``Format`` in ``dragoman_hookspecs.values``.
+Other checks are restated below; tests/cluster/daemonset/test_admission.py compares their verdicts with those of
+``config check``.
 """
 
 from __future__ import annotations
@@ -47,10 +51,11 @@ _ADDRESSES: Mapping[values.Format[Any], Check] = {
         "default, a prefix without host bits, or an IP address",
     ),
 }
-"""The formats whose pattern alone does not decide."""
+"""The checks of the formats for which a regular expression is not enough."""
 _MAC = '@.findAll("[0-9a-fA-F]{2}").join(":")'
 """A CEL expression for a MAC in any spelling as pairs of digits with colons."""
 _UNICAST = f'{_MAC}.matches("(?i)^[0-9a-f][02468ace](:[0-9a-f]{{2}}){{5}}$") && !{_MAC}.matches("^[0:]+$")'
+"""A MAC has six bytes, an even first byte (an odd one means multicast), and is not all zeros."""
 _NAME = (
     f'@.matches("^[!-~]{{1,{rules.INTERFACE_NAME_BYTES}}}$") && !@.matches("[/:%]|^(lo|all|default|[.][.]?)$")',
     f"an interface name of at most {rules.INTERFACE_NAME_BYTES} characters, without /, : and %, and not lo",
@@ -85,17 +90,19 @@ _VALUES: Mapping[str, Check] = {
 }
 """Checks beyond the type, by path. ``[]`` is an item of a list."""
 _CEL_TYPES = {"boolean": ["bool"], "integer": ["int"], "number": ["int", "double"]}
+"""The CEL types that a value of each JSON type can have."""
 
 
 def render() -> str:
     """Return the content of ``parameters.yaml``."""
+    # The types that each parameter may have. Several managers may declare the same key.
     hints: dict[str, list[Any]] = {}
     plugins = list(_standard_plugins())
     own = [plugin.parameters for plugin in plugins if isinstance(plugin, DeviceManager) and plugin.parameters]
     for schema in (Parameters, *own, Policy):
         for key, hint in field_types(schema).items():
             hints.setdefault(key, []).extend(annotations_at(hint))
-    del hints["own"]
+    del hints["own"]  # this field of ``Parameters`` holds a manager's own parameters, and is not a key itself
 
     checks = {key: _check(key_hints, key, f'p["{key}"]') for key, key_hints in hints.items()}
     checks[link_plugins.KEY] = link_plugins_check(plugin for plugin in plugins if isinstance(plugin, LinkPlugin))
@@ -123,7 +130,10 @@ def _standard_plugins() -> Iterator[Descriptor]:
 
 
 def _check(hints: list[Any], path: str, value: str) -> Check:
-    """Return the check of the CEL expression ``value``, which may have any of these types."""
+    """Return the check of the CEL expression ``value``, which may have any of the types in ``hints``.
+
+    ``path`` is the parameter's path as in ``_VALUES``, with ``[]`` for an item of a list and ``*`` for a map's value.
+    """
     choices = list(dict.fromkeys(member for hint in hints for member in annotations_at(hint)))
     shapes = [_shape(hint, path, value) for hint in choices if hint is not type(None)]
     condition = " || ".join(cel for cel, _ in shapes)
@@ -145,6 +155,7 @@ def _shape(annotation: Any, path: str, value: str) -> Check:
         return _spelling(format_, hint)
 
     origin, arguments = get_origin(hint), get_args(hint)
+    # The variable of a CEL loop is numbered by its depth, so that a nested loop does not hide the outer one.
     variable = f"v{path.count('[') + path.count('*')}"
     if origin in {tuple, list, frozenset}:
         condition, text = _check([arguments[0]], f"{path}[]", variable)
@@ -158,7 +169,7 @@ def _shape(annotation: Any, path: str, value: str) -> Check:
 
 
 def _spelling(format_: values.Format[Any], base: Any) -> Check:
-    """Return the check for the spellings of a format.
+    """Return the check for the spellings of a format, whose values have the Python type ``base``.
 
     Its evaluation must never raise an error, because the policy then admits the object.
     """
@@ -168,6 +179,7 @@ def _spelling(format_: values.Format[Any], base: Any) -> Check:
     if format_ in _ADDRESSES:
         return f"type(@) == string && {_ADDRESSES[format_][0]}", _ADDRESSES[format_][1]
 
+    # A value that has the ``native`` type passes as it is. One of another accepted type must match the pattern as text.
     as_text = ["string", *(name for json_type in format_.types for name in _CEL_TYPES[json_type])]
     as_text += ["double"] if base is int else []  # JSON may have 1500.0
     native = base.__name__ if base in (int, bool) else None

@@ -37,6 +37,7 @@ from dragoman_hookspecs import hooks
 WORKSPACE = Path(__file__).resolve().parent.parent
 FOLDER = WORKSPACE / "docs"
 _PART = re.compile(r"(<!-- generated: (?P<name>[\w./-]+) -->\n)(?P<text>.*?)(<!-- end -->\n)", re.DOTALL)
+"""A generated part. Group 1 is its opening marker, and group 4 its closing one."""
 _QUESTIONS = ("When", "How often", "May already be true", "Never", "Raises")
 """The labelled paragraphs of a hook's docstring, such as ``When: …``."""
 Transitions = Mapping[Any, frozenset[Any]]
@@ -48,6 +49,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser.add_argument("--check", action="store_true", help="compare with what is there and write nothing")
     options = parser.parse_args(arguments)
 
+    # The wanted text of each file. A later generator gets the texts so far, which may not be on disk yet.
     wanted = {WORKSPACE / name: make() for name, make in FILES.items()}
     wanted |= chart_files.files(wanted)
     pages = sorted([*FOLDER.rglob("*.md"), *FOLDER.parent.glob("plugins/*/README.md")])
@@ -92,6 +94,7 @@ def specs() -> list[Callable[..., Any]]:
 def chapter(hook: Callable[..., Any]) -> str:
     """Describe one hook: its signature, what it does, its answers to the ``_QUESTIONS``, and its request."""
     signature = inspect.signature(hook)
+    # The specifications import the request classes' module as ``req``, a prefix that readers should not see.
     result = str(signature.return_annotation).replace("req.", "")
     arguments = ", ".join(
         f"{parameter.name}: {str(parameter.annotation).replace('req.', '')}"
@@ -114,6 +117,7 @@ def chapter(hook: Callable[..., Any]) -> str:
 def answers_of(docstring: str) -> tuple[str, list[tuple[str, str]]]:
     """Split a hook's docstring into its purpose and its answers to the ``_QUESTIONS``."""
     pattern = re.compile(rf"^({'|'.join(_QUESTIONS)}): ", re.MULTILINE)
+    # Splitting by a pattern with a group yields the text before it, and then each question followed by its answer.
     purpose, *rest = pattern.split(docstring)
     pairs = zip(rest[::2], rest[1::2], strict=True)
     return one_line(purpose), [(question, one_line(answer)) for question, answer in pairs]

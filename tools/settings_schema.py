@@ -28,6 +28,7 @@ from dragoman_hookspecs import Commands, JsonObject, json_key, values
 from dragoman_kit.schema import annotations_at, field_types, format_of, types_at
 
 HOST_ONLY = "x-host-only"
+"""Marks an entry that can be set only in a node's files or environment, not by an object in the cluster."""
 FORMAT = "x-format"
 """The ``values.Format`` of an entry, whose other keywords describe only the normal form. See ``spellings``."""
 _SCALARS = {bool: "boolean", int: "integer", float: "number", str: "string", PurePath: "string"}
@@ -133,7 +134,10 @@ def editor_schema() -> str:
 
 
 def _with_spellings(entry: JsonObject) -> JsonObject:
-    """Return a schema as editors need it: with all spellings, and with the merge marker allowed in lists."""
+    """Return a schema as editors need it: with all spellings, and with the marker ``MERGE`` allowed in lists.
+
+    A list that has this marker as an item extends the list of an earlier settings file instead of replacing it.
+    """
     result = {key: value for key, value in entry.items() if key != FORMAT} | spellings(entry)
     for key in ("items", "additionalProperties"):
         if isinstance(entry.get(key), dict):
@@ -148,6 +152,8 @@ def _with_spellings(entry: JsonObject) -> JsonObject:
 
 def reference() -> str:
     """Return the tables of ``docs/reference/settings.md``."""
+    # The agent's own settings need a restart unless they are ``LIVE``. The pools get a table of their own, and so does
+    # each plugin's section below ``deviceManagerConfigs`` and ``pluginConfigs``. A row begins with its path.
     live, top = set(map(json_key, LIVE)), settings_schema()["properties"]
     own = [row for key, entry in top.items() for row in _rows(key, entry, () if key in live else ("restart",))]
     tables = {"Agent": [row for row in own if "Configs." not in row[0] and not row[0].startswith("`pools[]")]}

@@ -1,4 +1,9 @@
-"""Reads the state of the running agent for probes, metrics, the NodeConfig's status and ``dragoman status``."""
+"""Reads the state of the running agent for probes, metrics, the NodeConfig's status and ``dragoman status``.
+
+During an upgrade a node has two agents, of which only the *active* one serves it and has the ledger open. A *decision*
+says whether and in which pool a device is published. ``builtins.use`` calls another built-in, and returns None if that
+is not available.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +40,7 @@ _NOT_REGISTERED = Problem(
 
 
 def query(read: Callable[[], object]) -> Handler:
-    """Return a control method without parameters."""
+    """Return a handler for the agent's control socket that takes no parameters and answers with ``read()``."""
 
     async def handle(_: Call) -> object:
         return read()
@@ -115,6 +120,8 @@ class Inspector:
 
     def device_problems(self, devices: Sequence[DeviceView]) -> list[Problem]:
         """Return what is wrong with the devices."""
+        # A device may come from a fragment that was generated from another object, its *origin*, such as a Multus
+        # definition. Messages name that object. The device's ``ATTRIBUTE`` is the name of its entry in the settings.
         by_entry = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.entry_origins()) or {}
         origins = {}
         for known in self.agent.devices.inventory.merged().devices:
@@ -123,7 +130,7 @@ class Inspector:
         return list(diagnosis.device_problems(devices, origins))
 
     def chain(self) -> Diagnosis:
-        """Return how far each manager and pool gets on the way to a published device."""
+        """Return how far each manager and pool gets on the way to a published device, and what stops them."""
         live, inventory = self.agent.live, self.agent.devices.inventory
         facts = ManagerFacts(
             plugins=self.serving_plugins(),
@@ -172,6 +179,7 @@ class Inspector:
         return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
 
     def _readiness_problems(self) -> Iterator[Problem]:
+        """Yield the problems that make the agent not ready."""
         yield from (problem for problem in self.agent.problems.current() if problem.blocks_readiness)
         # An agent that is still asking another for the node has not tried the kubelet or the runtime yet.
         if self.agent.handover.state is State.ASKING:

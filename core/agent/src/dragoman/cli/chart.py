@@ -141,20 +141,20 @@ def resembles_values(text: str) -> bool:
 
 
 def _candidates(document: JsonObject) -> Iterator[tuple[str, Values]]:
-    """Yield any chart's values, each after the chart's name if that is known."""
+    """Yield the values of any chart that a document holds, each after the chart's name, or after "" if not known."""
     spec = object_at(document, "spec")
     match document.get("kind"):
-        case None:
+        case None:  # a plain values file
             yield "", Values("", document)
-        case "HelmRelease":
+        case "HelmRelease":  # of Flux
             chart = text_at(spec, "chart", "spec", "chart") or text_at(spec, "chartRef", "name")
             elsewhere = "spec.valuesFrom" if spec.get("valuesFrom") else ""
             yield chart, _read("spec.values", spec.get("values"), elsewhere)
         case "HelmChart" if "valuesContent" in spec:  # of k3s and RKE2; Flux's kind of this name has no values
             yield text_at(spec, "chart"), _read("spec.valuesContent", spec["valuesContent"])
-        case "ConfigMap":  # under the default key of Flux's valuesFrom
+        case "ConfigMap":  # ``values.yaml`` is the key that Flux's valuesFrom reads by default
             yield "", _read("data.values.yaml", text_at(document, "data", "values.yaml"))
-        case "Application":
+        case "Application":  # of Argo CD
             sources = {f"spec.sources[{index}]": source for index, source in enumerate(list_at(spec, "sources"))}
             for path, source in (sources or {"spec.source": spec.get("source")}).items():
                 helm = object_at(source, "helm")
@@ -176,7 +176,10 @@ def _read(path: str, content: Any, elsewhere: str = "") -> Values:
 
 
 def _has_only_our_keys(values: JsonObject) -> bool:
-    """Return whether all keys are the chart's or misspellings of them, and not all could be plain settings."""
+    """Return whether all keys are the chart's, or misspellings of those, and at least one is distinctive.
+
+    A key is not distinctive if a settings file has it too, or if it is ``enabled``.
+    """
     meant = {near_miss(key, VALUE_KEYS | SETTINGS_KEYS) or key for key in values}
     return meant <= VALUE_KEYS and bool(meant - SETTINGS_KEYS - {"enabled"})
 
@@ -187,6 +190,7 @@ def _is_unmistakable(values: JsonObject, installed: Installed) -> bool:
     if settings.keys() & {MANAGER_PART, PLUGIN_PART} or text_at(values, "image", "repository").split("/")[-1] == NAME:
         return True
 
+    # A plugin's section, pools and classes are weaker signs. They count only if there is no foreign key.
     sections = section_schemas(installed.descriptors)[PLUGIN_PART]
     has_section = any(
         object_at(values, key).keys() & set(schema.keys(sections[key])) for key in sections.keys() & values.keys()

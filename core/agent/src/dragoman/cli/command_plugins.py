@@ -40,6 +40,7 @@ from dragoman_hookspecs import (
 )
 
 Collect = Callable[[Cluster, str], Sequence[JsonObject]]
+"""A plugin's function that returns the objects for one file of the support bundle."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +98,8 @@ def commands(
 ) -> tuple[Mapping[str, click.Command], list[str]]:
     """Return the plugins' commands by name, and a warning for each that is left out.
 
-    ``services`` are fields of ``RegisterCommands``.
+    ``taken`` are the names of Dragoman's own commands. ``entries`` are the plugins' entry points, by default all that
+    are installed, as in the other functions here. ``services`` are fields of ``RegisterCommands``.
     """
     by_name: dict[str, click.Command] = {}
     problems: list[str] = []
@@ -148,6 +150,7 @@ def bundle_files(
         match arguments:
             case str(name), _ if f"{name}.json" in {*taken, *collectors}:
                 problems.append(f"{name}.json of {owner} is left out: the bundle has a file of that name")
+            # ``rules.dns_label`` returns what is wrong with a name, so an empty result means that it is valid.
             case str(name), collect if callable(collect) and not rules.dns_label(name):
                 collectors[f"{name}.json"] = collect
             case _:

@@ -31,6 +31,7 @@ def for_option(option: str, words: Sequence[str]) -> str:
     if option not in (*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS):
         return ""
 
+    # The options that stay before the command, and kubectl's options, which the hint moves behind it.
     kept: list[str] = []
     moved: list[str] = []
     rest = list(words)

@@ -1,4 +1,4 @@
-"""Turns output that a full disk has cut short into an error."""
+"""Turns output that a full or failing disk has cut short into an error."""
 
 from __future__ import annotations
 

@@ -31,8 +31,10 @@ FAILURE_LIFETIME = 180.0
 class _FailedPrepare:
     claim: ClaimRef
     consumers: tuple[Consumer, ...]
+    """The pods for which the claim is reserved; empty if the claim could not be read."""
     reason: str
     at: float
+    """The monotonic time of the failure."""
 
 
 class ClaimProblems:
@@ -46,6 +48,7 @@ class ClaimProblems:
         self._context = engine.context
         self._workers = engine.workers
         self._failed: dict[str, _FailedPrepare] = {}
+        """The last failed prepare of each claim, by its UID."""
         self._ignored: dict[str, str] = {}
         """By claim UID, the warning about parameters with a misspelt driver name."""
 
@@ -143,7 +146,9 @@ class ClaimProblems:
                     )
 
     def _of_link_plugins(self) -> Iterator[Problem]:
+        """Yield the link plugins that attached links still use but that are not loaded, and those that fail."""
         attachments, loaded = self._context.ledger.attachments(), self._context.hooks.link_plugins.loaded()
+        # An attachment has one *plan* for each link plugin that has worked on its link.
         for type_ in sorted(
             {plan.type for attachment in attachments for plan in attachment.link_plans} - loaded.keys()
         ):

@@ -6,6 +6,8 @@ that a manager refuses, is left out and reported as a problem.
 
 An *entry* is a named item of a list in a manager's settings, such as one that offers 16 macvlan links. A fragment can
 be *generated* from another object, such as a Multus definition. Messages then name that object, the *origin*.
+
+The extension that the core has accepted is *in force*. It is also saved on disk, so that the next start has it at once.
 """
 
 from __future__ import annotations
@@ -57,7 +59,9 @@ class Fragments:
         self._changed = Wakeup()
         self._client = FragmentClient(agent.side_client, agent.clock, self._changed.set)
         self._empty = self._extension(())
+        """The extension without fragments, which stands in while none is in force."""
         self._parsed = {fragment.name: fragment for fragment in self._in_force.fragments}
+        """All known fragments by name, whether or not they select this node."""
         self._refused: dict[Fragment, Sequence[Fault]] = {}
         """The fragments that a manager's settings class accepts, but the manager itself does not."""
         agent.devices.facts.on_change(self._changed.set)
@@ -95,6 +99,7 @@ class Fragments:
         composition = self._in_force.compose(settings)
         reasons: dict[str, Explanation] = {}
         for fragment in self._in_force.fragments:
+            # ``unknown`` are the fragment's settings keys that no installed manager reads.
             for key in fragment.unknown:
                 reasons |= dict.fromkeys(fragment.entry_names, _plugin_missing(key))
             for entry in fragment.entries:
@@ -102,6 +107,7 @@ class Fragments:
                     section = f"{MANAGER_PART}.{entry.manager.settings_key}"
                     reasons[entry.name] = Explanation(f"{section} is disabled or invalid in the node's settings")
 
+        # ``left_out`` are the fragments that do not fit the node's settings or an older fragment.
         for fragment, faults in {**composition.left_out, **self._refused}.items():
             reasons |= dict.fromkeys(fragment.entry_names, Explanation(_why(fragment, faults)))
         return reasons
@@ -122,6 +128,7 @@ class Fragments:
             selected = [
                 fragment for fragment in self._parsed.values() if fragment.selector.matches(agent.devices.facts.labels)
             ]
+            # A refused fragment is not tried again until it changes, or selects this node anew.
             self._refused = {fragment: self._refused[fragment] for fragment in selected if fragment in self._refused}
             wanted = sorted(
                 (fragment for fragment in selected if fragment not in self._refused), key=lambda fragment: fragment.age
@@ -157,6 +164,7 @@ class Fragments:
         }
 
     async def _change(self, wanted: Sequence[Fragment], apply: ApplyExtension) -> None:
+        """Put these fragments in force, except those that a manager refuses. ``apply`` returns such refusals."""
         if self._in_force is self._empty or self._in_force.installed != self._agent.plugins.installed:
             # First apply the same fragments again, with the plugins that are installed now. A scan may list the new
             # devices before their fragments are in force. The extension keeps such devices out of the node's own
@@ -184,6 +192,7 @@ class Fragments:
         return FragmentExtension(sorted(fragments, key=lambda fragment: fragment.age), self._agent.plugins.installed)
 
     def _problems(self) -> Iterator[Problem]:
+        """Yield a problem for each fragment that is not applied in full, and one if fragments cannot be read."""
         settings, fragments = self._agent.live.now, self._in_force.fragments
         for fragment, faults in {**self._in_force.compose(settings).left_out, **self._refused}.items():
             message = f"{fragment.title} is left out: {_why(fragment, faults)}"
@@ -194,6 +203,7 @@ class Fragments:
             )
             yield Problem(reason=REASON, message=message, advice=advice)
 
+        # A missing manager is not reported here if it is blocked on purpose, or the node's own settings name it too.
         blocked = {canonicalize_name(name).removeprefix("dragoman-") for name in settings.blocked_plugins}
         for fragment in fragments:
             for key in fragment.unknown:

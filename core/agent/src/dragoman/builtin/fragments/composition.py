@@ -69,6 +69,7 @@ class Composition:
 def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:
     """Add the fragments in order. Their entries for a manager that is disabled or misconfigured are ignored."""
     managers = {entry.manager.type: entry.manager for fragment in fragments for entry in fragment.entries}
+    # The node's own entries, for each manager that can run.
     usable = {
         type_: own_entries(settings, manager) for type_, manager in managers.items() if is_usable(settings, manager)
     }
@@ -117,6 +118,8 @@ def is_usable(settings: Settings, manager: DeviceManager) -> bool:
 def _combine(settings: Settings, usable: Mapping[str, Mapping[str, Any]], fragments: Sequence[Fragment]) -> Composition:
     """Add all of the fragments. ``usable`` has the node's own entries by manager. Raises ``InvalidConfig``."""
     added: dict[EntryKey, Added] = {}
+    # Each pool name that is taken, with its pool and where that is. Fragments may repeat an identical pool. The node's
+    # own pools are None here, which equals no pool, so a fragment can never use one of their names.
     pools: dict[str, tuple[PoolConfig | None, str]] = {pool.name: (None, _OWN) for pool in settings.pools}
     for fragment in fragments:
         if faults := [*_add_entries(added, usable, fragment), *_add_pools(pools, fragment)]:
@@ -142,6 +145,7 @@ def _add_entries(
     added: dict[EntryKey, Added], usable: Mapping[str, Mapping[str, Any]], fragment: Fragment
 ) -> Iterator[Fault]:
     """Put the fragment's entries into ``added``, and yield a fault for each whose name a different entry has."""
+    # An entry that is identical to the node's own, or to an earlier fragment's, is no error, and is not added twice.
     for entry in (entry for entry in fragment.entries if entry.manager.type in usable):
         if entry.name in (own := usable[entry.manager.type]):
             other, source = own[entry.name], _OWN

@@ -1,7 +1,8 @@
 """Parses one ConfigFragment, and finds the errors that it would have on any node.
 
 A fragment's *source* is the part of its object or file that matters. An *entry* is one named item that it adds to a
-list in a device manager's settings.
+list in a device manager's settings. A fragment is an object in the cluster, or a *drop-in* file in a node's ``conf.d``.
+Where two fragments conflict, the older one has *precedence*.
 """
 
 from __future__ import annotations
@@ -25,7 +26,10 @@ KIND: Final = CONFIG_FRAGMENT
 MAX_DEVICES: Final = 4096
 """Devices that one entry may ask for on each parent. Millions would exhaust the agent's memory."""
 PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
-"""Text that begins with a timestamp. It sorts in place of the creation time, which then only breaks ties."""
+"""Sets a fragment's precedence. Its text begins with a timestamp, and sorts in place of the creation time.
+
+The creation time then only breaks ties.
+"""
 ORIGIN_ANNOTATION: Final = "dragoman.dev/origin"
 """What a generated object was generated from, such as ``network default/storage``. Messages show it."""
 _SECTIONS: Final = f"spec.spec.{MANAGER_PART}"
@@ -80,6 +84,7 @@ class Fragment:
     unknown: tuple[str, ...] = ()
     """The keys of the sections that no installed manager reads."""
     faults: tuple[Fault, ...] = ()
+    """The errors that it has on any node."""
 
     @property
     def name(self) -> str:
@@ -207,6 +212,7 @@ def _entries(manager: DeviceManager, section: Mapping[str, Any]) -> Iterator[Ent
 
 
 def _entry(manager: DeviceManager, key: str, cls: type, item: Any, path: str) -> Entry:
+    """Decode one item of the list ``key`` as a ``cls``. Raises ``InvalidConfig``."""
     if not isinstance(item, Mapping) or not item.get("name"):
         raise InvalidConfig.at(path, "needs a name, by which its devices are known")
     if paths := [schema.below(path, schema.dotted(keys)) for keys in host_only_paths(cls, item)]:
@@ -216,6 +222,7 @@ def _entry(manager: DeviceManager, key: str, cls: type, item: Any, path: str) ->
 
     raw = as_added(cls, dict(item))
     value: Any = schema.decode(cls, raw, path)
+    # A shared entry is exempt, because it publishes one device for all its links.
     if getattr(value, "link_count", 0) > MAX_DEVICES and not getattr(value, "shared", False):
         raise InvalidConfig.at(path, f"asks for more than {MAX_DEVICES} devices; use shared: true")
     return Entry(manager, key, str(value.name), raw, value, path)

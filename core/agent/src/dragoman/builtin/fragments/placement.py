@@ -4,7 +4,8 @@ They go into their fragment's pools, never into the node's own. The node's own d
 of older fragments: a device that conflicts with an earlier one is not offered.
 
 An *entry* is a named item of a list in a manager's settings. Each device has the name of its entry as an attribute,
-which is how the devices of fragments are told from the node's own.
+which is how the devices of fragments are told from the node's own. The *composition* is the result of adding the
+fragments' entries to the settings. A *cause* is a problem by which a manager says why it does not offer a device.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.managers._occupancy import Occupancy
 
 DEFAULT_POOL: Final = PoolConfig(name=FRAGMENTS_POOL, filter=PoolFilter())
-"""No pool of the settings can have this name."""
+"""The pool of a fragment's device that matches none of that fragment's pools. No other pool can have this name."""
 
 Lists = Mapping[str, Inventory]
 """What each manager's last scan has listed, by the manager's type."""
@@ -40,6 +41,7 @@ class Placement:
     def __init__(self, settings: Settings, composition: Composition, installed: Installed) -> None:
         self._pools = settings.pools
         self._added = composition.added
+        """What the fragments have added, by manager and entry name, in the order of precedence."""
         managers = (
             plugin for plugin in installed.descriptors if isinstance(plugin, DeviceManager) and entry_classes(plugin)
         )
@@ -123,6 +125,7 @@ class Placement:
         return origins
 
     def _conflict(self, key: EntryKey, evidence: str) -> Problem:
+        """Return the cause for an entry's devices that are left out. ``evidence`` says with what they conflict."""
         (manager, entry), added = key, self._added[key]
         headline = f"{manager} devices of {added.origin or added.fragments[0].title} are not offered"
         return not_offered("EntryConflict", headline, evidence, entries=[entry])
@@ -130,7 +133,9 @@ class Placement:
     def _listing(
         self, manager: str, listed: Inventory, kept: Sequence[Device], conflicts: Sequence[Problem]
     ) -> Inventory:
+        """Return a manager's list with only the ``kept`` devices, and with the conflicts added to its causes."""
         causes = [self._with_origin(manager, cause) for cause in listed.causes]
+        # Each cause also has a text among the warnings. Those texts are removed here, and added again with the causes.
         rest = replace(listed, devices=tuple(kept), warnings=text_only_warnings(listed), causes=())
         return rest.with_causes([*causes, *conflicts])
 
@@ -146,14 +151,20 @@ class Placement:
 
 
 class _Earlier:
-    """The devices that have precedence. ``origins`` stand for the names of generated devices in messages."""
+    """The devices that have precedence, with the three kinds of resource that they use.
+
+    ``origins`` stand for the names of generated devices in messages.
+    """
 
     def __init__(self, topology: Topology, origins: Mapping[str, str]) -> None:
         self.occupancy = Occupancy()
+        """The parents and VLANs that the devices use."""
         self._topology = topology
         self._origins = origins
         self._links = LinkUsage((), topology)
+        """The host links that the devices take or need."""
         self._owners: dict[tuple[str, str], str] = {}
+        """The device that has each link, name and hardware identity; the keys come from ``_hardware``."""
 
     def add_own(self, manager: str, device: Device, *, in_pool: bool) -> None:
         """Add one of the node's own devices.
@@ -166,7 +177,7 @@ class _Earlier:
             self._links.add(device)
 
     def admit(self, manager: str, devices: Sequence[Device]) -> tuple[list[Device], list[str]]:
-        """Add and return the devices of one entry that exclude no earlier one. Also return why the others do."""
+        """Add and return the devices of one entry that conflict with no earlier one, and the others' conflicts."""
         admitted, conflicts = [], []
         for device in devices:
             conflict = self._conflict(manager, device)

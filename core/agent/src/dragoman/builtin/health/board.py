@@ -93,6 +93,7 @@ class HealthBoard:
         self._failed: set[str] = set()
         """The managers whose health watch has failed."""
         self._lost: Mapping[str, str] = {}
+        """The devices that are missing from their running pods, each with the reason."""
         self._missed: Counter[tuple[str, str]] = Counter()
         """The outages that were too short to be reported, by manager and device."""
 
@@ -105,7 +106,9 @@ class HealthBoard:
         """The devices whose reports are sent with a timeout that is one second longer; see ``touch``."""
 
         self._changed = Wakeup()
+        """Wakes ``run`` when one of the sources has news."""
         self._watchers: set[Wakeup] = set()
+        """One wakeup for each running ``watch``, which is a reader of the results and not a manager's watch."""
         self._listeners: list[Callable[[], None]] = []
         hooks.on_health(self.receive)
         inventory.on_change(self._changed.set)
@@ -145,7 +148,10 @@ class HealthBoard:
             self._changed.set()
 
     def reports(self) -> tuple[HealthReport, ...]:
-        """Return the current health of every device that is not withheld, sorted by name."""
+        """Return the current health of every device that is not withheld, sorted by name.
+
+        Each call also records the present state in the debouncer, and may so begin or end an outage.
+        """
         degraded, merged = self._inventory.degraded(), self._inventory.merged()
         observed = [self._observe(item, degraded.get(item.manager)) for item in merged.devices if not item.withheld]
         debounced = self._debouncer.update(merged, observed, self._clock.monotonic())
@@ -165,8 +171,9 @@ class HealthBoard:
     def touch(self, devices: Iterable[str]) -> None:
         """Make the kubelet sync the pods of devices that were attached late, instead of retrying in 10 to 15 s.
 
-        Since 1.36 the kubelet syncs a pod when the report of one of its devices changes. So each call switches the
-        timeout in these devices' reports between its real value and one second more, which has no other effect.
+        The kubelet syncs a pod, from version 1.36 on, when the report of one of its devices changes. So each call
+        switches the timeout in these devices' reports between its real value and one second more, which has no other
+        effect.
         """
         self._touched ^= frozenset(devices)
         self._wake_watchers()
@@ -198,17 +205,23 @@ class HealthBoard:
             watcher.set()
 
     def _observe(self, item: NodeDevice, degraded: Degraded | None) -> Observation:
+        """Return a device's health before any delay. ``degraded`` is set while its manager cannot be scanned."""
         try:
             by_links = self._hooks.health_from_scans(item.manager)
         except PluginMissing as error:
             return Observation(item, _unknown(item.device.name, str(error)), by_links=False)
+        # A device that scans do not list (``seen``) is taken to be in a pod, where only a watch can check it.
         in_pod = by_links and not item.seen and self._hooks.has_health(item.manager)
         report = self._report(item, degraded, by_links=by_links, in_pod=in_pod)
         missed = self._missed.get((item.manager, item.device.name), 0)
         return Observation(item, report, by_links=by_links, in_pod=in_pod, missed=missed)
 
     def _report(self, item: NodeDevice, degraded: Degraded | None, *, by_links: bool, in_pod: bool) -> HealthReport:
-        """Return the device's present health, by the first source that applies. See ``Observation`` for the flags."""
+        """Return the device's present health, by the first source that applies.
+
+        ``by_links``: the manager's scans and the host's links decide. ``in_pod``: they would, but the device is inside
+        a pod, so the manager's watch decides.
+        """
         name, manager = item.device.name, item.manager
         if item.device.unhealthy:
             return self._unhealthy(item, item.device.unhealthy, current_cause(item.device))
@@ -237,9 +250,10 @@ class HealthBoard:
         return entry.report
 
     def _update(self) -> None:
-        """Notify if a device's health changed. A new message alone waits for the next resend."""
+        """Save the state, and notify if a device's health changed. A new message alone waits for the next resend."""
         reports, now = self.reports(), self._clock.monotonic()
         shown = {report.device: report.health for report in reports}
+        # Forget the expired reports on devices that are gone.
         self._entries = {key: entry for key, entry in self._entries.items() if key[1] in shown or now < entry.expires}
         self._save(now)
         if shown == self._shown:
@@ -254,6 +268,7 @@ class HealthBoard:
             callback()
 
     def _load(self) -> None:
+        """Restore the unhealthy and the flapping devices of the previous run. Each report gets its full timeout."""
         now = self._clock.monotonic()
         for manager, report in self._store.load() if self._store else ():
             if manager == _FLAPPING:

@@ -1,7 +1,10 @@
 """Delays recoveries, so that a device's taint does not come and go.
 
-After one outage a device is healthy again within seconds. One that fails again soon is *flapping*, and must be stable
-for longer than it was between its failures.
+An unhealthy device is tainted, so that the scheduler avoids it. After a single outage, a device is reported healthy
+again once it has worked for a few seconds (``settle``). A device that fails again soon is *flapping*, and must then be
+stable for longer than it was between its failures (``hold``).
+
+Health comes from a manager's *scans*, which list its devices on the host, or from its *watch*, which sends reports.
 """
 
 from __future__ import annotations
@@ -52,6 +55,7 @@ class _History:
     last_failure: float = -math.inf
     """When the device was last known to fail."""
     failing: bool = False
+    """Whether it failed at the last observation."""
     settling: bool = False
     """Whether it fails, or has only just recovered."""
     failures: int = 0
@@ -59,6 +63,7 @@ class _History:
     hold: float = 0.0
     """The seconds for which it must be stable. It is 0 unless the device flaps."""
     cause: str = ""
+    """The message of the last failure that was counted."""
     outage: Outage | None = None
     """The outage that has been announced and has not ended."""
 
@@ -108,7 +113,9 @@ class Debouncer:
         self._on_outage = on_outage
         self._histories: dict[str, _History] = {}
         self._merged = MergedInventory()
+        """The node's devices and host links at the last update."""
         self._present: set[str] = set()
+        """The devices that were observed in the last update."""
         self._released: dict[str, float] = {}
         """When each device was last held by a claim, within ``_RETURN_GRACE``."""
 
@@ -121,6 +128,7 @@ class Debouncer:
         reports = [self._debounce(observation, missed if observation.by_links else {}, now) for observation in observed]
         self._merged, self._present = merged, {report.device for report in reports}
 
+        # A device that has vanished no longer counts as failing. A history is dropped once it is too old to matter.
         for name, history in list(self._histories.items()):
             if name not in self._present:
                 history.failing = history.settling = False
@@ -163,9 +171,11 @@ class Debouncer:
             history.count(failures, now, self._settle)
             history.cause = cause
         elif failing and not history.failing and not history.is_flapping(now):
-            # ``_new_failures`` has not counted this outage, so it must not make the device flap by older failures.
+            # The device has just turned unhealthy, but that was not counted as a failure, as when its link was moved.
+            # Forget the older failures, or the update of ``last_failure`` below would make it flap again.
             history.failures, history.hold = 0, 0.0
 
+        # The delay of a recovery counts from the end of the outage.
         if failing or history.failing:
             history.last_failure = now
         recent = report.health is Health.HEALTHY and now < history.last_failure + self._settle
@@ -184,6 +194,7 @@ class Debouncer:
                 self._on_outage(history.outage)
             return
 
+        # The device is healthy, or its health is unknown. Only a healthy one has an end of its outage to announce.
         history.outage = None
         if outage and report.health is Health.HEALTHY:
             cause = "; ".join(filter(None, (history.cause, "it was flapping"))) if history.hold else outage.cause
@@ -197,9 +208,11 @@ class Debouncer:
         """Return how often the device has failed since the last update, and why."""
         device, report = observation.item.device, observation.report
         if device.name not in self._present:
-            return 0, ""
+            return 0, ""  # a device that has just appeared has no earlier state from which it could have failed
 
-        # A device's own link goes down whenever it is moved into a pod or back, which is not a failure.
+        # A device's own link goes down whenever it is moved into a pod or back, which is not a failure. So while a
+        # claim holds the device, and shortly after, that link's carrier losses are ignored. An unhealthy report is
+        # expected then too, unless it comes from inside the pod or is about a link that the device depends on.
         own_link = moved_link(device)
         moved = own_link is not None and device.name in self._released
         expected = moved and not (observation.in_pod or observation.item.link_problem)

@@ -28,7 +28,11 @@ def read(state_dir: Path) -> JsonObject | None:
 
 
 def load_with(load: Callable[[JsonObject | None], Loaded]) -> Loaded:
-    """Load the settings with the saved NodeConfig, which may set the driver name. Raises as ``load``."""
+    """Load the settings with the saved NodeConfig applied, since that may change them, even the driver name.
+
+    ``load`` merges the settings with a NodeConfig, or with none, and its errors are passed on.
+    """
+    # The inner ``load``, without a NodeConfig, only finds the state folder in which the copy is.
     return load(read(load(None).settings.paths.state_dir))
 
 

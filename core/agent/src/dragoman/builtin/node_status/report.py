@@ -1,8 +1,9 @@
 """Decides when the node's NodeReport, in which the agent reports its problems to the cluster, is written and with what.
 
 It is written when its content changes, and every ``monitoring.heartbeat`` seconds. Edits by others are not watched.
-The report's ``notes`` are valid only while its ``notesTime`` equals its ``renewTime``. An agent that is not active,
-such as the new one during an upgrade, writes only the field ``candidate``.
+The report's ``notes`` are valid only while its ``notesTime`` equals its ``renewTime``, the time of the last write, and
+likewise its ``chain`` with ``chainTime``. An agent that is not active, such as the new one during an upgrade, writes
+only the field ``candidate``.
 
 The report's *chain* says how far the devices of each manager and pool get on the steps to being published. A *stop* is
 the step at which they are lost.
@@ -57,13 +58,14 @@ _REPEAT: Final = (10.0, 60.0)
 """The range of the random delay of ``repeat_soon``, in seconds. It spreads the writes of all nodes."""
 _MAX_PROBLEMS: Final = 20
 _EXIT_TIMEOUT: Final = 3.0
+"""Seconds that an agent which cannot start spends on reporting why."""
 _NO_CAUSES: Final = DeviceCauses()
 
 
 class NodeReportWriter:
     """Writes the NodeReport when a write is due, however often it is called.
 
-    ``problem`` is set while writes fail. The exception is a CRD or permission that has been missing from the start.
+    ``problem`` is set while writes fail, unless the CRD or the permission has been missing from the start.
     """
 
     def __init__(
@@ -74,11 +76,17 @@ class NodeReportWriter:
         self._settings = settings
         self._notes = notes
         self._written: tuple[ProblemView, ...] | None = None
+        """The problems of the last write, or None if what the stored report holds is not known."""
+        # Monotonic times: of the last write, before which no write is tried, and by which ``repeat_soon`` wants one.
         self._written_at = self._retry_at = -math.inf
         self._repeat_at = math.inf
+
+        # The other parts of the last write as the active agent. There are no conditions until one has succeeded.
         self._conditions: tuple[Condition, ...] = ()
         self._causes = _NO_CAUSES
         self._chain: NodeChain | None = None
+
+        # The delays after a write that the API server has refused, and after one that it has not answered.
         self._refusals = Backoff(_RETRY, _HEARTBEAT_IN_POD)
         self._outages = OverloadBackoff(_RETRY)
         self._log = LogOnce(logger.info)
@@ -96,7 +104,7 @@ class NodeReportWriter:
     async def write(
         self, problems: Sequence[Problem], causes: DeviceCauses = _NO_CAUSES, diagnosis: Diagnosis | None = None
     ) -> None:
-        """Report as the active agent."""
+        """Report as the active agent, if a write is due. ``causes`` say why devices are withheld or unhealthy."""
         first = not self._conditions
         chain, notes = (diagnosis.chain, self._notes + diagnosis.notes) if diagnosis else (None, self._notes)
         notes += causes.notes
@@ -126,7 +134,11 @@ class NodeReportWriter:
             await self._send({"candidate": msgspec.to_builtins(report)}, report)
 
     def _due(self, problems: Sequence[Problem], *, at_once: bool = False, reworded: bool = False) -> AgentReport | None:
-        """Return the report to write now, or None if none is due. ``reworded``: other parts of it have changed."""
+        """Return the report to write now, or None if none is due.
+
+        It is due at once if the problems' reasons have changed. If only their messages have, or other parts of the
+        report (``reworded``), it is due ``_REWORD`` seconds after the last write. Otherwise it waits for the heartbeat.
+        """
         settings, now, shown = self._settings(), self._clock.monotonic(), summary(problems, _MAX_PROBLEMS)
         heartbeat = settings.monitoring.heartbeat or (_HEARTBEAT_IN_POD if settings.pod_uid else _HEARTBEAT)
         if at_once or self._written is None or _reasons(shown) != _reasons(self._written):
@@ -149,7 +161,8 @@ class NodeReportWriter:
         try:
             await self._client.write(status)
         except DragomanError as error:
-            # The manifests of earlier releases have neither the CRD nor the right, and must keep working.
+            # The manifests of earlier releases have neither the CRD nor the permission, and must keep working. So that
+            # is not a problem unless a write has succeeded before.
             absent = isinstance(error, ApiError) and error.status in {HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND}
             absent = absent and not self._conditions
             message = f"cannot write the NodeReport, so dragoman status --cluster may miss problems: {error}"

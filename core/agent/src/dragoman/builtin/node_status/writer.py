@@ -5,6 +5,9 @@ Problems are polled, so that a check needs no notification of its own. Only chan
 Some problems usually clear by themselves, such as a claim that fails once, or a new pool whose devices have not been
 scanned yet. So a failing claim, an empty pool and an agent that is not ready are reported only after a delay, which is
 longer during a start or a handover.
+
+During an upgrade a node has two agents, and the *handover* passes the node from the old one to the new one. The agent
+that serves the node is *active*. A new agent that is still waiting is a *candidate*.
 """
 
 from __future__ import annotations
@@ -45,12 +48,16 @@ from dragoman_kit.timestamps import format_time
 _DEBOUNCE, _POLL = 1.0, 1.0
 """Seconds: the minimum between two checks, so that a burst of pods causes one write; and the extra wait when idle."""
 _RETRY, _REFRESH = 4.0, 60.0
-"""Seconds until a write is retried while the API server is away; and until devices are looked at without a change."""
+"""Seconds until a write is retried while the API server is away; and until devices are rechecked without a change.
+
+The second is also the delay after a write that has failed for another reason.
+"""
 _SETTLE, _SETTLE_HANDOVER = 2.5, 7.0
 """Seconds that a problem which is normal for a moment must last: in an active agent, and during a start or handover."""
 _OF_EVERY_START: Final = frozenset({"NotRegistered", "RuntimeDisconnected", "PortUnavailable"})
 """The reasons of problems that every agent has until it is active. They are not reported before that."""
 _MAX_PROBLEMS: Final = 10
+"""How many problems the status of a NodeConfig lists."""
 
 
 class NodeStatusWriter:
@@ -71,15 +78,26 @@ class NodeStatusWriter:
         self.node_config: JsonObject | None = None
         """The NodeConfig as last read, with its status."""
         self._persistence = Persistence(clock)
+        """Holds back the problems that usually clear by themselves, until they have lasted."""
         self._changed = Wakeup()
+        # The monotonic times at which the devices are next looked at, and before which no NodeConfig is written.
         self._devices_due = self._config_due = 0.0
+
+        # The results of the last ``_look_at_devices``.
         self._published = agent.devices.publisher.state
         self._of_devices: Sequence[Problem] = ()
+        """The problems of devices and pools."""
         self._counted = ConfigStatus()
+        """A status that has only the counts of devices and pools."""
         self._causes = DeviceCauses()
+        """The node's links, and why devices are withheld or unhealthy."""
         self._diagnosis: Diagnosis | None = None
+        """How far each manager and pool gets on the way to a published device."""
+
         self._repairs = RepairBackoff()
+        """Slows down the writes of a status that another program keeps changing."""
         self._outages = OverloadBackoff(_RETRY)
+        """The delay of the next write while the API server is unavailable."""
         self._warn = LogOnce(logger.warning)
 
     def refresh(self) -> None:
@@ -92,6 +110,7 @@ class NodeStatusWriter:
         while True:
             await self._clock.sleep(_DEBOUNCE)
             self._changed.clear()
+            # This loop repeats a failed write in a later round, so the client need not retry it.
             with caller_retries():
                 await self._write()
             await self._changed.wait(self._clock, _POLL)
@@ -100,7 +119,7 @@ class NodeStatusWriter:
         match self._agent.handover.state:
             case State.ACTIVE | State.DRAINING as state:
                 await self._write_as_active(_SETTLE if state is State.ACTIVE else _SETTLE_HANDOVER)
-            case State.PASSIVE:
+            case State.PASSIVE:  # it has handed the node over
                 self.report.forget()
                 self._devices_due = 0.0
             case _:
@@ -116,7 +135,8 @@ class NodeStatusWriter:
 
     async def _write_as_active(self, settle: float) -> None:
         if self._devices_changed():
-            # The kernel lists links under a lock that a card's driver may hold for seconds.
+            # In a thread, because the kernel lists links under a lock that a card's driver may hold for seconds. The
+            # agent may have handed the node over by the time that the thread returns.
             links = await asyncio.to_thread(_link_names)
             if self._agent.handover.state not in (State.ACTIVE, State.DRAINING):
                 return
@@ -158,15 +178,19 @@ class NodeStatusWriter:
         self._counted = ConfigStatus(devices=counts, pools=pools)
 
     async def _write_node_config(self, problems: Sequence[Problem]) -> None:
-        """Write the status of the NodeConfig that was last tried, if it differs from the stored status."""
+        """Write the status of the NodeConfig, if it differs from the stored status.
+
+        The status is about the version that the agent has last tried to apply (``live.observed``), accepted or not.
+        """
         live = self._agent.live
         if not self.node_config or not live.observed or self._clock.monotonic() < self._config_due:
             return
         current, metadata = msgspec.convert(self.node_config, Config), msgspec.convert(live.observed, Config).metadata
         if current.metadata.uid != metadata.uid:
-            return
+            return  # the NodeConfig has been recreated, and the agent has not tried the new one yet
 
-        # The status is compared with the stored one, so a field that the CRD prunes would be written again and again.
+        # The problems' ``facts``, their details for programs, are left out because the CRD may prune them. The status
+        # would then always differ from the stored one, and be written again and again.
         shown = tuple(problem.without_facts() for problem in summary(problems, _MAX_PROBLEMS))
         old, now = current.status.conditions, format_time(self._clock.now())
         applied = new_condition("Applied", *self._not_applied(), old=old, now=now, generation=metadata.generation)
@@ -183,6 +207,7 @@ class NodeStatusWriter:
 
         path = api_path(PATH, live.now.node, "status")
         body = {"metadata": {"uid": metadata.uid}, "status": msgspec.to_builtins(status)}
+        # ``timeless`` removes the conditions' times, which may differ between two writes of the same status.
         content = metadata.uid, timeless(body["status"])
         # Having to write the same status again means that another program has changed it. Such writes are slowed down.
         if self._repairs.delay(content, self._clock.monotonic()):
@@ -199,6 +224,7 @@ class NodeStatusWriter:
 
         self._outages.reset()
         self._repairs.record(content, self._clock.monotonic())
+        # A new failure to apply the NodeConfig also gets an event.
         if applied.status == "False" and applied not in old:
             subject = Subject(kind=NODE_CONFIG, namespace="", name=metadata.name, uid=metadata.uid)
             self._agent.enqueue(Event(subject=subject, reason=applied.reason, message=applied.message))
@@ -220,6 +246,7 @@ def _stalled(applied: Condition, old: Sequence[Condition], now: str) -> Conditio
 
 
 def _link_names() -> list[str] | None:
+    """Return the names of the host's links, with bytes that are not UTF-8 replaced, or None if they cannot be read."""
     try:
         with Netlink() as netlink:
             return [link.name.encode(errors="replace").decode() for link in host_links(netlink)]

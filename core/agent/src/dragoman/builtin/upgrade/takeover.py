@@ -1,5 +1,9 @@
 """A new agent's side of an upgrade: prove that it can serve, take over, and give the node back if it then fails.
 
+During an upgrade, the old and the new agent run side by side on a node. The one that holds the *node lock* serves, and
+the *handover* passes that lock on. The new agent reaches the old one, its *predecessor*, through the control socket.
+The old agent's *baseline* is its report on its own plugins and problems, with which the new agent is compared.
+
 The DaemonSet controller deletes an old pod that is not ready, and then moves on to the next node. So the old agent must
 stay ready for as long as the new one is in doubt. Giving the node back means exiting, which frees the lock whatever
 state the plugins are in; the restarted agent waits before it tries again.
@@ -52,7 +56,9 @@ EXIT_TIMEOUT = 2.0
 QUIET_PERIOD = 5.0
 """Seconds before it is reported that the old agent does not answer or hand over, which is normal for a moment."""
 _POLL = 0.25
+"""Seconds between two looks at the new agent after the handover."""
 _NAMESPACES = "NamespaceMismatch"
+"""The reason of the problem that the two agents do not see the same network namespaces."""
 
 
 class GaveBack(DragomanError):
@@ -74,7 +80,10 @@ class _Attempt:
 
 
 class Takeover:
-    """A ``LockRequester`` that asks for the node lock only if this agent is at least as fit as the old one."""
+    """Asks for the node lock only if this agent is at least as fit as the old one.
+
+    ``run`` starts the agent's ``handover.take``, which calls ``ask`` (as its ``LockRequester``) until it gets the lock.
+    """
 
     def __init__(self, agent: Components) -> None:
         self._agent = agent
@@ -85,6 +94,7 @@ class Takeover:
         self._socket = wiring.control_socket(live.now)
         self._request = CheckedLockRequest(self._socket, version("dragoman"), agent.clients.links)
         self._attempts = Attempts(live.now.paths.run_dir)
+        """The record of failed takeovers, which outlasts this process."""
         self._started = self._last_contact = self._next_check = clock.monotonic()
         self._backoff = Backoff(1.0, 15.0)
         self._predecessor: Predecessor | None = None
@@ -97,6 +107,8 @@ class Takeover:
         """Become the active agent, and return when no old one is left. Raises as ``Handover.take``, or ``GaveBack``."""
         taking = asyncio.ensure_future(self._agent.handover.take())
         try:
+            # Each handover is supervised until the old agent is gone. The loop ends when ``take`` has ended and no
+            # handover is left to supervise.
             while not taking.done() or self._handed_over.done():
                 events: set[asyncio.Future[Any]] = {taking, self._handed_over}
                 await asyncio.wait(events, return_when=asyncio.FIRST_COMPLETED)
@@ -116,6 +128,7 @@ class Takeover:
 
     async def ask(self) -> OldAgent:
         """Check this agent, then ask for the lock. Raises ``Unavailable`` or ``Refused``."""
+        # The checks are repeated with a backoff. In between, the caller is refused without any check.
         if self._clock.monotonic() >= self._next_check and not self._handed_over.done():
             try:
                 if old_agent := await self._try():
@@ -135,16 +148,17 @@ class Takeover:
     async def _try(self) -> OldAgent | None:
         """Run all checks, and ask for the lock if they pass. Return None if a problem prevents the takeover."""
         predecessor = self._predecessor = self._predecessor or await Predecessor.connect(self._socket)
-        old, agent = await predecessor.baseline(), self._identity()
-        failure = self._attempts.last(agent)
+        old, identity = await predecessor.baseline(), self._identity()
+        failure = self._attempts.last(identity)
 
         problems = [*self._pause(failure), *self._settings_problems(), *baseline.lost_plugins(old, self._plugins())]
         problems += baseline.broken_images(old, self._plugins(), image_distributions())
         problems = self._not_shared(old, [*problems, *await self._checks.problems(old)])
-        # Last, because a missing capability or mount would make the plugins fail too.
+        # The plugins are asked last, because a missing capability or mount would make them fail too.
         problems = problems or await self._plugin_objections(predecessor)
 
         if not problems:
+            # The answer to a report shows whether the old agent's release stays ready after it has handed over.
             stays_ready = await predecessor.report(list(map(str, self._shown.values())))
             try:
                 old_agent = await self._request.ask()
@@ -156,7 +170,7 @@ class Takeover:
                 hurry = not stays_ready and old.ready and all(plugin.state != "degraded" for plugin in old.plugins)
                 timeout = SHORT_START_TIMEOUT if hurry else START_TIMEOUT
                 count = failure.count + 1 if failure else 1
-                self._begin(_Attempt(old=old, predecessor=predecessor, timeout=timeout, agent=agent, count=count))
+                self._begin(_Attempt(old=old, predecessor=predecessor, timeout=timeout, agent=identity, count=count))
                 await self._checks.close()
                 return old_agent
 
@@ -170,6 +184,7 @@ class Takeover:
 
     def _begin(self, attempt: _Attempt) -> None:
         self._show(())
+        # The failure is recorded in advance, because a process that crashes cannot record it. Success clears it.
         self._attempts.record(FailedAttempt(attempt.agent, attempt.count, "it exited; see the log of its previous run"))
         self._handed_over.set_result(attempt)
 
@@ -202,10 +217,11 @@ class Takeover:
 
     async def _supervise(self, attempt: _Attempt, taking: asyncio.Future[None]) -> None:
         """Watch this agent's start until the old one is gone. Raises ``GaveBack`` if it fails before that."""
-        old_agent = asyncio.ensure_future(self._wait_gone(attempt.predecessor))
+        old_agent_gone = asyncio.ensure_future(self._wait_gone(attempt.predecessor))
         try:
-            cause = await self._failure(attempt, taking, old_agent)
+            cause = await self._failure(attempt, taking, old_agent_gone)
         except asyncio.CancelledError:
+            # This agent is being stopped, which is not a failed takeover.
             self._attempts.clear()
             raise
         except Exception as error:
@@ -213,11 +229,12 @@ class Takeover:
             raise
         finally:
             faulthandler.cancel_dump_traceback_later()
-            await cancel_and_wait(old_agent)
+            await cancel_and_wait(old_agent_gone)
 
         if cause:
             self._attempts.record(FailedAttempt(attempt.agent, attempt.count, cause))
             logger.error("giving the node back to the old agent, because {}", cause)
+            # This ends the process, and so frees the lock, even if the orderly stop hangs.
             faulthandler.dump_traceback_later(EXIT_TIMEOUT, exit=True)
             raise GaveBack(f"this agent gave the node back to the old one, because {cause}")
 
@@ -254,6 +271,7 @@ class Takeover:
         return regressions
 
     async def _wait_gone(self, predecessor: Predecessor) -> None:
+        """Return when the old agent no longer answers. The empty reports serve as pings."""
         with contextlib.suppress(Unavailable):
             while True:
                 await predecessor.report(())
@@ -262,9 +280,11 @@ class Takeover:
     # --- both --------------------------------------------------------------------------------------------------------
 
     def _plugins(self) -> list[KnownPlugin]:
+        """Return this agent's plugins in the form that the old agent's have in its baseline."""
         return msgspec.convert(msgspec.to_builtins(self._inspector.serving_plugins()), list[KnownPlugin])
 
     def _not_shared(self, old: Baseline, problems: Iterable[Problem]) -> list[Problem]:
+        """Return the problems that the old agent does not have too."""
         moved = moved_paths(self._live.now.paths, old)
         return [problem for problem in problems if not old.shares(problem, moved)]
 

@@ -24,12 +24,14 @@ from dragoman.reporting.views import VerifiedRow, VerifyResult
 from dragoman_hookspecs import Attached, DragomanError, Link, Verified
 
 _SOURCE_TIMEOUT = 40.0
+"""Seconds for reading each of the three other sources."""
 
 
 class _Key(NamedTuple):
     namespace: str
     claim: str
     device: str
+    """The ID of the claim's share of a shared device, or ""."""
     share: str
 
 
@@ -38,7 +40,9 @@ class _Evidence:
     """What each source says about one device of one claim."""
 
     row: AllocationRow | None = None
+    """The ledger's record of the prepared device."""
     attachment: AttachmentRow | None = None
+    """The ledger's record that the device is attached to a pod."""
     in_kernel: bool | None = None
     """Whether its link is in the pod, or None where there is no link to look for."""
     link: Attached | None = None
@@ -46,7 +50,7 @@ class _Evidence:
     taken_by_guest: bool = False
     """Whether a virtual machine in the pod has taken the link's MAC and addresses."""
     verified: Verified | None = None
-    """What its manager has found."""
+    """The result of its manager's own check: whether the device is lost, and what has changed on it (``drift``)."""
     pods: list[str] = field(default_factory=list)
     """The pods to which the kubelet has assigned it."""
     entry: StatusEntry | None = None
@@ -64,7 +68,7 @@ class Verification:
         """The driver and the DRA pool of this agent's devices."""
         self._found: dict[_Key, _Evidence] = defaultdict(_Evidence)
         self._admin: set[_Key] = set()
-        """The devices with admin access. They are left out of the result."""
+        """The devices with admin access, which only looks at a device. They are left out of the result."""
         self._unread: dict[str, str] = {}
         """Why a source could not be read, by its name."""
 
@@ -76,7 +80,7 @@ class Verification:
                 self._found[key] = _Evidence(row, ledger.attached(row.key))
 
     async def run(self) -> VerifyResult:
-        """Read the sources and compare them."""
+        """Read the sources and compare them. The rows with differences come first."""
         sources = {"kernel": self._read_kernel, "kubelet": self._read_kubelet, "claimStatus": self._read_claims}
         for name, read in sources.items():
             try:
@@ -92,6 +96,7 @@ class Verification:
         return VerifyResult(rows=tuple(sorted(rows, key=lambda row: not row.differences)), unread=self._unread)
 
     async def _read_kernel(self) -> None:
+        """Look for the links in the pods, then let each manager check its prepared devices that have not failed."""
         await self._read_links()
         for manager in self._context.hooks.managers():
             to_verify, records = [], []
@@ -106,6 +111,7 @@ class Verification:
                 evidence.verified = result
 
     async def _read_links(self) -> None:
+        """Look for each attached link in its pod's network namespace."""
         links = self._clients.links
         for evidence in self._found.values():
             if not (
@@ -115,6 +121,8 @@ class Verification:
 
             netns, attached = evidence.attachment.netns, evidence.attachment.attached
             has_namespace = await links.same_netns(netns)
+            # If the device is a ``Link``, it is found even under a new name. For any other device, only the recorded
+            # name can be looked for.
             if has_namespace and isinstance(evidence.row.target, Link):
                 lookup = await links.find_attached(self._context.record(evidence.row, evidence.attachment))
                 evidence.link = lookup.seen
@@ -124,16 +132,18 @@ class Verification:
             evidence.in_kernel = evidence.link is not None
 
     async def _read_kubelet(self) -> None:
+        """Record the pods to which the kubelet has assigned each device, including devices that the ledger lacks."""
         for namespace, pod in sorted({(sandbox.pod_namespace, sandbox.pod_name) for sandbox in self._sandboxes}):
             for device in await self._clients.pod_resources.devices_of(namespace, pod):
                 if (device.driver, device.pool) == self._ours:
                     named = (device.claim_namespace, device.claim_name, device.device)
-                    # Older kubelets do not report share IDs.
+                    # Older kubelets do not report share IDs. Their entry then counts for all shares of that claim.
                     shares = [key for key in self._found if key[:3] == named and device.share_id in {"", key.share}]
                     for key in shares or [_Key(*named, device.share_id)]:
                         self._found[key].pods.append(pod)
 
     async def _read_claims(self) -> None:
+        """Record the status entries of the claims that either the API server or another source has for this node."""
         kube = self._clients.kube
         names = {(claim.namespace, claim.name) for claim in (await kube.node_claims.of_node()).claims if claim.entries}
         api = await kube.versions.api()
@@ -168,6 +178,7 @@ class Verification:
 
 
 def _kernel_state(evidence: _Evidence) -> str | None:
+    """Return what the kernel's column shows: "absent", the link's name, "present", or None if nothing was checked."""
     if evidence.in_kernel is False or _loss(evidence):
         return "absent"
     if evidence.link:
@@ -178,6 +189,7 @@ def _kernel_state(evidence: _Evidence) -> str | None:
 
 
 def _loss(evidence: _Evidence) -> str:
+    """Return why the device is lost, or "". Without its manager's check, the failure in the ledger counts."""
     if evidence.verified:
         return evidence.verified.lost
     return evidence.row.failure if evidence.row and evidence.row.serves_pods else ""
@@ -190,6 +202,7 @@ def _node_differences(evidence: _Evidence) -> Iterator[str]:
     """
     if evidence.pods and not evidence.row:
         yield f"the kubelet assigned it to pod {evidence.pods[0]}, but the ledger does not have it"
+    # Only a device with a ``target`` has something to attach.
     if evidence.pods and evidence.row and evidence.row.target and not evidence.attachment:
         yield f"the kubelet assigned it to pod {evidence.pods[0]}, but it is not attached"
 

@@ -79,6 +79,7 @@ class Plugins:
     providers: Mapping[str, AddressProvider]
     pools: Sequence[JsonObject]
     links: Sequence[LinkPlugin]
+    """The link plugins."""
     installed: Installed
     elsewhere: Mapping[str, Collection[str]] = field(default_factory=dict)
     """The plugins that the chart's values install and that are missing here, each with its parameters."""
@@ -93,7 +94,10 @@ class Plugins:
         return cls(managers, providers, pools, links, installed)
 
     def may_be_elsewhere(self, name: str, known: Collection[str]) -> bool:
-        """Return whether a name that is not ``known`` may be that of a plugin which cannot be asked here."""
+        """Return whether a name that is not ``known`` may be that of a plugin which is not usable on this machine.
+
+        Such a plugin is blocked, cannot be imported, or is installed only on the nodes.
+        """
         if name in known:
             return False
         has_unknown_plugins = bool(self.installed.broken or self.elsewhere)
@@ -111,6 +115,7 @@ class Plugins:
 
     def for_parameters(self, candidates: Candidates, parameters: Mapping[str, Any]) -> Candidates:
         """Add the missing plugins that declare one of these parameters, if the selectors leave the manager open."""
+        # ``allowed`` and ``locked`` are the parameters by which a class limits others, and name those by their paths.
         used = {*parameters, *object_at(parameters, "allowed"), *map(str, list_at(parameters, "locked"))}
         known_keys = {key for kind in candidates.kinds for key in kind.keys}
         unknown = {key.partition(".")[0] for key in used} - known_keys
@@ -129,6 +134,8 @@ class Plugins:
 
     def selected(self, selection: Selection) -> Candidates:
         """Return the managers whose devices the selectors can match."""
+        # ``named`` are the types that the selectors require, directly or through a pool. ``allowed`` are those of them,
+        # or else of all installed managers, that no selector rules out.
         named = selection.required("deviceManager") or self._of_pools(selection.required("pool"))
         allowed = [type_ for type_ in named or self.managers if selection.allows({"deviceManager": type_})]
         if named and allowed:

@@ -2,6 +2,8 @@
 
 It builds from the values the settings and DeviceClasses that the chart would render, and passes them to the usual
 checks. Errors are reported at the path in the values. The chart's rendered ConfigMap is checked as settings too.
+
+Values may be in a values file, or inside an object such as a Flux HelmRelease. A *layer* is one source of settings.
 """
 
 from __future__ import annotations
@@ -55,6 +57,7 @@ class Charts:
         self._objects = objects
         self._installed = installed
         self.declared = Declared()
+        """The plugins that the values or the rendered chart give the nodes, which may be missing on this machine."""
 
     def add_file(self, file: manifests.File) -> bool:
         """Check a values file; return False for any other file."""
@@ -73,6 +76,8 @@ class Charts:
     def add(self, file_name: str, manifest: Manifest) -> bool:
         """Check an object that holds our values or settings; return False for any other object."""
         name = f"{file_name}: {manifests.title(manifest.body)}"
+        # The chart labels each object that it renders with its component. The admission policy lists the plugins'
+        # parameters, the ConfigMap holds the settings, and the agents' DaemonSet has the plugins and the driver name.
         self.declared.admitted.update(chart.admitted_parameters(manifest.body))
         match chart.component(manifest.body):
             case "settings":
@@ -98,9 +103,12 @@ class Charts:
         return bool(value_sets)
 
     def _add_values(self, manifest: Manifest, name: str, *, is_named: bool) -> bool:
-        """Check the chart's values in a document; return False if it has none."""
+        """Check the chart's values in a document; return False if it has none.
+
+        ``is_named``: the document is a file that the user has named, not one that was found in a folder.
+        """
         value_sets = chart.find_values(manifest.body, self._installed, is_named=is_named)
-        # A template may be valid once rendered, so its object counts as not checked.
+        # Values that cannot be parsed and have a variable are a template, which may be valid once rendered. Skip them.
         value_sets = [values for values in value_sets if not has_variable(values.unparsed)]
         for values in value_sets:
             if values.error:
@@ -167,25 +175,28 @@ def _misplaced(values: JsonObject) -> Iterator[Fault]:
 
 
 def _layer(values: JsonObject, name: str, installed: Installed) -> Layer:
-    """Return the settings that the values lead to. Raises ``SettingsError``."""
-    own: JsonObject = {"driverName": values["driverName"]} if values.get("driverName") else {}
+    """Return the settings that the chart would render from the values. Raises ``SettingsError``.
+
+    They are the value ``settings``, and on top of it what the chart derives from its other values.
+    """
+    derived: JsonObject = {"driverName": values["driverName"]} if values.get("driverName") else {}
     sections = {key: _without_nulls(values[key]) for key in sorted(chart.SECTION_KEYS) if object_at(values, key)}
     if sections:
-        own[PLUGIN_PART] = sections
+        derived[PLUGIN_PART] = sections
 
     for plugin, entry in object_at(values, "plugins").items():
         package = f"{chart.NAME}-{plugin}"
         if object_at(entry).get("enabled") is False and installed.named([package]):
-            own.setdefault("blockedPlugins", [*list_at(values, "settings", "blockedPlugins")]).append(package)
+            derived.setdefault("blockedPlugins", [*list_at(values, "settings", "blockedPlugins")]).append(package)
 
     # A file can extend a list with the marker ``dynaconf_merge``. The values cannot, because the chart's schema refuses
     # the marker, so these layers do not count as files.
-    parts = [Layer(name, files.spec(part, name), is_file=False) for part in (object_at(values, "settings"), own)]
+    parts = [Layer(name, files.spec(part, name), is_file=False) for part in (object_at(values, "settings"), derived)]
     return Layer(name, Stack(parts).values(), is_file=False)
 
 
 def _in_values(manifest: Manifest, values: chart.Values, fault: Fault) -> LayeredFault:
-    """Turn a path in the settings into the one that the user wrote."""
+    """Return an error in the rendered settings at the path in the values where the user wrote that setting."""
     path = fault.path.removeprefix(f"{PLUGIN_PART}.")
     is_top_level = path.partition(".")[0] in values.data.keys() & {"driverName", *chart.SECTION_KEYS}
     return _placed(manifest, values, Fault(path if is_top_level else f"settings.{fault.path}", fault.message))

@@ -4,7 +4,8 @@ First each file is sorted by what it holds: settings, the chart's values, Kubern
 something for another program. Then come the checks that need the whole input, such as a claim against its class.
 
 A file that the user names is always checked. A file that is found in a folder (``in_folder``) may be for another
-program, and is skipped unless it looks like ours. A *drop-in* is a settings file in ``conf.d``.
+program, and is skipped unless it looks like ours. An agent's settings are one *main file*, and the *drop-ins* in the
+folder ``conf.d`` beside it. A *manifest* is one parsed document of a file, with its position.
 """
 
 from __future__ import annotations
@@ -42,6 +43,7 @@ from dragoman_kit.wording import some
 _CONFIG_KINDS: Final = (NODE_CONFIG, CLUSTER_CONFIG, fragment.KIND)
 _KINDS: Final = frozenset({*DRA_KINDS, *workloads.KINDS, *_CONFIG_KINDS})
 _KIND: Final = re.compile(r"^kind: *(\w+)", re.MULTILINE)
+"""Finds the top-level ``kind`` lines in a file that cannot be parsed."""
 _SETTINGS_KEY: Final = re.compile(rb"^\[{0,2}(?:deviceManagerConfigs|pluginConfigs)[:.\]]", re.MULTILINE)
 """A top-level key that only our settings have, at the start of a line of YAML or TOML."""
 
@@ -67,6 +69,7 @@ def check_files(
     """Check files that have been read already, as ``check_paths`` does."""
     given = list(given)
     checker = _Checker(installed, checks, patches.Patches(given))
+    # In a repository, and above all one with a Helm chart or Flux's ``postBuild``, values may still hold variables.
     checker.results.is_repository = all(file.in_folder for file in given)
     checker.results.has_renderer = any(file.path.name == "Chart.yaml" or b"postBuild" in file.content for file in given)
     if installed.broken:
@@ -81,14 +84,19 @@ def check_files(
     if summary := checker.skipped.summary():
         checker.results.notes.append(summary)
 
+    # The settings come first, because they name the drivers and pools against which parameters are checked. The chart's
+    # values may declare plugins that the nodes get, but that are not installed on this machine (``elsewhere``).
     installed = replace(installed, declared=checker.charts.declared.names)
     valid_settings = checker.settings.check(installed)
     elsewhere = checker.charts.declared.missing_plugins(installed)
     for name in elsewhere:
         checker.results.notes.append(f"the plugin {name} is not installed here, so its parameters are not checked")
 
+    # The drivers are the given one, else those that the settings name, else the default.
     drivers = sorted({driver} if driver else valid_settings.drivers or {Settings().driver_name})
     checker.objects.check_parameters(drivers, replace(Plugins.of(installed, valid_settings.pools), elsewhere=elsewhere))
+
+    # Then run the checks that plugins add, and look up the names by which objects refer to each other.
     checker.plugin_kinds.check(valid_settings.settings)
     checker.plugin_kinds.check_addresses(checker.objects.address_uses)
     checker.plugin_kinds.find_references(checker.references)
@@ -116,11 +124,15 @@ class _Checker:
         self.settings = SettingsInputs(self.results, self.references, installed)
         self.charts = Charts(self.results, self.settings, self.objects, self.references, installed)
         self.plugin_kinds = PluginKinds(self.results, checks)
+        """Runs the checks that plugins add, for objects of their kinds and for documents that match their patterns."""
         self.skipped = unrelated.Skipped()
         self._patches = patch_files
         self._kinds = _KINDS | self.plugin_kinds.kinds
+        """All kinds of object that are checked."""
         self._own_kinds = self._kinds - workloads.KINDS - {"Service"}
+        """The checked kinds without the workloads and Services, which any repository has."""
         self._seen: dict[str, list[JsonObject]] = {}
+        """The objects that were read so far, by their titles."""
 
     def read(self, file: manifests.File) -> None:
         """Sort one file, and report the errors that show without the other files."""
@@ -130,6 +142,7 @@ class _Checker:
         if self.charts.add_file(file):
             return
 
+        # Another program's file may happen to have the name of our main file.
         is_foreign = file.in_folder and files.is_main(file.path) and unrelated.has_foreign_keys(file, _CONFIG_KINDS)
         is_settings_path = _is_settings_path(file.path) and not is_foreign
         # In a folder, a file without a kind may be any program's YAML. It counts as settings only by its path or keys.
@@ -143,6 +156,7 @@ class _Checker:
 
         try:
             documents = self._objects(file) if objects_only else list(file.objects())
+            # A drop-in may hold a ConfigFragment. It has a kind, but the agent reads it with its settings files.
             is_fragment = files.is_drop_in(file.path) and any(
                 files.is_fragment(manifest.body) for manifest in documents
             )
@@ -154,6 +168,7 @@ class _Checker:
             else:
                 self._manifests(file, documents)
 
+            # kubectl may change a number that is written without quotes. An agent reads its own files without kubectl.
             if documents and not is_settings_path:
                 unquoted = values.unquoted_numbers(file.content)
                 for manifest in documents if unquoted else ():
@@ -178,8 +193,14 @@ class _Checker:
         self.results.add(file.name, [Fault("", text)])
 
     def _objects(self, file: manifests.File) -> Sequence[manifests.Manifest]:
-        """Return a file's objects. Its other documents go to the plugins that look for something in them."""
+        """Return a file's Kubernetes objects, and record what is skipped.
+
+        The file's other documents go to the plugins whose patterns match them. Raises ``Unreadable`` if a file that
+        seems to hold our chart's values cannot be parsed.
+        """
         contents, is_wanted = file.contents(self._kinds), self.plugin_kinds.is_wanted(file.text)
+
+        # A file that cannot be parsed may be a template. It gets a warning only if it seems to concern Dragoman.
         if contents.error and seems_our_values(file) and not has_variable(file.text):
             raise manifests.Unreadable(contents.error)
         if contents.error and (is_wanted or not self._own_kinds.isdisjoint(_KIND.findall(file.text))):
@@ -204,7 +225,10 @@ class _Checker:
         return any("op" in document.body for document in contents.others) and file.path in self._patches
 
     def _settings_or_values(self, file: manifests.File, documents: Sequence[manifests.Manifest]) -> None:
-        """Check a file without a kind as settings, unless it has a plugin's annotation, as other charts' values do."""
+        """Check a file without a kind as settings, or pass it to a plugin whose pattern matches it.
+
+        The second case is for the values of another chart, which may set a pod annotation that the plugin reads.
+        """
         is_ours = _is_settings_path(file.path) or _SETTINGS_KEY.search(file.content)
         if not is_ours and len(documents) == 1 and self.plugin_kinds.add_matching(documents[0]):
             self.results.checked += 1
@@ -228,7 +252,7 @@ class _Checker:
         name, is_wanted = file.name, self.plugin_kinds.is_wanted(file.text)
         for manifest in documents:
             body = manifest.body
-            # Copies that differ, as in overlays, are each checked.
+            # An exact copy of an object is skipped. Copies that differ, as in Kustomize overlays, are each checked.
             copies = self._seen.setdefault(title(body), [])
             if any(manifests.same(body, copy) for copy in copies):
                 continue
@@ -244,6 +268,7 @@ class _Checker:
             kind = str(body.get("kind"))
             # A kind that is at least 90% like one of ours is taken for a typing error, which the check then reports.
             if closest(kind, _CONFIG_KINDS, 0.9) and _may_be_ours(body):
+                # The checks of settings are not run on an object that is not plain JSON, such as one nested too deeply.
                 if too_deep := json_errors(body):
                     self.results.checked += 1
                     self.results.add(manifest, too_deep)
@@ -253,7 +278,10 @@ class _Checker:
                 self._other_object(file, manifest, is_matched=is_wanted and self.plugin_kinds.add_matching(manifest))
 
     def _other_object(self, file: manifests.File, manifest: manifests.Manifest, *, is_matched: bool) -> None:
-        """Check an object that holds no settings: a DRA object, a workload, or one of a plugin's kinds."""
+        """Check an object that holds no settings: a DRA object, a workload, or one of a plugin's kinds.
+
+        ``is_matched`` is whether a plugin's pattern matches the object. ``share`` passes it to the plugins' checks too.
+        """
         kind = str(manifest.body.get("kind"))
         lacks_whole_pods = file.in_folder and unrelated.only_resembles_pods(manifest.body)
         if not lacks_whole_pods and self.objects.add(manifest):
@@ -292,7 +320,7 @@ class _Checker:
 
 
 def _syntax_errors(file: manifests.File) -> Sequence[LayeredFault]:
-    """Return what an agent would report, which names more causes than the reader of manifests."""
+    """Return the syntax errors as an agent would report them. Its parser names more causes than that of manifests."""
     try:
         files.parse(file.content, file.name)
     except SettingsError as error:
@@ -315,6 +343,8 @@ def _holds_settings(documents: Sequence[manifests.Manifest]) -> bool:
     if any(document.in_list for document in documents):
         return False
     bodies = [document.body for document in documents]
+    # Settings have neither ``kind`` nor ``apiVersion``. A settings file may also be written as a NodeConfig, so that
+    # counts too, unless the file has several documents and one of them is a whole object with an ``apiVersion``.
     bare = any({"kind", "apiversion"}.isdisjoint(map(str.lower, body)) for body in bodies)
     return bare or all(
         body.get("kind") == NODE_CONFIG and (len(bodies) == 1 or "apiVersion" not in body) for body in bodies

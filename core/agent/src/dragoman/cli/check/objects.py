@@ -1,7 +1,10 @@
 """Checks claims, templates, classes and pods: each as the API server does, then together as the agent does.
 
 An *entry* is one item of the list ``config`` of a class or claim, and holds parameters for one driver. A ``place`` is
-the manifest at which a finding is reported.
+the manifest at which a finding is reported. A *patch* is a Kustomize patch, which has only a part of its object.
+
+Which parameters are valid depends on the device's manager. No device is at hand here, so parameters are checked against
+the *candidates*: the managers whose devices the selectors can match.
 """
 
 from __future__ import annotations
@@ -76,13 +79,14 @@ class Objects:
         self._pods: list[tuple[Manifest, PodTemplate]] = []
         self._patches: list[Manifest] = []
         self.address_uses: list[AddressUse] = []
-        """Filled by ``check_parameters``."""
+        """The parameters that take addresses from a provider, for later checks. Filled by ``check_parameters``."""
 
     def add(self, place: Manifest) -> bool:
         """Check an object's structure; return False if its kind is not checked."""
         body = place.body
         # Slices are written by drivers, and make up most of a dump.
         is_dra = str(body.get("apiVersion")).startswith(f"{GROUP}/") and body.get("kind") != "ResourceSlice"
+        # An object with a wrong ``apiVersion`` or ``kind`` that is meant as a DRA object is checked as one.
         if not (is_dra or header_problem(body)):
             return self._add_workload(place)
 
@@ -104,12 +108,14 @@ class Objects:
         self._patches.append(patch)
 
     def check_parameters(self, drivers: Sequence[str], plugins: Plugins) -> None:
-        """Check the parameters for these drivers."""
+        """Check the selectors and the parameters for these drivers, and then each pod together with its claims."""
         self._check_other_drivers(drivers, plugins)
         self._check_selectors(drivers, plugins)
         self._check_patches(drivers, plugins)
 
+        # Parameters may name a link plugin that only the nodes have. Such a plugin is taken to accept anything.
         plugins = plugins.with_unchecked_links(self._link_plugin_names())
+        # The claims that are used only by pods without the cluster's network.
         isolated = pods.isolated_claims(self._pods)
         for driver in drivers:
             classes = {}
@@ -123,7 +129,7 @@ class Objects:
             pods.check(self._pods, claims, self._results)
 
     def _check_patches(self, drivers: Sequence[str], plugins: Plugins) -> None:
-        """Check the patches in an instance of their own, so that no claim takes a patch for its whole class."""
+        """Check the patches in a separate ``Objects``, so that a patch of a class is not used as the whole class."""
         patches = Objects(self._results, self._references)
         for patch in self._patches:
             with contextlib.suppress(InvalidMember):
@@ -131,10 +137,12 @@ class Objects:
         patches._check_other_drivers(drivers, plugins)
         patches._check_selectors(drivers, plugins)
 
-        # The rest of the object may select any manager, so only the common parameters can be judged.
+        # The object that is patched may select any manager. Declaring the manager as not installed limits the check to
+        # the parameters that all managers have in common.
         any_manager = Candidates(missing=["any"])
         plugins = plugins.with_unchecked_links(patches._link_plugin_names())
         for place, base, configs in patches._config_lists():
+            # Only a class has its ``config`` directly under ``spec``.
             for path, entry in opaque_configs(configs, "FromClass" if base == "spec" else "FromClaim"):
                 if entry.driver in drivers:
                     self._results.add(place, entry_errors(entry, any_manager, plugins), f"{base}.{path}")
@@ -192,7 +200,10 @@ class Objects:
     def _check_claim(
         self, claim: _Claim, classes: Mapping[str, requests.Class], driver: str, plugins: Plugins, *, is_isolated: bool
     ) -> pods.Claim:
-        """Check a claim's entries alone, then each request with the parameters of its class merged in."""
+        """Check a claim's entries alone, then each request with the parameters of its class merged in.
+
+        Return what the check of pods needs to know about the claim.
+        """
         requested = [request.name for request in claim.devices.requests or ()]
         entries = _for_driver(claim.devices.config, "FromClaim", driver)
         valid = [
@@ -219,6 +230,7 @@ class Objects:
         for _, name, part in requests.parts(claim.devices):
             selectors = [*of_classes.get(part.device_class_name, ()), *(part.selectors or ())]
             selection = selection_of(selectors, entry.driver)
+            # ``allows({})`` is false if the selectors rule out every device of this driver.
             if covers(entry, name) and selection.allows({}):
                 reached.append(plugins.selected(selection))
         candidates = Candidates.union(reached) if reached else plugins.selected(selection_of((), entry.driver))
@@ -246,7 +258,7 @@ class Objects:
                 self._references.add(claim.place, names.of_request(base, part, drivers))
 
     def _config_lists(self) -> Iterator[tuple[Manifest, str, Sequence[ClaimConfig] | None]]:
-        """Yield the list ``config`` of each class and claim, after its object and the path above it."""
+        """Yield the manifest of each class and claim, the path at which it has ``config``, and that list."""
         yield from ((place, "spec", device_class.spec.config) for place, device_class in self._classes)
         yield from ((claim.place, claim.path, claim.devices.config) for claim in self._claims)
 
@@ -265,6 +277,11 @@ class Objects:
 
 
 def _address_use(claim: _Claim, request: requests.Request, entries: Mapping[str, OpaqueConfig]) -> AddressUse:
+    """Return a request's use of an address provider, with the paths at which findings about it are reported.
+
+    A path is that of the claim's entry that sets the parameter. If only the class sets ``addressFrom``, its path is
+    that of the request.
+    """
     own = {path: entry for path, entry in entries.items() if covers(entry, request.name)}
     request_path = f"{claim.path}.{request.path}"
     source_path = _last_with("addressFrom", own, claim.path)
@@ -278,7 +295,7 @@ def _address_use(claim: _Claim, request: requests.Request, entries: Mapping[str,
 
 
 def _last_with(key: str, entries: Mapping[str, OpaqueConfig], base: str) -> str:
-    """Return the path of the entry that decides a parameter, or ""."""
+    """Return the path of the last entry that sets a parameter, which overrides the earlier ones, or ""."""
     return next((f"{base}.{path}" for path, entry in reversed(list(entries.items())) if key in entry.parameters), "")
 
 
@@ -294,7 +311,10 @@ def _for_driver(configs: Sequence[ClaimConfig] | None, source: str, driver: str)
 
 
 def opaque_configs(configs: Sequence[ClaimConfig] | None, source: str) -> Iterator[tuple[str, OpaqueConfig]]:
-    """Yield the entries that have parameters, with the path to those."""
+    """Yield the entries that have parameters, each after the path of its parameters.
+
+    ``source`` is Kubernetes' word for their origin, ``FromClass`` or ``FromClaim``, or "" where that does not matter.
+    """
     for index, entry in enumerate(configs or ()):
         opaque = entry.opaque
         if opaque is not None and isinstance(opaque.parameters, dict):

@@ -2,7 +2,8 @@
 
 An *entry* is one item of their list ``config``. Each entry is checked alone, and then merged with the others that apply
 to the same request. The device is not known, so the check tries the ``Kind`` of each *candidate*: the parameters and
-rules of each manager that could serve the request.
+rules of each manager that could serve the request. A candidate is ``missing`` if it is not installed on this machine.
+The candidates are *open* if no selector names the manager.
 """
 
 from __future__ import annotations
@@ -31,6 +32,7 @@ def entry_errors(config: OpaqueConfig, candidates: Candidates, plugins: Plugins)
     by_kind = {kind: _errors_alone(config, request, kind, plugins) for kind in candidates.kinds}
     accepted = {key for kind, faults in by_kind.items() for key in kind.keys - set(map(key_of, faults))}
     refused = [fault for faults in by_kind.values() for fault in faults if key_of(fault) not in accepted]
+    # The dict removes the errors that several kinds report alike.
     worded = dict.fromkeys(_as_unknown(fault, candidates, plugins) for fault in refused if candidates.can_judge(fault))
     return list(worded or _unknown_providers(config, plugins))
 
@@ -73,12 +75,14 @@ def request_errors(
 
     Only the ``kinds`` that know the most of the keys are tried. The result is that of the kind with the fewest errors.
 
-    ``others`` are the kinds that the claim's other devices may have.
+    ``others`` are the kinds that the claim's other devices may have. ``class_known`` is False if ``configs`` may lack
+    entries, such as those of a class that is not in the input.
     """
     driver = configs[0].driver
     keys = merge(configs, driver, request).keys()
     most = max(len(keys & kind.keys) for kind in kinds)
 
+    # ``effective`` is the agent's own merging and validation. If that passes, the manager's own check runs.
     verdicts: list[Sequence[Fault]] = []
     for kind in (candidate for candidate in kinds if len(keys & candidate.keys) == most):
         manager = plugins.managers.get(kind.type)
@@ -120,6 +124,7 @@ def _keys(candidates: Candidates) -> set[str]:
 
 
 def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, plugins: Plugins) -> Sequence[Fault]:
+    """Return an entry's errors for one kind of device, without those that other entries could remove."""
     try:
         effective([config], config.driver, request, kind, plugins.kinds, class_known=False, installed=plugins.links)
     except InvalidConfig as error:
@@ -139,13 +144,17 @@ def _may_be_set_elsewhere(fault: Fault) -> bool:
 
 
 def _as_unknown(fault: Fault, candidates: Candidates, plugins: Plugins) -> Fault:
-    """Reword the error for a key that no candidate takes, alike for all of them, so that it is reported once."""
+    """Reword the error for a key that no candidate takes. Any other error is returned as it is.
+
+    The new text is the same for all candidates, so that it is reported once.
+    """
     key, known = fault.path, _keys(candidates)
     if not key or key != key_of(fault) or key in known | COMMON_KEYS | policy.KEYS:
         return fault
     if not candidates.is_open or near_miss(key, known):
         return Fault(key, unknown_key(key, sorted(known)))
 
+    # The key may be a misspelling of a parameter of a plugin that only the nodes have.
     if meant := near_miss(key, {declared for keys in plugins.elsewhere.values() for declared in keys}):
         return Fault(key, unknown_key(key, [meant]))
 

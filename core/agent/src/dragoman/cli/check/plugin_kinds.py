@@ -50,11 +50,14 @@ class PluginKinds:
         self._note_sources = [check for check in checks if isinstance(check, NoteSource)]
         self.kinds = {check.kind for check in self._checks}
         self._headers = {(check.api_version, check.kind) for check in self._checks} - {_WORKLOADS}
+        """The headers against which misspellings are found: those of the checks, and of Kubernetes' workloads."""
         self._headers |= {(version, kind) for kind, version in BUILT_IN.items()}
         self._objects: list[Manifest] = []
+        """The objects for the checks that select by header."""
         self._matching: dict[re.Pattern[str], list[Manifest]] = {
             check.pattern: [] for check in self._checks if check.pattern
         }
+        """The documents that each pattern matches."""
 
     def is_wanted(self, text: str) -> bool:
         """Return whether a plugin looks for anything in this text."""
@@ -70,12 +73,16 @@ class PluginKinds:
 
     def share(self, manifest: Manifest) -> None:
         """Pass on an object that the command checks too, such as a pod, whose annotations may be a plugin's."""
+        # The command itself reports the errors that ``header_problem`` finds.
         if not header_problem(manifest.body):
             self._results.add(manifest, self._header_faults(manifest.body))
         self._objects.append(manifest)
 
     def add(self, manifest: Manifest) -> bool:
-        """Check an object's header and depth; return False if no plugin checks its kind."""
+        """Keep an object for the plugins' checks; return False if no plugin checks its kind.
+
+        An object with a misspelt header, or one that is not plain JSON, is reported instead of kept.
+        """
         body = manifest.body
         if not any(_is_meant(*header, body) for header in self._headers):
             return False
@@ -88,6 +95,7 @@ class PluginKinds:
 
     def add_patch(self, patch: Manifest) -> bool:
         """Pass on a Kustomize patch; return False if no plugin checks its kind."""
+        # A list is searched, because the values in a malformed patch may not be hashable.
         is_checked = (patch.body.get("apiVersion"), patch.body.get("kind")) in list(self._headers)
         if is_checked:
             self._objects.append(patch)

@@ -3,6 +3,9 @@
 A *partial* template is something that only looks like a pod spec, inside an object of an unknown kind. A manager's
 *reach* is how far the traffic of its links goes. Links that reach only their ``pod`` or ``node`` are not on a network
 that other pods or nodes share, so equal addresses do not clash there.
+
+In the functions below, ``keys`` maps the names in a pod's ``resourceClaims`` to the claims and claim templates that
+they refer to, and ``claims`` has what is known about each of those.
 """
 
 from __future__ import annotations
@@ -71,7 +74,7 @@ def check_templates(place: Manifest, templates: Sequence[PodTemplate], results: 
 
 def check(pods: Iterable[tuple[Manifest, PodTemplate]], claims: Mapping[Key, Claim], results: Results) -> None:
     """Check valid pod templates together with those of their claims that are in the input."""
-    users: Counter[Key] = Counter()
+    users: Counter[Key] = Counter()  # how many of the pod templates so far use each ResourceClaim
     for place, template in pods:
         pod = template.body
         spec = decode(Pod, {"spec": pod["spec"]}).spec
@@ -121,7 +124,10 @@ def _keys(place: Manifest, template: PodTemplate) -> dict[str, Key]:
 
 
 def _named_requests(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[tuple[list[str], Request]]:
-    """Yield each request with the names of its claim in the pod. Each name of a template is another claim."""
+    """Yield each request, after the names that its claim has in the pod.
+
+    A ResourceClaim that the pod lists twice is one claim with two names. A template yields a new claim for each name.
+    """
     for name, key in keys.items():
         names = [alias for alias in keys if keys[alias] == key] if key.kind == "ResourceClaim" else [name]
         yield from ((names, request) for request in claims[key].ours)
@@ -132,11 +138,12 @@ def _needs_link(request: Request) -> bool:
 
     A manager with parameters of its own may hand over a device without a link, as with VFIO.
     """
-    has_own = request.candidates.missing or any(manager.parameters for manager in request.candidates.managers)
-    return not _LINK_KEYS.isdisjoint(request.values) or not has_own
+    may_lack_link = request.candidates.missing or any(manager.parameters for manager in request.candidates.managers)
+    return not _LINK_KEYS.isdisjoint(request.values) or not may_lack_link
 
 
 def _unknown_requests(spec: PodSpec, keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
+    """Yield an error where a container uses a request that its claim does not have."""
     for field, containers in (("containers", spec.containers), ("initContainers", spec.init_containers)):
         for index, container in enumerate(containers or ()):
             for position, use in enumerate(container.resources.claims or ()):
@@ -163,6 +170,7 @@ def _repeated_addresses(keys: Mapping[str, Key], claims: Mapping[Key, Claim], *,
 
 def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: PodTemplate) -> Iterator[Fault]:
     """Yield a warning for each fixed MAC that two pods of a workload could have on the same network."""
+    # The reaches at which replicas cannot meet. Those of a DaemonSet (``per_node``) are all on different nodes.
     unshared = {"pod", "node"} if template.per_node else {"pod"}
     for name, key in keys.items():
         for request in claims[key].ours if key.kind == "ResourceClaimTemplate" else ():
@@ -172,6 +180,7 @@ def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: 
             if template.has_replicas and reaches - unshared:
                 text = f"all replicas have the MAC {mac} of claim {name}"
                 yield ConfigWarning("resourceClaims", f"{text}; to give each its own, remove the parameter mac")
+            # A workload that *surges* starts a new pod before it stops the old one, and both may be on one node.
             elif template.surges and reaches - {"pod"}:
                 advice = "set maxSurge to 0 and maxUnavailable to 1, or give a Deployment the strategy Recreate"
                 text = f"during a rolling update, the old and the new pod both have the MAC {mac} of claim {name}"
@@ -209,7 +218,8 @@ def _name_clashes(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Itera
             if other != name and not (key.kind == "ResourceClaim" and keys[other] == key):
                 yield Fault("resourceClaims", f"claims {other} and {name} both set podIfName {interface}")
 
-    # Claims are prepared in any order, so a number may be given out before the claim that names it is known.
+    # A ``podIfName`` may also be a pattern, which gets a free number. Claims are prepared in any order, so that number
+    # may produce a name that a later claim sets explicitly.
     for name, key in keys.items():
         patterns = [request.new_interface for request in claims[key].ours]
         for pattern, (interface, other) in itertools.product(patterns, owners.items()):

@@ -2,6 +2,9 @@
 
 The input may be only part of a cluster, so a name that it merely lacks is no mistake. A warning needs a sign that the
 target is in the input after all: under nearly that name, in another namespace, or as another kind.
+
+A *kind* here is any sort of name: a Kubernetes kind, or a name from the settings such as a "device pool". An *entry* is
+a named item of a list in a manager's settings. A *place* is the file or object at which a warning is reported.
 """
 
 from __future__ import annotations
@@ -50,9 +53,12 @@ class References:
         self.objects: list[Manifest] = []
         self._results = results
         self._namespaces: dict[str, dict[str, set[str]]] = defaultdict(dict)
-        """By kind and name. An object without a namespace may be applied in any, and has ""."""
+        """The namespaces that define each name, by kind and name. "" stands for an object that names no namespace.
+
+        Such an object may be applied in any.
+        """
         self._places: dict[tuple[Reference, str], list[str | Manifest]] = defaultdict(list)
-        """By reference and the kind of the object that has it."""
+        """The places that have each reference, by that reference and the kind of the object that has it."""
         self._comparisons = 0
         for attribute in (*ATTRIBUTES, "deviceManager"):
             self._define("attribute", attribute)
@@ -69,7 +75,7 @@ class References:
         self.objects.append(manifest)
         body = manifest.body
         kind = text_at(body, "kind")
-        # Kustomize gives a namespace to the cluster-wide kinds that it does not know.
+        # Kustomize gives a namespace to the cluster-wide kinds that it does not know, so that of a class is ignored.
         namespace = "" if kind == kinds.DEVICE_CLASSES.kind else text_at(body, "metadata", "namespace")
         self._define(kind, text_at(body, "metadata", "name"), namespace)
         self._define("Namespace", namespace)
@@ -77,7 +83,7 @@ class References:
         for entry in objects_at(body, "spec", "config"):
             for served in map(str, list_at(entry, "opaque", "parameters", "namespaces")):
                 self.add(manifest, [Reference(path="spec.config", name=served, kinds=("Namespace",))])
-            # A class stands for the definition that it reports.
+            # With ``reportAs``, a class reports its links under a definition's name, which then counts as defined.
             reported_namespace, _, name = text_at(entry, "opaque", "parameters", "reportAs", "name").partition("/")
             self._define(kinds.NETWORK_DEFINITIONS.kind, name, reported_namespace)
 
@@ -125,7 +131,7 @@ class References:
         return namespace in namespaces or "" in namespaces
 
     def _hints(self, reference: Reference, own_kind: str) -> Iterator[str]:
-        """Yield the ways to end the warning, the most telling first."""
+        """Yield the signs that the target is in the input after all, the strongest first, as ends of the warning."""
         name = reference.name
         # Another namespace is the best hint. Another kind is weaker, because a network's objects often share one name.
         for kind in reference.kinds:
@@ -156,7 +162,8 @@ class References:
 def _is_near(name: str, known: str) -> bool:
     """Return whether ``name`` is probably meant to be ``known``: a typing error, or another suffix such as ``-net``."""
     if is_typo(name, known):
-        # vlan100 and vlan200 are two things, as are team-a and team-b, but vlan010 has swapped digits.
+        # Names that differ only in a counter, such as vlan100 and vlan200 or team-a and team-b, are two things. But
+        # the same characters in another order, as in vlan010 for vlan100, are a typing error.
         return _COUNTER.sub("0", name) != _COUNTER.sub("0", known) or sorted(name) == sorted(known)
     return _SUFFIX.sub("", name) == _SUFFIX.sub("", known)
 

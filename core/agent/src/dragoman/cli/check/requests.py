@@ -3,7 +3,9 @@
 ``resolve`` picks the requests that are for the driver, and merges the parameters of class and claim for each.
 ``errors_by_key`` then checks those parameters, and the names that the links would get in the pod.
 
-An *entry* is one item of the list ``config`` of a class or claim, and holds parameters for one driver.
+An *entry* is one item of the list ``config`` of a class or claim, and holds parameters for one driver. No device is at
+hand here, so parameters are checked against the *candidates*: the managers whose devices the selectors can match. A
+candidate is ``missing`` if it is not installed on this machine. A ``Kind`` is the set of parameters of one manager.
 """
 
 from __future__ import annotations
@@ -62,7 +64,7 @@ class Request:
 
     @property
     def interfaces(self) -> list[str]:
-        """The names of its links, as far as the text decides them."""
+        """The names of its links in the pod. Empty if none is set, or the name has a number that is chosen later."""
         if not self.new_interface or link_names.NUMBER in self.new_interface:
             return []
         return link_names.series(self.new_interface, min(max(self.count, 1), _MAX_DEVICES))
@@ -71,15 +73,16 @@ class Request:
 def resolve(
     devices: ClaimDevices, own: Sequence[OpaqueConfig], classes: Mapping[str, Class], driver: str, plugins: Plugins
 ) -> Iterator[Request]:
-    """Yield the requests that the text shows to be for ``driver``; ``own`` are the claim's entries for it."""
+    """Yield the requests that the manifests show to be for ``driver``. ``own`` are the claim's entries for it."""
     all_parts = list(parts(devices))
     for path, name, part in all_parts:
         of_class = classes.get(part.device_class_name, Class((), ()))
         selection = selection_of([*of_class.selectors, *(part.selectors or ())], driver)
         configs = [*of_class.configs, *(entry for entry in own if covers(entry, name))]
 
-        # A request is ours if its selectors name the driver, or if it has parameters for the driver. But a claim's
-        # entry for all requests does not show which requests are the driver's, if they have different classes.
+        # A request is ours if its selectors name the driver, or if it has parameters for the driver and its selectors
+        # do not rule the driver out (``allows({})``). A claim's entry that names no requests applies to all of them. If
+        # they have different classes, such an entry does not show which of them are the driver's, and does not count.
         one_class = all(other.device_class_name == part.device_class_name for _, _, other in all_parts)
         addressed = of_class.configs or any(one_class or entry.requests for entry in configs)
         if not (selection.names_driver or (addressed and selection.allows({}))):
@@ -112,7 +115,8 @@ def errors_by_key(
 ) -> Iterator[tuple[Fault, str]]:
     """Yield the errors of one claim, each with the top-level parameter that it is about.
 
-    ``entries`` are its own by path. Paths start below ``devices``. ``is_isolated``: its pods have no cluster network.
+    ``entries`` are the claim's own, by their paths. All paths start below the claim's ``devices``. ``is_isolated``
+    means that the claim's pods have no cluster network, and so no ``eth0``.
     """
     taken = ("lo",) if is_isolated else ("lo", "eth0")
     for index, request in enumerate(requests):
@@ -127,11 +131,11 @@ def errors_by_key(
                 for path, entry in entries.items()
                 if covers(entry, request.name) and key_of(fault) in entry.parameters
             ]
-            kind = ConfigWarning if isinstance(fault, ConfigWarning) else Fault
+            finding = ConfigWarning if isinstance(fault, ConfigWarning) else Fault
             placed = (
-                kind(below(entry_paths[-1], fault.path), fault.message)
+                finding(below(entry_paths[-1], fault.path), fault.message)
                 if entry_paths
-                else kind(request.path, str(fault))
+                else finding(request.path, str(fault))
             )
             yield placed, key_of(fault)
 
@@ -139,7 +143,10 @@ def errors_by_key(
 def _parameter_errors(
     request: Request, beside: Sequence[Request], plugins: Plugins, namespace: str | None
 ) -> list[Fault]:
+    """Return the certain errors in a request's parameters. ``beside`` are the claim's other requests for the driver."""
     kinds = request.candidates.kinds
+    # The kinds of the claim's other devices, for which a parameter may be meant. A request for several devices may get
+    # them from different managers, so its own kinds count too.
     others = [kind for other in beside for kind in other.candidates.kinds]
     others += kinds if request.count != 1 else ()
     if any(other.candidates.missing for other in beside):
@@ -172,7 +179,7 @@ def _in_place(part: ExactRequest | DeviceSubRequest, candidates: Candidates) -> 
     class or of a requested capacity contains the type of an in-place manager.
     """
     if candidates.missing:
-        return True  # it may, so the name cannot be called a clash
+        return True  # a missing manager may be in-place, so the name cannot be called a clash
     types = [manager.type for manager in candidates.managers if manager.in_place]
     names = [part.device_class_name, *((part.capacity.requests if part.capacity else None) or ())]
     is_named = any(letters(type_) in letters(name) for type_ in types for name in names)
@@ -185,6 +192,7 @@ def _unknown_requests(request: Request) -> Iterator[Fault]:
     # If nothing names the manager, the key may mean something else to one that only the nodes have.
     finding = ConfigWarning if request.candidates.is_open else Fault
     choices = f"it has {', '.join(request.others)}" if known else "add it"
+    # ``request_lists`` are those of a manager's parameters that list other requests by name.
     for manager in request.candidates.managers:
         for key in manager.request_lists:
             for name in list_at(request.values, key):

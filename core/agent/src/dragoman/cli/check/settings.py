@@ -4,7 +4,8 @@ It groups the settings files by node and merges each group as an agent would. No
 ConfigFragments are then checked on top of the files.
 
 A node has one *main file* and any number of *drop-ins* in the folder ``conf.d`` beside it. Each is a *layer* that
-overrides the earlier ones. A *place* is the name under which a finding is reported: the file, and the object in it.
+overrides the earlier ones, and one node's list of files is a *stack*. A *place* is the name under which a finding is
+reported: the file, and the object in it.
 """
 
 from __future__ import annotations
@@ -54,23 +55,31 @@ class SettingsInputs:
         self._installed = installed
         self._source = Source(DEFAULT_FILE, environ=os.environ, sections=lambda: section_schemas(installed.descriptors))
         self._files: dict[Path, tuple[manifests.File, Any]] = {}
+        """Each settings file with its document, by absolute path."""
         self._objects: list[tuple[str, Any]] = []
+        """The NodeConfigs and ClusterConfigs, each after its place."""
         self._fragments: list[tuple[str, Any]] = []
+        """The ConfigFragments, each after its place."""
         self._patches: list[tuple[manifests.Manifest, str, JsonObject]] = []
+        """Each Kustomize patch, the path at which it has settings, and those settings."""
         self._patch_faults: list[tuple[manifests.Manifest, list[Fault]]] = []
+        """The errors that patches have outside their settings."""
         self._embedded: list[Files] = []
+        """The main files that are part of another document, such as the chart's values."""
         self._locators: dict[str, Callable[[Fault], LayeredFault]] = {}
+        """By an embedded file's name, the function that finds an error's place in the surrounding document."""
         self._valid = ValidSettings()
 
     def add_file(self, file: manifests.File, document: Any) -> None:
         """Add a settings file with its only document."""
         self._files[file.path.absolute()] = file, document
+        # Warn about a file for local overrides that lies beside a main file, because an agent does not read it.
         main = _main_in(file.path.parent)
         if file.path in files.local_files(main) and main.exists():
             self._results.warnings.append(files.unread_local_file(file.path))
 
     def add_embedded(self, layer: Layer, locate: Callable[[Fault], LayeredFault] | None = None) -> None:
-        """Add a main file that is part of another document. ``locate`` finds the place of an error in that."""
+        """Add a main file that is part of another document. ``locate`` finds an error's place in that document."""
         self._results.checked += 1
         self._embedded.append(Files((layer,)))
         if locate:
@@ -110,7 +119,7 @@ class SettingsInputs:
         If the input has the files of exactly one node, the objects are merged over those files. The files are then not
         checked alone, because an object may complete them.
 
-        ``installed`` has the names that all inputs declare.
+        ``installed`` replaces the constructor's. It also knows the plugins that the chart's values declare.
         """
         self._installed = installed
         of_files = list(map(self._read, self._stacks()))
@@ -124,6 +133,7 @@ class SettingsInputs:
 
         self._results.checked += len(self._objects) + len(self._fragments)
         reports = [(place, check_document(document, self._installed, below)) for place, document in self._objects]
+        # Check each node's files alone, unless they have loaded below an object. Their reports go first.
         if not (below and any(report.verdict.loaded for _, report in reports)):
             reports = [*(("", check_files(source, node, installed)) for source, node in with_sources), *reports]
         for place, report in reports:
@@ -146,6 +156,7 @@ class SettingsInputs:
         for node in nodes:
             documents += [(layer.name, layer.data) for layer in (*node.layers, *node.fragments)]
         for place, document in documents:
+            # Settings are in ``spec.spec`` of a ClusterConfig or fragment, in ``spec`` of a NodeConfig, or at the top.
             settings = object_at(document, "spec", "spec") or object_at(document, "spec") or document
             self._references.add_settings(place, settings)
 
@@ -160,7 +171,12 @@ class SettingsInputs:
         return configs
 
     def _check_fragments(self, nodes: Sequence[Files], reports: list[tuple[str, Report]]) -> None:
-        """Check the fragments. A node's drop-ins meet the cluster's fragments, but not the files of another node."""
+        """Check the fragments against the settings that they would be added to.
+
+        A node's drop-ins may hold fragments too. These are checked together with the ConfigFragment objects, but not
+        against the files of another node. So each *round* is the fragments in drop-ins, and the reports on the settings
+        below them.
+        """
         if len(nodes) == 1:
             rounds = [(nodes[0].fragments, reports)]
         else:
@@ -200,9 +216,11 @@ class SettingsInputs:
             blocked = loaded.settings.blocked_plugins
             for unread in _unread_sections(loaded.raw, blocked, self._installed):
                 warnings.append((loaded.origin(unread.path), unread))
+            # A fragment's section for a plugin that these settings block has no effect either.
             for name, document in self._fragments:
                 added = object_at(document, "spec", "spec")
                 self._results.add(name, _unread_sections(added, blocked, self._installed), "spec.spec")
+            # Here the layer of a NodeConfig has a generic name, for which the place of the checked object is shown.
             for origin, warning in warnings:
                 self._results.add(place if origin == layer_name({"kind": NODE_CONFIG}) else origin, [warning])
 
@@ -211,13 +229,18 @@ class SettingsInputs:
             self._valid.pools += loaded.raw.get("pools", ())
 
     def _stacks(self) -> list[list[Path]]:
-        """Group the files by node. Files named on the command line merge in order, but a node has one main file."""
+        """Group the files into one stack for each node.
+
+        Files that are named on the command line merge in order, and a second main file starts the next stack. A file
+        that was found in a folder has its own stack.
+        """
         named: list[list[Path]] = []
         from_folders: list[list[Path]] = []
         for file, _ in self._files.values():
             if files.is_drop_in(file.path):
                 continue
             if file.in_folder:
+                # The drop-ins of a folder belong to its main file, not to another file beside that.
                 main = _main_in(file.path.parent)
                 beside_main = main != file.path and main.exists()
                 from_folders.append([file.path] if beside_main else self._with_drop_ins(file.path))
@@ -226,7 +249,8 @@ class SettingsInputs:
             else:
                 named.append(self._with_drop_ins(file.path))
 
-        # What remains are the drop-ins whose main file is not in the input.
+        # What remains are the drop-ins whose main file is not in the input. A named one without a main file on disk
+        # joins the last named stack. Any other is checked with the files that are around it on disk.
         for file, _ in self._files.values():
             if not any(_contains(stack, file.path) for stack in (*named, *from_folders)):
                 main = _main_in(file.path.absolute().parent.parent)
@@ -237,6 +261,7 @@ class SettingsInputs:
         return [*named, *from_folders]
 
     def _with_drop_ins(self, main: Path) -> list[Path]:
+        """Return a main file and its drop-ins on disk. Errors and warnings about their folder go to the results."""
         if main == manifests.STDIN:
             return [main]
         try:
@@ -248,6 +273,7 @@ class SettingsInputs:
         return [main, *drop_ins]
 
     def _read(self, paths: list[Path]) -> Files:
+        """Return the layers of a stack, reading from disk what is not in the input. Errors go to the results."""
         self._results.checked += len(paths)
         contents = Files(())
         for path in paths:

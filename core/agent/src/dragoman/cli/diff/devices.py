@@ -2,6 +2,7 @@
 
 Only the device's attributes in its ResourceSlice are known. An *entry* is one item in a manager's settings, such as a
 macvlan parent, and a *form* is the device with one possible set of attributes, such as its new ``pool``.
+A device's attribute ``ENTRY`` names its entry. A pool is a device pool of the settings, whose *filter* picks devices.
 
 Managers do not run here, so the prediction follows these rules:
 
@@ -45,6 +46,7 @@ _FILTERED: Final = {
 }
 """The attributes that show what each field of a filter is compared with."""
 READ_ATTRIBUTES: Final = frozenset({"pool", ENTRY}.union(*_FILTERED.values()))
+"""All attributes that the prediction reads."""
 _PARENT: Final = "parentIfName"
 _NO_POOLS: Final = PoolConfig(name="", filter=PoolFilter())
 """Stands in when the settings have no pools. Every device is then published, with the pool ""."""
@@ -99,18 +101,20 @@ class Transition:
             manager.type: (_section(before, manager, installed), _section(after, manager, installed))
             for manager in managers
         }
+        """Each installed manager's settings before and after the change, by the manager's type."""
         old, new = _unread_sections(before, managers), _unread_sections(after, managers)
         self.unknown_sections = sorted(key for key in {*old, *new} if old.get(key) != new.get(key))
         """The changed sections of managers that are not installed here."""
 
     def fate(self, name: str, device: JsonObject, labels: Labels) -> Fate:
-        """Return what becomes of a device once it is free."""
+        """Return what becomes of a device once no claim holds it. ``labels`` are those of its node."""
         offered = self._is_still_offered(name, device)
         stays = offered is _Answer.YES
         if self._has_unseen_entry(device):
             same_pools = self._before.loaded.settings.pools == self._after.loaded.settings.pools
             return Fate([device], may_go=not (stays and same_pools))
 
+        # First the forms that it may have with its present entry, then those with each entry that may take it over.
         own = Fate([], may_go=True) if offered is _Answer.NO else self._placed(device, device, labels)
         forms = list(own.forms)
         for entry in self._other_takers(device, stays=stays):
@@ -128,10 +132,13 @@ class Transition:
             yield {}
 
         for manager, (old, new) in self._sections.items():
+            # New devices can come from a new or changed entry, or from any entry if the manager's other settings
+            # change. An empty entry stands in for a manager that has none.
             is_reconfigured = (old.runs, old.rest) != (new.runs, new.rest)
             entries = [entry for entry in new.entries if is_reconfigured or entry not in old.entries]
             if is_reconfigured and not entries:
                 entries = [{}]
+            # An empty set of names means that the manager is known to offer nothing, while None means unknown.
             for entry in entries if new.runs and new.names != frozenset() else ():
                 yield from self._prospects_of(manager, entry)
 
@@ -148,6 +155,7 @@ class Transition:
         return sorted({value.from_node_label for value in values if value.from_node_label})
 
     def _prospects_of(self, manager: str, entry: JsonObject) -> Iterator[dict[str, str]]:
+        """Yield the known attributes of an entry's devices, once for each pool that may take them."""
         known = {"deviceManager": manager, ENTRY: _name(entry)}
         if entry.get(_PARENT):
             known[_PARENT] = entry[_PARENT]
@@ -157,7 +165,10 @@ class Transition:
                 yield known | {"pool": pool.name}
 
     def _has_unseen_entry(self, device: JsonObject) -> bool:
-        """Return whether its entry cannot be read here, as in a node's ``conf.d``. It may have its own pools."""
+        """Return whether the device's entry is missing from the settings that can be read here.
+
+        The entry may be in the node's own ``conf.d``, for example, and may bring its own pools.
+        """
         sections = self._sections.get(attribute(device, "deviceManager"))
         return bool(attribute(device, ENTRY)) and not (sections and sections[0].entries_of(device))
 
@@ -184,7 +195,10 @@ class Transition:
         return Fate(forms, may_go=True)
 
     def _other_takers(self, device: JsonObject, *, stays: bool) -> set[str]:
-        """Return the names of the entries that may offer a NIC or VF instead; "" stands for those without one."""
+        """Return the names of other entries that may offer a NIC or VF afterwards; "" stands for any without a name.
+
+        If the device's own entry still offers it (``stays``), only a new or changed entry can take it away.
+        """
         sections = self._sections.get(attribute(device, "deviceManager"))
         is_hardware = attribute(device, "driver") or attribute(device, "vendor")
         if not (sections and is_hardware and sections[1].runs):
@@ -202,17 +216,19 @@ class Transition:
         if old == new:
             return _Answer.YES
 
-        had, has = old.entries_of(device), new.entries_of(device)
-        if not new.runs or (had and not has) or (new.names is not None and name not in new.names):
+        old_entries, new_entries = old.entries_of(device), new.entries_of(device)
+        if not new.runs or (old_entries and not new_entries) or (new.names is not None and name not in new.names):
             return _Answer.NO
-        if new.names and _without_numbers(old.rest, *had) == _without_numbers(new.rest, *has):
-            return _Answer.YES  # only a count has changed
-        is_untouched = old.rest == new.rest and all(entry in new.entries for entry in had or old.entries)
+        if new.names and _without_numbers(old.rest, *old_entries) == _without_numbers(new.rest, *new_entries):
+            return _Answer.YES  # the manager still names the device, and only numbers such as a count have changed
+        # If the device's entry is not known, all entries must be unchanged.
+        is_untouched = old.rest == new.rest and all(entry in new.entries for entry in old_entries or old.entries)
         return _Answer.YES if is_untouched else _Answer.UNKNOWN
 
     @staticmethod
     def _pools(node: Merged, device: JsonObject) -> list[PoolConfig]:
         """Return the pools that the device tries, in order."""
+        # An entry that a fragment has added uses that fragment's pools instead of the node's.
         if added := node.composition.added.get((attribute(device, "deviceManager"), attribute(device, ENTRY))):
             return [*added.pools, DEFAULT_POOL]
         return sorted(node.loaded.settings.pools, key=lambda pool: pool.name) or [_NO_POOLS]
@@ -257,6 +273,7 @@ def _without_numbers(*parts: Mapping[str, Any]) -> list[JsonObject]:
 def _section(node: Merged, manager: DeviceManager, installed: Installed) -> _Section:
     settings = node.composition.settings
     section = settings.device_manager_configs.get(manager.settings_key) or {}
+    # Every list of mappings in the section is taken for a list of entries, whatever its key.
     lists = {key: objects_at(section, key) for key in section}
     names = None
     if manager.device_names:
@@ -283,6 +300,7 @@ def _matches(pool_filter: PoolFilter | None, device: JsonObject, present: PoolCo
         if not wanted or (matched and set(matched) <= set(wanted)):
             continue
 
+        # Otherwise the agent's own matching is run for this one field, on a fake device with the published values.
         values = frozenset(attribute(device, name) for name in _FILTERED[key]) - {""}
         probe = Device(name="probe", identity="probe", filter_values={key: values})
         # A link on a parent shows the PCI address of that parent, which is not its own.

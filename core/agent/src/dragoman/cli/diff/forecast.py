@@ -2,6 +2,9 @@
 
 It compares the chart's release, asks the controllers what they would write, merges each node's settings before and
 after, and follows the published devices into the new settings to find the classes and pods that are affected.
+
+A *release* is an installation of Dragoman's Helm chart. Its *parts* are the ConfigMap with the settings, the agents'
+DaemonSet and the controller's Deployment. A node's *layers* are its NodeConfig and the fragments that select it.
 """
 
 from __future__ import annotations
@@ -46,9 +49,12 @@ class Forecast:
         self._driver = driver
         others = [body for body in inputs.objects if body not in given.values()]
         self._proposed = Proposed(reader, others, inputs.namespace)
+        """The cluster's objects as they would be after the change."""
         self._deletes = False
+        """Whether the change deletes an object."""
         self._report = Report()
         self._impacts: dict[str, Impact] = {}
+        """What becomes of each node's devices and of the classes that select them, by node."""
 
     def delete(self, kind: ObjectKind, name: str) -> None:
         """Make the deletion of an object part of the change."""
@@ -60,12 +66,14 @@ class Forecast:
     def run(self, local: Source) -> Report:
         """Return what the change would do. Without the chart, the ``local`` files stand for those of the nodes."""
         reader, proposed, report = self._reader, self._proposed, self._report
+        # Fail early if the user may not list the objects that hold settings.
         for kind in CONFIG_KINDS:
             required(reader.list(kind), kind)
 
         old, new = self._releases(local)
         self._compare_releases(old, new)
 
+        # The controllers' plugins predict the NodeConfigs that they would write, and other consequences as text.
         previews = controllers.preview((old, new), (reader, proposed), self._installed, self._driver)
         classes = by_name(reader, kinds.DEVICE_CLASSES), by_name(proposed, kinds.DEVICE_CLASSES)
         consequences = [*previews.consequences, *usage.barred_namespaces(*classes, self._driver)]
@@ -77,6 +85,7 @@ class Forecast:
         after = State(new, proposed, previews.node_configs.values(), self._installed)
         self._compare_nodes(before, after)
 
+        # Report the changed objects, the classes that lose all devices on a node, and the pods that are affected.
         for change in proposed.changes():
             report.objects[change.title] = change.action
             if change.fields:
@@ -100,10 +109,12 @@ class Forecast:
         old = Release({}, files).with_parts(parts)
         new = old.with_parts(self._given_parts, self._inputs.main)
         if _contents(new) != _contents(old):
+            # Called only for the error that it raises for invalid settings.
             evaluate(new.source(AGENT, self._installed), new.files, None, self._installed).accepted()
         return old, new
 
     def _compare_releases(self, old: Release, new: Release) -> None:
+        """Report the changes of the release. Also add the classes that Helm would delete to the proposed change."""
         report = self._report
         if _contents(new) != _contents(old):
             report.objects[new.files.layers[0].name] = "changed"
@@ -125,6 +136,7 @@ class Forecast:
         ]
         devices = usage.published(list_slices(self._reader, self._driver, None) or (), classes, self._driver)
 
+        # A ``Group`` is one change with the nodes that share it. Its key is its JSON before any node is added.
         groups: dict[bytes, Group] = {}
         for (old_layers, new_layers), nodes in alike.items():
             old = before.merge(old_layers)
@@ -162,7 +174,7 @@ class Forecast:
         return labels_by_node
 
     def _note_gaps(self) -> None:
-        """Add notes on what was not compared. Raises ``DragomanError`` if that is the whole input."""
+        """Add notes on what was not compared. Raises ``DragomanError`` if nothing in the input was compared."""
         report, unused = self._report, self._proposed.unused
         counts = Counter(str(body.get("kind")) for body in unused)
         skipped = some([f"{count} {kind}" for kind, count in counts.most_common()])
@@ -185,6 +197,7 @@ def _contents(release: Release) -> Sequence[object]:
 
 
 def _add_nodes(group: Group, impacts: Mapping[str, Impact]) -> None:
+    """Add nodes to a group, with what becomes of their devices. ``impacts`` are by node."""
     group.nodes = sorted([*group.nodes, *impacts])
     for impact in dict.fromkeys(impacts.values()):
         group.withdrawn_devices = sorted({*group.withdrawn_devices, *impact.withdrawn})
@@ -194,6 +207,7 @@ def _add_nodes(group: Group, impacts: Mapping[str, Impact]) -> None:
 
 
 def _emptied_classes(impacts: Mapping[str, Impact]) -> Iterator[EmptiedClass]:
+    """Yield each class that keeps no device on some nodes, with the number of nodes on which it may keep one."""
     for name in sorted({name for impact in set(impacts.values()) for name in impact.emptied}):
         nodes = sorted(node for node, impact in impacts.items() if name in impact.emptied)
         yield EmptiedClass(

@@ -36,6 +36,7 @@ _COMPARED: Final = (
     kinds.TAINT_RULES,
     ObjectKind("resource.dragoman.dev/v1alpha1", "ResourcePoolStatusRequest", "resourcepoolstatusrequests"),
 )
+"""The kinds of which the input's objects are always compared with the cluster's."""
 _OF_NEW_OBJECTS: Final = {"creationTimestamp": "9999-12-31T23:59:59Z", "generation": 1}
 """A new object is younger than all others, whatever the clocks say."""
 
@@ -51,7 +52,7 @@ class Inputs:
     """The namespace of the objects that name none."""
     objects: list[JsonObject] = field(default_factory=list)
     main: Layer | None = None
-    """A plain settings file, which stands for every node's main file."""
+    """A plain settings file, which stands for the main settings file of every node."""
 
 
 class Change(NamedTuple):
@@ -77,6 +78,7 @@ def read(given: Iterable[manifests.File], installed: Installed, namespace: str) 
         _refuse_unusable(file, contents, installed)
         skipped.append(contents)
 
+        # A file is settings if it is TOML or has a document without a kind.
         objects = contents.objects
         if not is_toml and all("kind" in manifest.body for manifest in objects):
             documents += objects
@@ -107,7 +109,8 @@ def _refuse_unusable(file: manifests.File, contents: manifests.Contents, install
 class Proposed:
     """An ``ObjectReader`` for the cluster with the given objects applied, by default in ``namespace``.
 
-    Our kinds are compared, and any other that a controller's preview reads. The other objects stay ``unused``.
+    Our kinds are compared, and so is any other kind that is listed through this reader, as by a plugin that predicts
+    what its controller would do. The input's other objects stay ``unused``.
     """
 
     def __init__(self, cluster: ObjectReader, given: Sequence[JsonObject], namespace: str) -> None:
@@ -115,15 +118,16 @@ class Proposed:
         self._namespace = namespace
         self._cluster = cluster
         self._given: dict[ObjectKind, dict[_Key, JsonObject | None]] = {}
+        """The input's objects by kind, filled by ``_of_kind``. The next line makes it take all of ``_COMPARED``."""
         self.unread = {kind for kind in _COMPARED if self._of_kind(kind)}
         """The given kinds that nothing has listed, so that their effect is not known."""
 
     def delete(self, kind: ObjectKind, name: str) -> None:
-        """Leave out a cluster-scoped object, unless it is given."""
+        """Leave out a cluster-scoped object, unless the input has an object of that name too."""
         self._of_kind(kind).setdefault(("", name), None)
 
     def list(self, kind: ObjectKind, namespace: str = "") -> Sequence[JsonObject] | None:
-        """Return the objects, or None if the user may not list them."""
+        """Return the objects, or None if the user may not list them. The kind then no longer counts as ``unread``."""
         self.unread.discard(kind)
         stored = self._cluster.list(kind, namespace)
         if stored is None:
@@ -169,7 +173,7 @@ class Proposed:
 
 
 def by_name(objects: ObjectReader, kind: ObjectKind) -> dict[str, JsonObject]:
-    """Return the objects of a kind without which any answer would be a guess. Raises ``DragomanError``."""
+    """Return all objects of a kind by name. Raises ``DragomanError`` if the user may not list them."""
     return {body["metadata"]["name"]: body for body in required(objects.list(kind), kind)}
 
 
@@ -181,7 +185,10 @@ def required(listed: Sequence[JsonObject] | None, kind: ObjectKind) -> Sequence[
 
 
 def _applied(given: JsonObject, stored: JsonObject | None, namespace: str) -> JsonObject:
-    """Return the object as the cluster would have it once the manifest is applied."""
+    """Return the object as the cluster would have it once the manifest is applied.
+
+    It keeps the stored metadata and status, with the manifest's labels and annotations added.
+    """
     metadata = dict(stored["metadata"] if stored else _OF_NEW_OBJECTS, name=given["metadata"]["name"])
     if any(_is_of(kind, given) for kind in _ANNOTATED_KINDS):
         metadata["annotations"] = _annotations_of_others(metadata)
@@ -194,6 +201,8 @@ def _applied(given: JsonObject, stored: JsonObject | None, namespace: str) -> Js
 
 def _annotations_of_others(metadata: JsonObject) -> JsonObject:
     """Return the annotations that stay when the manifest lacks them, such as one from ``kubectl annotate``."""
+    # All annotations outside ``_DOMAINS`` stay. Of the rest, those stay that another writer owns. ``managedFields``
+    # lists the fields of each writer, with "f:" before their names.
     kept = {STATUS_ANNOTATION}
     for manager in objects_at(metadata, "managedFields"):
         owned = object_at(manager, "fieldsV1")

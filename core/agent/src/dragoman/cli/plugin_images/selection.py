@@ -1,5 +1,8 @@
 """Chooses which of the wheels in the plugins' images to install, by following each plugin's requirements.
 
+An entry in the values of Dragoman's Helm chart can name a container image that holds a plugin and its requirements as
+wheels. These are installed on top of *our image*, which is Dragoman's own and in which this code runs.
+
 Nothing is resolved here: pip did that when the plugin's image was built. A requirement is met by our image if that has
 the package, else by an earlier plugin, else by the plugin's own wheels. So the copies of Dragoman's packages in a
 plugin's image are never used, and that image keeps working with later releases of Dragoman.
@@ -66,25 +69,25 @@ class Selection:
                 continue
             seen.add((dependent.name, extra))
             for requirement in _requirements(dependent, extra):
-                provider = self._provider(dependent, requirement, folder)
-                pending += [(provider, wanted) for wanted in ("", *sorted(requirement.extras))]
+                required = self._provider(dependent, requirement, folder)
+                pending += [(required, wanted) for wanted in ("", *sorted(requirement.extras))]
 
     def _provider(self, dependent: Distribution, requirement: Requirement, folder: Path) -> Distribution:
         """Return the distribution that meets a requirement, and choose its wheel if needed. Raises ``Rejected``."""
         need = f"{_title(dependent)} requires {requirement.name}{requirement.specifier}"
         if ours := _in_our_image(requirement.name):
-            provider, source = ours, "Dragoman's image"
+            distribution, source = ours, "Dragoman's image"
         elif wheel := self._taken(requirement.name):
-            provider, source = wheel.distribution, f"the image of plugin {wheel.plugin}"
+            distribution, source = wheel.distribution, f"the image of plugin {wheel.plugin}"
         elif wheel := find_wheel(folder, requirement.name):
             self._take(wheel)
-            provider, source = wheel.distribution, "the plugin's image"
+            distribution, source = wheel.distribution, "the plugin's image"
         else:
             raise Rejected(f"{need}, which is in neither the plugin's image nor Dragoman's")
 
-        if not requirement.specifier.contains(provider.version, prereleases=True):
-            raise Rejected(f"{need}, but {source} has {provider.version}")
-        return provider
+        if not requirement.specifier.contains(distribution.version, prereleases=True):
+            raise Rejected(f"{need}, but {source} has {distribution.version}")
+        return distribution
 
     def _taken(self, name: str) -> Wheel | None:
         return next((wheel for wheel in self.wheels if distribution_name(wheel.path) == canonicalize_name(name)), None)
@@ -105,11 +108,13 @@ class Selection:
 
 
 def _plugin_wheel(folder: Path) -> Wheel:
+    """Return the plugin's own wheel. The folder has the name of the plugin's entry in the chart's values."""
     name = folder.name
     if wheel := find_wheel(folder, f"dragoman-{name}") or find_wheel(folder, name):
         return wheel
     missing = f"its image has no wheel of dragoman-{name} or {name} in /wheels"
     present = sorted({distribution_name(path) for path in folder.glob("*.whl")})
+    # If the image has other packages, the entry is probably misnamed, so the error lists them.
     if others := [other for other in present if not _in_our_image(other)]:
         raise Rejected(f"{missing}, but of {', '.join(others)}: the chart's entry must have its package's name")
     raise Rejected(missing)
@@ -137,9 +142,10 @@ def _colliding_module(parts: Sequence[str]) -> str:
         spec = importlib.util.find_spec(name)
         if spec is None:
             return ""
-        if spec.origin is not None:
+        if spec.origin is not None:  # only a namespace package has no origin
             return name
-    # A regular package hides a namespace package, such as protobuf's `google`, even from the end of sys.path.
+    # Our image has a namespace package of this very name, such as protobuf's `google`. The wheel's module or regular
+    # package would hide it, even from the end of sys.path.
     return ".".join(parts)
 
 

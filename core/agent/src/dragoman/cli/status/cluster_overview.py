@@ -3,6 +3,9 @@
 Each agent writes its problems into a NodeReport, and the controller writes its own onto its Lease. These objects remain
 when their writer has died. So each is trusted only while its *heartbeat*, the time of its last renewal, is recent, and
 the writer's pod is still there.
+
+The controller's replicas elect a leader, which holds that Lease. The *active* agent is the one that serves a node.
+During an upgrade the node also has a *candidate*: a new agent that is waiting to take over.
 """
 
 from __future__ import annotations
@@ -41,6 +44,7 @@ _CONFIG_ADVICE: Final = {
     "Progressing": "if this lasts, check that the agent runs there",
     "Rejected": "each node's answer is in the status of its NodeConfig",
 }
+"""The advice for a ClusterConfig, by the reason of its condition ``Applied``."""
 _RENEW_DEADLINE: Final = 10
 """A leader that could not renew its Lease for this many seconds has stopped its controllers."""
 _TAKEOVER: Final = 25
@@ -57,6 +61,8 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
     pods = [pod for pod in decode(found.pods, Pod) if pod.serves(driver)]
     configs = decode(found.cluster_configs, Config)
     nodes = _nodes(found, pods, devices, driver)
+
+    # The objects of a node that is down are stale. Such a node gets one problem, and is left out of the other checks.
     down = DownNodes(found, nodes, pods)
     running = {name: node for name, node in nodes.items() if name not in down}
 
@@ -88,7 +94,10 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
 
 
 def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverview:
-    """Return the overview of one node, whose slices and claims were read. Raises ``DragomanError`` if it is unknown."""
+    """Return the overview of one node. ``found`` has the slices and claims of that node.
+
+    Raises ``DragomanError`` if the node is unknown.
+    """
     usage = found.usage(driver)
     claims, devices = usage.claims, usage.devices
     pods = [pod for pod in decode(found.pods, Pod) if pod.serves(driver)]
@@ -99,13 +108,13 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
     node = nodes.get(name, _Node())
     down = DownNodes(found, [name], list(node.pods.values()))
     running = {} if name in down else {name: node}
-    own = _node_problems(running, found, pods)
+    own_problems = _node_problems(running, found, pods)
     problems = (
         *([_forbidden(found)] if found.unreadable else []),
         *down.problems(),
         *_pod_problems(down.pods_elsewhere()),
-        *_merged(own),
-        *_claim_problems(down.claims_elsewhere(claims, driver), driver, own),
+        *_merged(own_problems),
+        *_claim_problems(down.claims_elsewhere(claims, driver), driver, own_problems),
     )
     return OneNodeOverview(
         node=name,
@@ -149,6 +158,7 @@ class _Node:
 
     @property
     def is_unreported(self) -> bool:
+        """Whether the node publishes devices, but has neither a report nor a NodeConfig that could show problems."""
         return bool(self.devices) and self.active is None and self.config is None
 
 
@@ -184,7 +194,9 @@ def _node_notes(nodes: Mapping[str, _Node]) -> tuple[str, ...]:
 
 
 def _node_problems(nodes: Mapping[str, _Node], objects: ClusterObjects, pods: Sequence[Pod]) -> _ByNode:
+    """Return the problems of each node's agents, by node name."""
     problems = {}
+    # Agents can also run directly on the hosts. A missing pod is a sign of failure only if some agent has a pod.
     runs_in_pods = any(pod.component == "agent" and pod.spec.node_name for pod in pods)
     for name, node in sorted(nodes.items()):
         if stopped := _stopped_for_uninstall(node):
@@ -197,7 +209,10 @@ def _node_problems(nodes: Mapping[str, _Node], objects: ClusterObjects, pods: Se
 
 
 def _merged(of_nodes: _ByNode) -> Iterator[ProblemView]:
-    """Merge the equal problems of many nodes into one, which has facts if all of them report the same."""
+    """Merge the equal problems of many nodes into one, and yield those about agents that are down first.
+
+    A problem's ``facts`` are its details for programs. A merged problem keeps them only if all its nodes have the same.
+    """
     groups: dict[ProblemView, dict[str, OptionalFacts]] = defaultdict(dict)
     for name, problems in of_nodes.items():
         for problem in problems:
@@ -223,6 +238,7 @@ def _stopped_for_uninstall(node: _Node) -> ProblemView | None:
 
 
 def _agent_down(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> ProblemView | None:
+    """Return the problem ``AgentDown`` if other objects show that the agent is down, or its heartbeat is too old."""
     message = _why_down(node, objects, runs_in_pods=runs_in_pods)
     advice = "check the agent and its way to the API server; if the node needs none, delete its NodeReport"
     if not message and node.active and node.heartbeat.age(objects.read_at) > node.active.valid_seconds:
@@ -239,6 +255,7 @@ def _compares_two_clocks(heartbeat: Heartbeat, objects: ClusterObjects) -> bool:
 
 
 def _why_down(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> str:
+    """Return why the agent is down, or "" if nothing shows that. The age of its heartbeat is not considered."""
     if report := node.active:
         pod = node.pods.get(report.pod_uid)
         if report.pod_uid and pod is None and "pods" not in objects.unreadable:
@@ -248,7 +265,11 @@ def _why_down(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> st
 
 
 def _why_down_unreported(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> str:
-    """Return why an agent without a report is down, or "". Such an agent is older, or may not write a report."""
+    """Return why an agent without a report is down, or "" if nothing shows that.
+
+    A running agent has no report if its release writes none, or if it lacks the permission. The only trace of such an
+    agent is the status that it has written into its NodeConfig.
+    """
     if node.config is None or not node.config.observed:
         return ""
     if runs_in_pods and not node.pods:
@@ -317,7 +338,8 @@ class _Election:
 def _controller_problems(objects: ClusterObjects, pods: Sequence[Pod], down: DownNodes) -> Iterator[ProblemView]:
     """Yield the problems that the leading controller reports, or that there is no leader.
 
-    Without a Lease or a pod there is no trace of a controller: none is installed, or it runs without election.
+    Nothing is yielded if there is neither a Lease nor a pod of the controller: then none is installed, or it runs
+    outside a pod without election.
     """
     controllers = [pod for pod in pods if pod.component == "controller"]
     leases = list(_controller_leases(objects, controllers))
@@ -329,7 +351,10 @@ def _controller_problems(objects: ClusterObjects, pods: Sequence[Pod], down: Dow
 
 
 def _controller_leases(objects: ClusterObjects, controllers: Sequence[Pod]) -> Iterator[_Election]:
-    """Yield the Leases beside the controller's pods. Anyone may create one of this name in their own namespace."""
+    """Yield the controller's Leases. If its pods are known, only the Leases in their namespaces count.
+
+    The reason is that anyone may create a Lease of the same name in their own namespace.
+    """
     namespaces = {pod.metadata.namespace for pod in controllers}
     for body, lease in zip(objects.leases, decode(objects.leases, Lease), strict=True):
         if not namespaces or lease.metadata.namespace in namespaces:
@@ -345,6 +370,7 @@ def _controller_leases(objects: ClusterObjects, controllers: Sequence[Pod]) -> I
 def _without_leader(
     objects: ClusterObjects, controllers: Sequence[Pod], leases: Sequence[_Election]
 ) -> Iterator[ProblemView]:
+    """Yield the problem of a controller that holds no fresh Lease, unless a ready pod needs none or may hold one."""
     ready = [pod for pod in controllers if pod.ready and not pod.metadata.deletion_timestamp]
     needs_no_lease = all(pod.has_argument("--no-leader-elect") for pod in ready)
     if ready and (needs_no_lease or "leases" in objects.unreadable):
@@ -373,16 +399,17 @@ def _config_problems(configs: Sequence[Config]) -> Iterator[ProblemView]:
             advice = "check that dragoman controller runs, with the plugin dragoman-cluster-config"
             yield ProblemView(reason="NotObserved", message=f"{title} has not been processed", advice=advice)
         elif applied.message:
+            # A condition that is not false has a message only to say that the selector matches no node.
             reason = applied.reason if applied.status == "False" else "NoNodes"
             advice = _CONFIG_ADVICE.get(reason, "compare it with the nodes' labels")
             yield ProblemView(reason=reason, message=f"{title}: {applied.message}", advice=advice)
 
 
 def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: _ByNode) -> Iterator[ProblemView]:
-    """Yield the failing claims that no node's report names, because it is cut short or its agent writes none."""
+    """Yield the failing claims that no node's report names: a report may be cut short, or an agent may write none."""
     reported = [problem for problems in of_nodes.values() for problem in problems if problem.reason == "ClaimFailing"]
     uids = {problem.facts.claim_uid for problem in reported if problem.facts}
-    # Without facts, only a report that says exactly the same is known to be about the claim.
+    # A problem without facts has no claim UID, so it is matched to its claim by the exact message.
     shown = {problem.message for problem in reported}
 
     for claim in claims:

@@ -28,7 +28,9 @@ _REPORTS = f"/apis/{API_VERSION}/nodereports"
 _CLEANER = "uninstall"
 """The name of the init container that cleans a node."""
 _POLL = 2.0
+"""Seconds between two looks at the cleanup pods."""
 _SHOWN = 10
+"""How many claims an error names."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,6 +54,8 @@ class Uninstaller:
         raised.
         """
         dra = (await Versions(self.client).api()).root
+
+        # If an earlier run has replaced the spec already, the original is the one that it has saved.
         spec = json.loads(await self.client.get(self._path))["spec"]
         saved = _saved_spec(spec)
         original, replaced = saved or spec, bool(saved)
@@ -62,6 +66,7 @@ class Uninstaller:
             nodes = {_node(pod) for pod in await self._pods(original) if pod["spec"].get("nodeName")}
             _raise_if_stopped(stopped)
 
+            # Set before the request, because a request that fails may still have been applied.
             replaced = True
             await self._replace_spec(cleanup_spec(original))
             left = await self._wait(nodes, seconds, stopped)
@@ -151,6 +156,7 @@ class Uninstaller:
                 break
 
         left = [f"node {node}" for node in sorted(pending | (nodes - with_pod))]
+        # The DaemonSet may want pods on further nodes, which have never had one and whose names are not known.
         unnamed = desired - len(nodes | with_pod)
         if unnamed > 0:
             left.append(f"{unnamed} {'node' if unnamed == 1 else 'nodes'} without an agent pod")
@@ -168,6 +174,8 @@ def cleanup_spec(original: JsonObject) -> JsonObject:
     annotations = spec["template"].setdefault("metadata", {}).setdefault("annotations", {})
     annotations[SPEC_BEFORE_UNINSTALL] = json.dumps(original)
 
+    # The cleanup runs in an init container, whose exit code shows in the pod's status. It is a copy of the agent's
+    # container, with the same image and mounts. The main container then only idles.
     pod = spec["template"]["spec"]
     agent = {key: value for key, value in pod["containers"][0].items() if not key.endswith("Probe")}
     pod["initContainers"] = [agent | {"name": _CLEANER, "command": ["dragoman"], "args": ["uninstall", "node"]}]
@@ -203,6 +211,7 @@ def _trimmed(pod: JsonObject) -> JsonObject:
 
 
 def _node(pod: JsonObject) -> str:
+    """Return what follows the word "node" in messages: the node's name, or the pod's if it is not scheduled yet."""
     return str(pod["spec"].get("nodeName") or f"of pod {pod['metadata']['name']}")
 
 
