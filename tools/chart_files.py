@@ -29,10 +29,12 @@ def _between(low: float, high: float) -> JsonObject:
 
 
 def _is_set(key: str, **condition: object) -> JsonObject:
+    """Return the schema of an object that has this key, with a value that meets the ``condition``."""
     return {"required": [key], "properties": {key: condition}}
 
 
 def _name_or_selectors(key: str) -> JsonObject:
+    """Return the schema of an object that has either this key or ``selectors``, but not both."""
     return {"oneOf": [_is_set(key, minLength=1), _is_set("selectors", minItems=1)]}
 
 
@@ -41,14 +43,17 @@ _NAMESPACES = {"pattern": "^([*]|[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$"}
 _INTERFACE = {"pattern": "^[^/:% ]*$", "maxLength": rules.INTERFACE_NAME_BYTES}
 _PATH = {"pattern": "^/"}
 _PARENTS = ("*.macvlan.ifaces[]", "*.ipvlan.ifaces[]", "*.vlan.ifaces[]")
+"""The paths of the entries that create links on a parent."""
 _RATE = ["number", "string"]
 _TRUE = [{"enum": [True, 1]}, {"type": "string", "pattern": f"^({any_case('true', 'yes', 'on', '1')})$"}]
+"""The spellings of true."""
 _NEEDS_SHARED = {
     "allOf": [
         {"if": _is_set("bandwidth", type=_RATE), "then": _is_set("shared", anyOf=_TRUE)},
         {"if": _is_set("defaultBandwidth", type=_RATE), "then": _is_set("bandwidth", type=_RATE)},
     ]
 }
+"""``bandwidth`` requires ``shared: true``, and ``defaultBandwidth`` requires ``bandwidth``."""
 _RULES: Mapping[str, JsonObject] = {
     "draRegistrationRetryInterval": _between(0.01, 600),
     "draRegistrationTimeout": _between(0.01, 600),
@@ -116,7 +121,10 @@ _RULES: Mapping[str, JsonObject] = {
     "*.cniIpam.networks[].cniVersion": {"enum": ["0.3.0", "0.3.1", "0.4.0", "1.0.0", "1.1.0"]},
     "*.cniIpam.networks[].timeoutSeconds": {"exclusiveMinimum": 0, "maximum": 3600},
 }
-"""Further keywords by path. ``[]`` is an item of a list, ``{}`` a value of a map, and ``*`` any text."""
+"""Further keywords of JSON Schema, by a setting's path.
+
+In a path, ``[]`` is an item of a list, ``{}`` a value of a map, and ``*`` any text.
+"""
 
 
 def files(generated: Mapping[Path, str]) -> dict[Path, str]:
@@ -130,8 +138,10 @@ def files(generated: Mapping[Path, str]) -> dict[Path, str]:
 
 
 def _values_schema() -> str:
+    """Return ``values.schema.json``: the hand-written ``chart_values.yaml``, with the schema of the settings added."""
     schema = _closed(yaml.safe_load((WORKSPACE / "tools" / "chart_values.yaml").read_text("utf-8")))
     schema["properties"]["settings"] = _settings(settings_schema(), "")
+    # The top-level value ``multus`` has two keys that are the same as in that plugin's settings.
     multus = schema["properties"]["settings"]["properties"]["pluginConfigs"]["properties"]["multus"]
     schema["properties"]["multus"]["properties"] |= {key: multus["properties"][key] for key in ("rules", "trunks")}
     head = {"$schema": "http://json-schema.org/draft-07/schema#", "$comment": _NOTE}

@@ -43,6 +43,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         (source / name).parent.mkdir(parents=True, exist_ok=True)
         (source / name).write_text(text, "utf-8")
 
+    # Quiet, from scratch (-E), and with warnings as errors (-W). -c is the folder of conf.py, and -d that of the cache.
     options = ["-q", "-E", "-W", "--keep-going", "-c", WORKSPACE / "docs" / "site", "-d", source / ".doctrees"]
     command = [sys.executable, "-m", "sphinx", *map(str, (*options, source, html))]
     done = subprocess.run(command, check=False)  # noqa: S603  # no shell
@@ -52,7 +53,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 def sources(root: Path) -> dict[str, str]:
-    """Return the source files for all that the README leads to. Raises ``FileNotFoundError`` for a broken link."""
+    """Return the text of each file for the source folder, by name. Raises ``FileNotFoundError`` for a broken link."""
+    # Follow the links from the README, to find all pages, files and folders that belong to the site.
     texts: dict[Path, str] = {}
     pending = [root / "README.md"]
     while pending:
@@ -61,6 +63,7 @@ def sources(root: Path) -> dict[str, str]:
             texts[path] = _markdown(root, path)
             pending += _targets(path, texts[path]) if _has_links(path) else ()
 
+    # Adapt each page for Sphinx, which fails on one that is neither in the navigation nor marked as outside it.
     readme = root / "README.md"
     sections = navigation(readme, texts[readme])
     listed = {readme, *(page for pages in sections.values() for page in pages)}
@@ -69,6 +72,7 @@ def sources(root: Path) -> dict[str, str]:
         page = _with_graphs(_relinked(root, path, text)) if _has_links(path) else text
         files[_name(root, path)] = page if path in listed or path.suffix == ".svg" else _front_matter(path) + page
 
+    # Append the navigation to the first page.
     with_api = [caption for caption in sections if caption.startswith(_API_SECTION)][-1:]
     for caption, pages in sections.items():
         files["index.md"] += _toctree(root, caption, pages, with_api=caption in with_api)
@@ -80,7 +84,7 @@ def navigation(readme: Path, text: str) -> dict[str, dict[Path, str]]:
     # Each "###" heading below "## Documentation", with the text up to the next heading.
     parts = re.findall(r"^### (.*)\n((?s:.*?))(?=^#|\Z)", text.partition("## Documentation")[2], re.MULTILINE)
     groups = [group for part in parts for group in _groups(*part)]
-    # A link to a section is no entry of its own.
+    # The pattern skips links with a "#", because a section of a page gets no entry of its own.
     sections = {
         caption: {_target(readme, link): title for title, link in re.findall(r"\[([^]]*)\]\(([^)#]*)\)", links)}
         for caption, links in groups
@@ -92,6 +96,7 @@ def navigation(readme: Path, text: str) -> dict[str, dict[Path, str]]:
 
 def _groups(caption: str, text: str) -> list[tuple[str, str]]:
     """Return each row of a part's table under its label, or the whole part if it has no table."""
+    # A row is "| label | [title](link), … |".
     rows = re.findall(r"^\| (.*?) \| (\[.*) \|$", text, re.MULTILINE)
     return [(f"{caption} · {label}", links) for label, links in rows] or [(caption, text)]
 
@@ -130,6 +135,7 @@ def _markdown(root: Path, path: Path) -> str:
     text = path.read_text("utf-8")
     if path.suffix in {".md", ".svg"}:
         return text
+    # The fence has five backticks, so that the file may contain shorter fences.
     return f"{title}`````{_LANGUAGES.get(path.suffix, 'text')}\n{text.rstrip()}\n`````\n"
 
 
@@ -171,7 +177,10 @@ def _front_matter(path: Path) -> str:
 
 
 def _with_graphs(text: str) -> str:
-    """Draw Mermaid's state diagrams with Graphviz, which needs no script. A table beside each says the same."""
+    """Redraw Mermaid's state diagrams for Graphviz, so that the site needs no JavaScript for them.
+
+    Without Graphviz a diagram is left out, because a table beside each says the same.
+    """
 
     def replace(diagram: re.Match[str]) -> str:
         if not shutil.which("dot"):

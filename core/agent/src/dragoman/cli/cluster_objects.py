@@ -48,17 +48,20 @@ class ClusterObjects:
     node_configs: Sequence[JsonObject] = ()
     cluster_configs: Sequence[JsonObject] = ()
     reports: Sequence[JsonObject] = ()
+    """The NodeReports, in which the agents report their problems."""
     pods: Sequence[JsonObject] = ()
+    """The pods of the agents and the controller."""
     leases: Sequence[JsonObject] = ()
+    """The Leases of the controller's leader election."""
     down_nodes: Mapping[str, NodeState] | None = field(default_factory=dict)
     """By name. None if the caller may not list Nodes, which only makes the view less exact."""
     unreadable: list[str] = field(default_factory=list)
+    """The plural names of the kinds that the user may not list."""
+    read_at: dt.datetime = field(default_factory=lambda: dt.datetime.now(dt.UTC))
     """When the reports and leases were requested.
 
     Their age is measured from this time, because listing the other objects may take longer than they are valid.
     """
-    read_at: dt.datetime = field(default_factory=lambda: dt.datetime.now(dt.UTC))
-    """When reports and leases were requested. Listing the rest may take longer than they are valid."""
     has_server_time: bool = False
     """Whether ``read_at`` is by the API server's clock."""
     _usage: DeviceUsage | None = field(default=None, init=False)

@@ -48,6 +48,7 @@ class _PodWarnings:
 
     @hookimpl
     def claim_reconciled(self, uid: str) -> None:
+        """Start a check for each new pod of this claim that has all its devices, and drop those of stopped pods."""
         context = self._agent.current.engine.context
         for sandbox_id in self._seen.keys() - context.sandboxes.running.keys():
             if task := self._seen.pop(sandbox_id):

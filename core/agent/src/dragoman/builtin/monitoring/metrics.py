@@ -100,6 +100,7 @@ class AgentMetrics:
     def families(self, snapshot: Snapshot) -> Iterator[Metric]:
         """Yield all metrics. Blocks while traffic counters are read."""
         for recorded in self._registry.collect():
+            # The library adds a series with the creation time to each counter and histogram, which is not wanted.
             recorded.samples = [sample for sample in recorded.samples if not sample.name.endswith("_created")]
             yield recorded
 

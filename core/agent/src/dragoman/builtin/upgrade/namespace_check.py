@@ -1,5 +1,7 @@
 """Checks before a handover that both agents see the same network namespaces.
 
+The *handover* is the step of an upgrade in which a new agent takes the node's lock from the *active* one, which serves.
+
 A new agent outside the host's namespace, or without the pods' namespace mounts, would consider every device lost. Mount
 namespaces are not compared, because each container has its own.
 
@@ -48,11 +50,13 @@ class PodNamespace(msgspec.Struct, frozen=True):
 
 
 class NamespaceCheck(msgspec.Struct, frozen=True):
-    """The active agent's process id, the cookie of its network namespace, and the pods' namespaces."""
+    """The active agent's answer to the control method ``surroundings``."""
 
     pid: int
     network: str
+    """The cookie of its own network namespace."""
     living: tuple[PodNamespace, ...]
+    """The namespaces of the pods with devices, as far as they still exist."""
 
 
 def handlers(namespaces: Namespaces, attachments: Callable[[], Sequence[AttachmentRow]]) -> Mapping[str, Handler]:

@@ -1,6 +1,8 @@
 """Ends the old agent's standby when Kubernetes misses the moment to delete its pod.
 
-After a handover the old agent *stands by*: it stays ready, so that it can take the node back if the new one fails.
+During an upgrade, the old and the new agent's pods run side by side, and the *handover* passes the node to the new one.
+The agent that serves the node is *active*, and one that has handed it over is *passive*. After the handover the old
+agent *stands by*: it stays ready, so that it can take the node back if the new one fails.
 
 The DaemonSet controller has one timer for each DaemonSet, and keeps the earliest (``updatePod`` in Kubernetes'
 pkg/controller/daemon/daemon_controller.go). So if several new pods turn ready seconds apart, the controller notices
@@ -32,6 +34,7 @@ from dragoman_kit.timestamps import parse_time
 _GRACE: Final = 3.0
 """Seconds that Kubernetes gets to delete the old pod by itself. Its timer is set one second late."""
 _POLL: Final = 10.0
+"""Seconds between two looks at the pods."""
 
 
 class _Pod(Pod, frozen=True, kw_only=True):
@@ -75,6 +78,7 @@ class Standby:
         self._min_ready: int | None = None
         self._warn = LogOnce(logger.warning)
         self.role_changed = Wakeup()
+        """To be set when this agent's state in the handover changes."""
 
     async def run(self) -> None:
         """Follow the node's two pods after each handover, until cancelled."""
@@ -105,7 +109,8 @@ class Standby:
         if not old or old_agent_serves:
             return None  # there is one pod, or the old one serves
 
-        # The kubelet sets this time, so it is by this node's clock.
+        # A pod is available once it has been ready for ``minReadySeconds``. The kubelet sets the time at which it
+        # turned ready, so that time is by this node's clock.
         since = parse_time(condition(new.status.conditions, "Ready").last_transition_time)
         if state not in {State.ACTIVE, State.PASSIVE} or not new.ready or since is None:
             return _POLL

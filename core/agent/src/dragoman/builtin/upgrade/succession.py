@@ -31,11 +31,16 @@ T = TypeVar("T")
 _TIMEOUT = 20.0
 
 
+# The following classes are the parts of the old agent's answers that are read here.
+
+
 class _Nri(msgspec.Struct, frozen=True):
     connected: bool = True
 
 
 class _Outcome(msgspec.Struct, frozen=True, rename="camel"):
+    """The result of the old agent's last attempt to publish its devices, or to apply its settings."""
+
     error: str | None = None
     need_restart: tuple[str, ...] = ()
 
@@ -82,7 +87,7 @@ class Predecessor:
         return cls(await Connection.open(path))
 
     async def baseline(self) -> Baseline:
-        """Return how the old agent serves the node. One that is not active yet does not know."""
+        """Return how the old agent serves the node. Raises ``Unavailable`` if it is not active."""
         status = await self._ask("status", _Status, _Status())
         if status.state != "active":
             raise Unavailable(f"the other agent is {status.state}")
@@ -123,7 +128,10 @@ class Predecessor:
         return True
 
     async def _ask(self, method: str, answer: type[T], default: T) -> T:
-        """Return the default if the agent lacks the method or fails in it: a broken agent must be replaceable."""
+        """Call a method of the old agent, and return its answer.
+
+        Return the default if the agent lacks the method or fails in it, because a broken agent must be replaceable.
+        """
         try:
             return msgspec.convert(await self.connection.call(method, seconds=_TIMEOUT), answer)
         except RemoteError as error:
@@ -135,7 +143,10 @@ class Predecessor:
 
 
 def handlers(report: Callable[[Sequence[Problem]], None]) -> Mapping[str, Handler]:
-    """Return the old agent's method. ``report`` gets the new agent's problems, and none once that has disconnected."""
+    """Return the old agent's control method ``successor``.
+
+    ``report`` is called with the new agent's problems, and with an empty list once the new agent has disconnected.
+    """
     watches: dict[Peer, asyncio.Future[None]] = {}
 
     async def clear_when_lost(peer: Peer) -> None:

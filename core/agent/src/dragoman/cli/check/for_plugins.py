@@ -2,6 +2,9 @@
 
 Such a command may know which managers serve each request, which ``config check`` has to guess. The nodes may have
 other plugins than this machine, so only what every node would refuse is an error. The rest are warnings.
+
+An *entry* is one item of the list ``config`` of a class or claim. A request's *candidates* are the managers that could
+serve it. They are *open* if nothing names the manager, and ``missing`` if they are not installed on this machine.
 """
 
 from __future__ import annotations
@@ -32,7 +35,10 @@ def check(
     driver: str,
     managers: Mapping[str, Collection[str]],
 ) -> ParameterFindings:
-    """Check a claim's parameters with the installed plugins. This implements ``CheckParameters``."""
+    """Check a claim's parameters with the installed plugins. This implements ``CheckParameters``.
+
+    ``managers`` has the types of the managers that serve each request, by its name, as far as the caller knows them.
+    """
     plugins = _plugins()
     decoded_claim = decode(ResourceClaim, claim)
     decoded_classes = [decode(DeviceClass, body) for body in classes]
@@ -60,13 +66,14 @@ def _findings(
     errors, uncertain, warnings = list[Fault](), list[Fault](), list[Fault]()
     for fault, key in dict(requests.errors_by_key(resolved, entries, plugins, claim.metadata.namespace)).items():
         if isinstance(fault, ConfigWarning):
-            if not claim.status.devices:  # from then on, the node reports them
+            if not claim.status.devices:  # once a node has written the claim's status, it reports the warnings itself
                 warnings.append(fault)
         elif _is_certain(key, claim, resolved, plugins):
             errors.append(fault)
         else:
             uncertain.append(fault)
 
+    # If the merged parameters pass, also check each entry alone.
     if resolved and not errors and not uncertain:
         uncertain = [fault for entry in entries.values() for fault in entry_errors(entry, candidates, plugins)]
     warnings += [Fault(fault.path, f"{fault.message} (by the plugins installed here)") for fault in uncertain]
@@ -78,10 +85,11 @@ def _findings(
 def _is_certain(key: str, claim: ResourceClaim, resolved: Sequence[requests.Request], plugins: Plugins) -> bool:
     """Return whether a fault in this top-level parameter holds on any node."""
     if claim.status.allocation is None and any("/" in request.name for request in resolved):
-        return False  # only the chosen alternative counts
+        return False  # the claim has subrequests ("request/subrequest"), and the scheduler may choose one without fault
     if key == link_plugins.KEY:
         return not _link_plugins_only_on_nodes(resolved, plugins)
     if any(request.candidates.is_open for request in resolved):
+        # The manager may be one that only the nodes have, so only the parameters common to all managers are certain.
         return not key or key in ANY_DEVICE.keys
     return key not in policy.KEYS  # a class's policy may name the parameters of managers that only the nodes have
 
@@ -123,6 +131,8 @@ def _requests(
     copies = [config for config in allocation.devices.config or () if config.source == "FromClass"]
     copied = _of_class([ClaimConfig(requests=config.requests, opaque=config.opaque) for config in copies], driver)
     chosen = {result.request for result in allocation.devices.results or () if result.driver == driver}
+    # Each chosen request is resolved with a class of its own, which has the copied entries for that request. The added
+    # selector makes ``resolve`` count the request as the driver's, as the allocation shows it to be.
     driver_selector = decode(DeviceSelector, {"cel": {"expression": f'device.driver == "{driver}"'}})
     for _, name, part in requests.parts(claim.spec.devices):
         if name in chosen:

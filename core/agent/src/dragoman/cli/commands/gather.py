@@ -78,6 +78,7 @@ def _node_parts(options: Options) -> _Parts:
         loaded = options.source.load()
         return redact_settings(loaded.effective(), descriptors.installed(blocked=loaded.settings.blocked_plugins))
 
+    # These are methods of the agent's control socket, which ``ask`` calls.
     methods = ("overview", "status", "plugins", "devices", "allocations", "verify")
     return {
         **{f"{method}.json": partial(ask, options, method) for method in methods},
@@ -100,6 +101,7 @@ def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
 
     # The reader keeps its lists compressed and decodes them on each access. Copy them, or the redaction would be lost.
     objects.node_configs, objects.cluster_configs = list(objects.node_configs), list(objects.cluster_configs)
+    # The settings are in the ``spec`` of a NodeConfig, and in ``spec.spec`` of a ClusterConfig.
     for holder in (*objects.node_configs, *(config.get("spec") or {} for config in objects.cluster_configs)):
         holder["spec"] = redact_settings(holder.get("spec") or {}, installed)
 
@@ -164,7 +166,7 @@ def _trimmed(objects: Iterable[JsonObject], *keys: str) -> Iterator[JsonObject]:
 
 
 def _own_parameters(value: Any, driver: str) -> Any:
-    """Drop what a claim holds for other drivers."""
+    """Return a copy without other drivers' parameters and status data, at any depth."""
     if isinstance(value, list):
         return [_own_parameters(item, driver) for item in value]
     if not isinstance(value, dict):
@@ -183,6 +185,7 @@ def _archive(folder: str, parts: _Parts) -> bytes:
     errors: dict[str, str] = {}
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w:gz") as archive:
+        # ``errors.json`` is collected last, when ``errors`` has the failures of all other parts.
         for name, collect in {**parts, "versions.json": _versions, "errors.json": errors.copy}.items():
             try:
                 compressed, size = _compress(name, _redacted_text(collect()))
@@ -199,6 +202,7 @@ def _archive(folder: str, parts: _Parts) -> bytes:
 
 
 def _redacted_text(content: object) -> Iterator[str]:
+    """Yield a part's redacted text in pieces: a string as it is, an iterator as a JSON array, the rest as JSON."""
     if isinstance(content, str):
         yield redact(content)
     elif isinstance(content, Iterator):

@@ -45,6 +45,7 @@ _OPTIONAL_TIMEOUT = 3.0
 
 def _node_name(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> str | None:
     name = None if value is None else value.removeprefix("node/")
+    # ``rules.dns_subdomain`` returns what is wrong with a name, or None.
     if name is not None and (error := rules.dns_subdomain(name)):
         raise click.BadParameter(error)
     return name
@@ -83,9 +84,10 @@ def status(options: Options, /, node: str | None, watch: bool, output: str, **wh
 
 
 def _of_agent(plugins: StatusPlugins, scope: Scope) -> Overview:
-    """Return this node's overview, with the networks of its fragments if the API server answers.
+    """Return this node's overview, with its networks if it has devices from ConfigFragments.
 
-    Only the API server knows those networks. If it cannot be reached, the overview is still shown, with a note.
+    A *network* is what a plugin has generated such fragments from, such as a Multus definition. Only the API server
+    knows the networks. If it cannot be reached, the overview is still shown, with a note.
     """
     overview = ask_for(NodeOverview, scope.options, "overview")
     if all(pool.name != FRAGMENTS_POOL for pool in overview.pools):
@@ -125,7 +127,7 @@ def _watch(read: Callable[[], Overview], interval: float, output: str) -> None:
             _print(overview, output)
             shown = overview
 
-        # Listing a large cluster is expensive: spend at most a fifth of the time on it.
+        # Listing a large cluster is expensive. Pause four times as long as it took, but for a minute at most.
         time.sleep(max(interval, min(60, 4 * (time.monotonic() - started))))
 
 

@@ -41,6 +41,7 @@ def compare(before: Merged, after: Merged) -> Group:
         overridden=list(_overridden(before, after)), problems=list(map(redact_text, _problems(before, after)))
     )
     waiting = set(map(json_key, after.loaded.settings.need_restart(before.loaded.settings)))
+    # What to show as the layer of an entry or pool that a fragment adds afterwards, or that only did so before.
     of_fragments = _fragment_origins(after)
     deleted = {key: f"without {title}" for key, title in _fragment_origins(before).items()}
 
@@ -70,6 +71,7 @@ def _values(node: Merged) -> JsonObject:
 
 
 def _differences(before: Any, after: Any, path: Path = ()) -> Iterator[_Difference]:
+    """Yield the smallest parts that differ: the keys of mappings, and the items of the lists of pools and entries."""
     if before == after:
         return
 
@@ -106,6 +108,7 @@ def _overridden(before: Merged, after: Merged) -> Iterator[Overridden]:
     in_files = _differences(merged(Stack(before.files.layers)), merged(Stack(after.files.layers)))
     in_config = _differences(object_at(before.node_config, "spec"), object_at(after.node_config, "spec"))
     effective = {difference.path for difference in _differences(before.loaded.raw, after.loaded.raw)}
+    # An edit is hidden if the merged value does not change, and comes from a layer above the edited one.
     # ``LAYER_PREFIX`` begins the names of the environment's layers.
     for edits, higher in ((in_files, (NODE_CONFIG, LAYER_PREFIX)), (in_config, (LAYER_PREFIX,))):
         for path in sorted({edit.path for edit in edits} - effective):

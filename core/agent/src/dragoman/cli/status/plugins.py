@@ -1,6 +1,7 @@
 """Adds to the overview of ``dragoman status`` what the plugins know: networks, problems and notes.
 
-A plugin registers a *status explainer*: a function that reads the cluster's objects and yields such records.
+A plugin registers a *status explainer*: a function that reads the cluster's objects and yields such records. A
+``NetworkSummary`` describes a network, such as a Multus definition, with its devices. A ``Cause`` becomes a note.
 """
 
 from __future__ import annotations
@@ -66,9 +67,12 @@ class StatusPlugins:
     def _extended(
         self, overview: Overview, reader: CompactReader, usage: DeviceUsage, request: ExplainStatus
     ) -> Overview:
+        """Run the explainers, and return the overview with their records added."""
+        # What the overview has already. A plugin's problem with the same reason is dropped, and the kinds that the user
+        # was refused so far are not mentioned again.
         reported, denied = {problem.reason for problem in overview.problems}, set(reader.denied)
         networks, problems, notes = [], list(overview.problems), list(overview.notes)
-        waiting: set[str] = set()
+        waiting: set[str] = set()  # the UIDs of the pods that wait for a node that is down
         for record in self._records(request):
             if isinstance(record, Problem) and record.reason == NODE_DOWN:
                 waiting.update(record.pod_uids)
