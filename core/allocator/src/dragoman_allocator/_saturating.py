@@ -5,6 +5,9 @@ wrapping, precision is bounded, and no printed text loses its exponent.
 
 An amount is a mantissa times a power of ten. Kubernetes holds it either *narrow*, with a mantissa of 64 bits, or
 *wide*, as a decimal of any size (see ``amounts``).
+
+To *saturate* is to stay at the largest or smallest 64-bit integer. ``Value()`` is Go's name for ``Quantity.units``.
+The *format* (``style``) is how an amount is printed: ``1Ki``, ``1k`` or ``1e3``.
 """
 
 from __future__ import annotations
@@ -61,6 +64,7 @@ class SaturatingQuantity(Quantity):
         if digits < 0:
             value = amounts.away_from_zero(self._mantissa, -digits)[0]
         else:
+            # A shift by 19 digits is beyond 64 bits already, so a larger one need not be computed.
             value = self._mantissa * 10 ** min(digits, _NARROW_DIGITS)
         return max(amounts.SMALLEST, min(value, amounts.LARGEST))
 
@@ -74,9 +78,11 @@ class SaturatingQuantity(Quantity):
             if narrow is not None:
                 return SaturatingQuantity(*narrow, style)
 
+        # If one operand is zero, the result is the other.
         if not (mantissa and self._mantissa):
             return SaturatingQuantity(*((mantissa, exponent) if mantissa else self.decimal), style, wide=True)
 
+        # Add at the smaller exponent, but at most ``_DIGITS`` below the larger one. Finer digits are rounded.
         common_exponent = max(min(self._exponent, exponent), max(self._exponent, exponent) - _DIGITS)
         total = _at(self._mantissa, self._exponent, common_exponent) + _at(mantissa, exponent, common_exponent)
         return SaturatingQuantity(amounts.bounded(total), common_exponent, style, wide=True)
@@ -124,9 +130,11 @@ def parse_text(text: str) -> Quantity:
         if narrow is not None:
             return SaturatingQuantity(*narrow.decimal, style, text=narrow.text)
     else:
+        # A written exponent matters only if the amount is not zero.
         exponent = _exponent(text, suffix if style == EXPONENT and int(digits) else "", power, len(fraction))
         mantissa = int(sign + digits)
         if len(digits) <= _NARROW_DIGITS and exponent >= _NANO and amounts.fits64(mantissa):
+            # As in Go, the text is kept for printing if a rough test finds it to be in canonical form.
             looks_canonical = (
                 len(digits) < _NARROW_DIGITS and exponent % 3 == 0 and digits[-3:] != "000" and digits[0] != "0"
             )

@@ -66,6 +66,7 @@ class Taints:
     ) -> None:
         # Before 1.38, a toleration without an effect lets a pod be scheduled but does not prevent its eviction.
         self.tolerating = (NO_EXECUTE, "") if features is not None and features.since("1.38") else (NO_EXECUTE,)
+        """The effects that a toleration may have in order to delay or prevent an eviction."""
         self._rules = [rule for rule in rules if rule.spec.taint.effect == NO_EXECUTE and rule.spec.device_selector]
         self._devices: dict[tuple[str, str, str], list[DeviceTaint]] = {}
         for resource_slice in _newest(slices):
@@ -142,7 +143,8 @@ def _eviction(pod: Pod, claims: Claims, taints: Taints) -> Eviction | None:
 def _when(taint: DeviceTaint, tolerations: Iterable[DeviceToleration], effects: Sequence[str]) -> datetime:
     """Return when a taint evicts, or ``_NEVER`` if it is tolerated indefinitely.
 
-    Only tolerations with one of ``effects`` count, and the shortest wins.
+    Only tolerations with one of ``effects`` count. One without a time limit wins, and otherwise the shortest does.
+    Return ``_AT_ONCE`` if the taint does not say when it was added.
     """
     seconds = None
     for toleration in tolerations:

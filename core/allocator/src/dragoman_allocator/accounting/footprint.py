@@ -2,6 +2,10 @@
 
 The claims' amounts are read from the pod's status, where ``charges.charged`` puts them. A *sidecar* is an init
 container that keeps running, so it counts together with the ordinary containers (KEP-753).
+
+A claim adds a *mapping*, the cpu or memory that its devices stand for, and an *overhead* per pod and per container.
+That is separate from the pod's own ``spec.overhead``. ``Amounts`` are quantities by resource name. The functions of
+``lists`` change their first argument in place: ``add`` and ``charge`` add to it, and ``raise_to`` takes the maximum.
 """
 
 from __future__ import annotations
@@ -53,6 +57,7 @@ def container_requests(pod: Pod, *, claims: bool) -> Amounts:
     """Return what all containers request together, plus what the claims need if ``claims``."""
     requests = together(pod, lambda resources: resources.requests)
     if claims:
+        # A pod's status has only one of the two forms: that of releases before 1.38, or that of 1.38.
         _charge_claims(requests, pod)
         lists.add(requests, _parsed(_extra(pod, "").requests))
     return requests
@@ -89,7 +94,10 @@ def _drop_unlimited(limits: Amounts, pod: Pod, *, claims: bool) -> None:
 
 
 def container_claims(pod: Pod, container: str) -> Amounts:
-    """Return what one container gets through the claims it names: the pod's part and its own part of each."""
+    """Return what one container gets through the claims that it names.
+
+    That is each claim's mappings, its overhead per pod, and its overhead per container once.
+    """
     total = _parsed(_extra(pod, container).limits)
     for status in _statuses(pod):
         if container not in (status.containers or ()):

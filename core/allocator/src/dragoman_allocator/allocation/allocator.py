@@ -67,7 +67,11 @@ class Allocator:
         *,
         share_ids: ShareIds = new_share_id,
     ) -> None:
-        """The objects must have the API server's defaults. Raises ``InvalidInput`` for a claim's invalid quantity."""
+        """Index the cluster's objects, which must have the API server's defaults filled in.
+
+        ``share_ids`` generates the IDs of new shares of devices. Raises ``InvalidInput`` for a claim's invalid
+        quantity.
+        """
         features = features or Features()
         self._rules = Rules.of(features)
         self._share_ids = share_ids
@@ -147,6 +151,7 @@ class Allocator:
         return Outcome(results, search.steps)
 
     def _view(self, node: Node) -> NodeView:
+        """Return the node's pools and devices, cached by its name and labels, on which node selectors depend."""
         key = (node.metadata.name, frozenset((node.metadata.labels or {}).items()))
         view = self._views.get(key)
         if view is None:

@@ -29,7 +29,11 @@ class AttributeTable:
     """A cache of one published attribute's value on each device."""
 
     def __init__(self, name: str, *, lists: bool, strict: bool = False) -> None:
-        """``lists``: DRAListTypeAttributes is on, so every value is a set. ``strict``: the rules of 1.38 apply."""
+        """Start an empty cache for the attribute ``name``.
+
+        With ``lists``, the feature DRAListTypeAttributes is on, so every value is a set. With ``strict``, as in
+        Kubernetes 1.38, a value that cannot be compared is an error instead of ``UNKNOWN``.
+        """
         self._strict = strict
         self._name = name
         self._domain, self._slash, self._bare = name.partition("/")
@@ -108,6 +112,7 @@ def comparable(attribute: Attribute, *, lists: bool) -> Value:
 
 def _checked(attribute: Attribute, name: str, device: DeviceRecord, *, lists: bool) -> Value:
     """Return the form that 1.38 compares, in which versions have no build metadata. Raises ``AllocationFailed``."""
+    # Take a single value if there is one, trying the types in a different order than ``_as_scalar``. Else take a list.
     members = ("int", attribute.int_), ("bool", attribute.bool_), ("string", attribute.string)
     scalar = next(((kind, member) for kind, member in members if member is not None), _as_scalar(attribute))
     value: Value = _as_set(attribute) if lists and scalar == UNKNOWN else scalar
@@ -115,6 +120,7 @@ def _checked(attribute: Attribute, name: str, device: DeviceRecord, *, lists: bo
     if value != UNKNOWN:
         kind, content = value
         elements = content if isinstance(content, frozenset) else frozenset((content,))
+        # An invalid version falls through to the error below.
         with suppress(InvalidInput):
             if kind == "version":
                 elements = frozenset(semver.parse(str(version)).text.partition("+")[0] for version in elements)

@@ -3,6 +3,9 @@
 ``consumed`` fills in the default, or rounds the amount up to the next valid value or step. ``violates`` then checks
 the result against the policy. The arithmetic follows Go's, including its limits of 64 bits.
 
+A *capacity* is an amount, such as bandwidth, of which each claim on a shared device consumes a part. Its policy has a
+default, and either a list of valid values or a range with a step.
+
 ``rules.fixed`` means the rules of Kubernetes 1.37 or later, which report an overflow instead of wrapping around.
 """
 
@@ -35,6 +38,7 @@ def consumed(requested: RawQuantity | None, capacity: Capacity, rules: Rules) ->
     """Return the amount that a request takes of a capacity. Raises ``CapacityFault`` or ``InvalidInput``."""
     policy = capacity.request_policy
     if requested is None:
+        # Without an amount, the request takes the policy's default, or else the whole capacity.
         return _written(capacity.value if policy is None or policy.default is None else policy.default, rules)
     if rules.since_1_38:
         amount = rules.parse(requested)
@@ -45,6 +49,7 @@ def consumed(requested: RawQuantity | None, capacity: Capacity, rules: Rules) ->
 
     if policy.valid_range is not None and policy.valid_range.min is not None:
         return _rounded(requested, policy.valid_range, policy.valid_range.min, rules)
+    # Take the first valid value that is large enough. If there is none, keep the amount, for ``violates`` to reject.
     least = rules.parse(requested)
     large_enough = (raw for raw in policy.valid_values or () if least <= rules.parse(raw))
     return _written(next(large_enough, requested), rules)
@@ -78,6 +83,7 @@ def _rounded(raw: RawQuantity, bounds: RequestPolicyRange, raw_min: RawQuantity,
 
 
 def _rounded_units(requested: Quantity, least: Quantity, step: Quantity, rules: Rules) -> Quantity:
+    """Round up to the next step in whole units. Before 1.37, the result is always printed in binary format."""
     if requested > Quantity.of_int(_LARGEST) and rules.fixed:
         raise CapacityFault(f"{_NOT_REPRESENTABLE}: request {requested.text} exceeds MaxInt64")
     amount = _next_step(requested.units, least.units, step.units)
@@ -112,6 +118,7 @@ def _next_step(requested: int, least: int, step: int) -> int:
 
 
 def _out_of_range(amount: Quantity, bounds: RequestPolicyRange, rules: Rules) -> bool:
+    """Return whether the amount is above the maximum, or between two steps. ``consumed`` has applied the minimum."""
     if bounds.max is not None and amount > rules.parse(bounds.max):
         return True
     if bounds.step is None:

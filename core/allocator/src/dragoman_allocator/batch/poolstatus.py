@@ -1,4 +1,7 @@
-"""Answer batch lines of kind ``poolstatus``: the status of a ResourcePoolStatusRequest, or why it gets none yet."""
+"""Answer batch lines of kind ``poolstatus``: the status of a ResourcePoolStatusRequest, or why it gets none yet.
+
+A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +46,7 @@ class World:
     def status(self) -> PoolStatusRequestStatus:
         """Return the request's status, unchanged if it is final. Raises ``PoolIncomplete`` and ``InvalidInput``."""
         status = self.request.status
+        # A status that exists is final. The exception is that of Kubernetes 1.38 while it waits for incomplete pools.
         if status is not None and not (self.features.since("1.38") and waiting_since(status) is not None):
             return status
         return pool_status(self.slices, self.claims, self.rules, self.request, self.features, NOW)

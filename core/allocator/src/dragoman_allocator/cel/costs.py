@@ -62,6 +62,7 @@ def size(value: Value) -> int:
 
 
 def _part(length: int, factor: float) -> int:
+    """Return ``length`` times ``factor``, rounded up."""
     return ceil(length * factor)
 
 
@@ -92,6 +93,7 @@ def _shorter(args: tuple[Value, ...], _: Value) -> int:
 
 
 def _regex(args: tuple[Value, ...], _: Value) -> int:
+    """Return the cost of reading the text, times a quarter of the pattern's length."""
     return _part(1 + size(args[0]), 0.1) * _part(size(args[1]), 0.25)
 
 
@@ -126,6 +128,7 @@ def _compared(position: int) -> Price:
 
 
 def _new_list(_: tuple[Value, ...], result: Value) -> int:
+    """Return the cost of a call that builds a list: its elements, the list itself, and 1 for the call."""
     return size(result) + NEW_LIST + 1
 
 
@@ -170,6 +173,7 @@ BY_FUNCTION: Final[dict[str, Price]] = {
     "join": lambda _, result: _part(size(result), 0.2),
     "containsIP": _contains_ip,
     "containsCIDR": _contains_cidr,
+    # As for a regular expression. The first argument is a named format, whose ``size`` stands for a pattern's length.
     "validate": lambda args, _: _part(1 + size(args[1]), 0.1) * _part(getattr(args[0], "size", 1), 0.25),
 }
 
@@ -194,6 +198,9 @@ _BY_STANDARD_OVERLOAD: Final[dict[str, Price]] = {
 
 
 def price_of(function: str, overload: str | None) -> Price | None:
-    """Return the cost of a call; None where it always costs 1. The overload is None if the checker found several."""
+    """Return the price of a call, or None if the call always costs 1.
+
+    ``overload`` is the ID of the signature that the type checker chose, or None if it found several that may fit.
+    """
     by_overload = BY_OVERLOAD.get(overload or "")
     return by_overload or BY_FUNCTION.get(function) or _BY_STANDARD_OVERLOAD.get(overload or "")

@@ -2,6 +2,10 @@
 
 A loop keeps its variables and its accumulator, the result so far, in numbered *slots* of the ``Frame``, the state of
 one evaluation. ``frame.check()`` aborts the evaluation if its cost so far is above the limit.
+
+Each closure takes the frame and returns a value. ``over`` yields the list or map to loop over, ``condition`` says
+whether to go on, ``step`` yields the next accumulator, and ``result`` the value of the whole loop. The accumulator's
+slot holds ``MISSING`` until it is first read.
 """
 
 from __future__ import annotations
@@ -116,6 +120,7 @@ def loop_over_entries(
         entries = over(frame)
         frame.slots[accumulated] = MISSING
         frame.check()
+        # The loop assigns directly to the two slots.
         for frame.slots[key], frame.slots[value] in _entries(entries):
             if not _advance(frame, accumulated, condition, step):
                 break

@@ -4,6 +4,9 @@ A macro looks like a call, but is replaced by other nodes before types are check
 updates an accumulator. The expansions are those of cel-go. The argument ``at`` is the call's offset in the text, and
 ``target`` is the value before the dot. Operators are calls with names such as ``_&&_``. Names that begin with ``@`` are
 internal, because an expression cannot spell them.
+
+For example, ``items.all(x, x > 0)`` becomes a loop whose accumulator ``@result`` starts as true (``init``). As long as
+it is not false (``condition``), each element replaces it with ``@result && x > 0`` (``step``).
 """
 
 from __future__ import annotations
@@ -66,6 +69,7 @@ def _accumulated(at: int) -> Ident:
 def _loop(
     target: Node, names: tuple[str, str | None], init: Node, condition: Node, step: Node, result: Node | None = None
 ) -> Fold:
+    """Return a loop over ``target`` with one or two variables, ``names``. Its default result is the accumulator."""
     at = target.at
     first, second = names
     return Fold(target, first, second, ACCUMULATOR, init, condition, step, result or _accumulated(at), at=at)
@@ -117,6 +121,7 @@ def _append(element: Node, at: int) -> Node:
 
 
 def _map(target: Node, args: Sequence[Node], at: int) -> Node:
+    """Expand ``map(x, value)`` or ``map(x, filter, value)``."""
     name = _variable(args[0], "argument is not an identifier")
     filtered = args[1] if len(args) == 3 else None
     return _collect(target, (name, None), ListNode([], at=at), _append(args[-1], at), filtered, at)
@@ -161,6 +166,7 @@ def _bind(target: Node, args: Sequence[Node], at: int) -> Node | None:
 
 
 def _optional_map(target: Node, args: Sequence[Node], at: int) -> Node:
+    """Expand ``optional.optMap(x, body)``: the body's value as an optional, or none if the optional is empty."""
     mapped = Call("optional.of", [_optional_body("optMap", target, args, at)], at=at)
     return _if_present(target, mapped, at)
 
@@ -180,6 +186,7 @@ def _if_present(target: Node, mapped: Node, at: int) -> Node:
 
 
 def _sort_by(target: Node, args: Sequence[Node], at: int) -> Node:
+    """Expand ``list.sortBy(x, key)``: bind the list to a name, so that it is evaluated once, and sort by its keys."""
     if not isinstance(target, ListNode | Select | Ident | Fold | Call):
         message = "sortBy can only be applied to a list, identifier, comprehension, call or select expression"
         raise MacroError(target.at, message)
@@ -207,3 +214,4 @@ _MACROS: Final[dict[tuple[str, int], _Macro]] = {
     ("optFlatMap", 2): _optional_flat_map,
     ("sortBy", 2): _sort_by,
 }
+"""The macros that are written as methods, by name and number of arguments."""

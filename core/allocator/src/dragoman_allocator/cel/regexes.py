@@ -67,7 +67,7 @@ def _translate(token: re.Match[str]) -> str:
 
 def _as_re2(match: re.Match[str], *, in_brackets: bool) -> str:
     """Translate one escape from Go to RE2: normalise the names of character classes, and reject single bytes."""
-    if match["other"] == "C":
+    if match["other"] == "C":  # in RE2 this matches a single byte; Go has no such escape
         raise InvalidPattern("error parsing regexp: invalid escape sequence: `\\C`")
     written = match["letter"] or match["name"]
     if written is None:
@@ -76,6 +76,7 @@ def _as_re2(match: re.Match[str], *, in_brackets: bool) -> str:
     name = re.sub("[ _-]", "", written).lower()
     if name in _COMPOSED:
         members, complement = _COMPOSED[name]
+        # ``\P`` and ``^`` each negate the class.
         negated = complement ^ (match["sign"] == "P") ^ bool(match["negated"])
         if negated and in_brackets:
             raise UnsupportedPattern(f"{match[0]} inside brackets is not supported by this library")
@@ -163,7 +164,7 @@ def find(text: str, pattern: str) -> str:
 def find_all(text: str, pattern: str, limit: int = -1) -> list[str]:
     """Return all matches, or the first ``limit``; an empty match right after another match does not count."""
     texts: list[str] = []
-    end = -1
+    end = -1  # of the previous match
     for match in _compiled_for_find(pattern).finditer(text):
         if len(texts) == limit:
             break

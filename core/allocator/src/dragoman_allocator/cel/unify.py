@@ -14,7 +14,9 @@ from collections.abc import Sequence
 from dragoman_allocator.cel.types import DYN, Kind, Type, param
 
 _COMPOUND = (Kind.OPAQUE, Kind.LIST, Kind.MAP)
+"""The kinds of type that contain other types, as ``list<int>`` does. Those are in ``params``."""
 _NULLABLE = (Kind.OPAQUE, Kind.STRUCT, Kind.ANY, Kind.DURATION, Kind.TIMESTAMP)
+"""The kinds of type for which cel-go accepts null."""
 
 
 class Unifier:
@@ -25,6 +27,7 @@ class Unifier:
     def __init__(self) -> None:
         self._bound: dict[str, Type] = {}
         self._journal: list[tuple[str, Type | None]] = []
+        """Each change of a binding: the parameter's name, and what it was bound to before."""
         self._variables = 0
 
     def variable(self) -> Type:
@@ -84,6 +87,8 @@ class Unifier:
         return len(first) == len(second) and all(map(self._fits, first, second))
 
     def _fits(self, a: Type, b: Type) -> bool:
+        """Return whether two types fit, binding parameters as needed. The caller rolls back after a failure."""
+        # Try to bind ``b`` first. If it is bound to a type that does not fit, that decides. Otherwise try ``a``.
         if b.kind is Kind.PARAM:
             valid, was_bound = self._substitutes(a, b)
             if valid or was_bound:
@@ -124,7 +129,7 @@ class Unifier:
         return False, True
 
     def _absent(self, variable: Type, within: Type) -> bool:
-        """Return whether the variable does not occur in the type."""
+        """Return whether the variable does not occur in the type. Binding ``A`` to ``list<A>`` would be circular."""
         if variable == within:
             return False
         if within.kind is Kind.PARAM:
@@ -139,6 +144,7 @@ def most_general(a: Type, b: Type) -> Type:
 
 
 def _open(t: Type) -> bool:
+    """Return whether the type fits every other: it is dynamic, or stands for an error."""
     return t.dynamic or t.kind is Kind.ERROR
 
 
