@@ -66,6 +66,8 @@ def read_devices(claim: JsonObject, driver: str) -> tuple[Device, ...] | None:
     for device in reported:
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
             data = device.status
+            # Take a device that is attached to a pod, or that has no ``target`` to attach. Skip one whose
+            # target the agent has cut from a status that was too large.
             if (device.pod_uid or data.target is None) and "target" not in data.truncated:
                 devices.append(_device(device, data, reported))
     return tuple(devices) or None
@@ -112,6 +114,8 @@ def _accepts_routers(sysctls: JsonObject) -> bool | None:
 
 def _not_loaded(reported: ReportedDevice, *, filtered: bool) -> str:
     """Return the text for ``Device.not_loaded``, from the failed repair that the agent reports."""
+    # ``drift`` is the agent's message about the failed repair. ``plugins`` is None if the agent is too old to name the
+    # link plugins that it concerns.
     cause, plugins = " ".join(reported.drift.split()), reported.status.unrepaired_link_plugins
     if PLUGIN_TYPE in (plugins or ()):
         return f"is open, or keeps earlier rules, because its rules could not be loaded: {cause}"

@@ -3,6 +3,9 @@
 A policy's rule lists several peers and ports. A grant is one combination of them, and allows a connection that meets
 all of its conditions. The node compiles grants to nftables rules, and ``dragoman policy check`` evaluates the same
 grants directly.
+
+A *query* selects a rule's peers by labels. A link is *isolated* in a direction if a policy selects it for that
+direction; only what a grant allows may then pass. The *far end* is the other party of the link's connection.
 """
 
 from __future__ import annotations
@@ -85,6 +88,7 @@ def queries_of(policy: Policy) -> dict[str, PodQuery]:
 
 def _grants(policy: Policy, direction: Direction, rule: Rule, pod: PodInfo) -> Iterator[Grant]:
     """Yield the grants of one rule for the selected ``pod``."""
+    # On ingress the selected pod is the destination, so port names are its own. ``_named_egress`` handles egress.
     ports = _ports(rule.ports, pod if direction is Direction.INGRESS else None)
     for grant in peer_grants(policy, rule):
         if not rule.ports:

@@ -98,6 +98,7 @@ def _claim_references(spec: JsonObject, status: JsonObject) -> list[JsonObject]:
 
 
 def _links_from_multus(metadata: JsonObject, namespace: str, references: list[JsonObject]) -> tuple[MultusLink, ...]:
+    """Return the links that Multus itself has given a pod. A converted pod's links come from its claim instead."""
     annotations = metadata.get("annotations") or {}
     is_converted = any(reference.get("name") == _CONVERTED for reference in references)
     if is_converted or _NETWORKS not in annotations:
@@ -147,6 +148,7 @@ def _parse_network_status(text: str, namespace: str) -> Iterator[MultusLink]:
 
     for entry in entries if isinstance(entries, list) else ():
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
+            # The entry marked "default" is the cluster network. A name without a namespace is in the pod's own.
             if not entry.get("default"):
                 name = entry["name"] if entry["name"].count("/") else f"{namespace}/{entry['name']}"
                 yield MultusLink(name, str(entry.get("interface", "")), tuple(map(canonical, entry.get("ips") or ())))

@@ -1,4 +1,8 @@
-"""Runs a CNI IPAM plugin and reads its result (CNI specification 0.3.0 to 1.1.0)."""
+"""Runs a CNI IPAM plugin and reads its result (CNI specification 0.3.0 to 1.1.0).
+
+Such a plugin is a program. Its command ADD assigns addresses, and DEL releases them. It gets its arguments in the
+environment and its configuration as JSON on stdin, and prints its result as JSON.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +28,7 @@ NO_NETNS = os.devnull
 _LONGEST_MESSAGE = 500
 _POLL_SECONDS = 0.1
 _SCOPES = {0: "global", 253: "link", 254: "host"}
+"""The names of the kernel's route scopes, which a CNI result gives as numbers."""
 _ON_LINK_SECONDS = 300.0
 """The least timeout for an ADD on a link in a pod.
 
@@ -142,7 +147,8 @@ def _route(entry: JsonObject, gateways: Sequence[str]) -> Route:
         raise ValueError(f"the route to {destination} has scope {entry['scope']!r}, which is not 0, 253 or 254")
     scope = _SCOPES.get(entry.get("scope", -1))
 
-    # The kernel refuses a gateway for a destination that is on the link.
+    # A route without a gateway takes that of an address of its family. But not if its scope says that the destination
+    # is on the link, because the kernel would then refuse a gateway.
     implied = [text for text in gateways if (":" in text) == (destination.version == 6) and scope in (None, "global")]
     metric, table, mtu, advmss = (int(entry.get(key) or 0) or None for key in ("priority", "table", "mtu", "advmss"))
     gateway = _gateway(entry.get("gw") or next(iter(implied), None))

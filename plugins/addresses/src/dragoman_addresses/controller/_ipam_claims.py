@@ -2,6 +2,9 @@
 
 An IPAMClaim is the Multus object with which a virtual machine keeps its addresses. Dragoman stores those in an
 AddressReservation. An IPAMClaim without one is left alone: it may belong to another provider, such as OVN-Kubernetes.
+
+A reservation is named after its IPAMClaim's UID. After a restore from a backup the IPAMClaim has a new UID, so a node
+copies the *restored* reservation to the new name. That copy is its *successor*.
 """
 
 from __future__ import annotations

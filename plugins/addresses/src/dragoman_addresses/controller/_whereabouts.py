@@ -20,9 +20,11 @@ from dragoman_hookspecs import Cluster, Context
 from dragoman_kit.controllers import Informer, WorkQueue
 
 _KEY = "the stable addresses in the IPPools of whereabouts"
+"""The only key of the work queue, whose every pass covers all stable addresses."""
 _RECHECK_SECONDS = 30.0
 _FIRST_LIST_SECONDS = 2.0
 _ABSENT_SECONDS = 60.0
+"""The time between two attempts to watch IPPools while the API server refuses that, as it does without whereabouts."""
 
 
 class IpPoolCache:
@@ -70,6 +72,7 @@ class IpPoolCache:
         self._changed(address for address in {*before, *after} if before.get(address) != after.get(address))
 
     def _refused(self) -> None:
+        """Have all cached entries recounted, because ``of`` returns no IPPools while the watch is refused."""
         for key, ip_pool in self._informer.snapshot().items():
             self._uncounted.add(key)
             self._changed(ip_pool.entries)
@@ -82,7 +85,8 @@ class KeptEntries:
         self._cluster = cluster
         self._context = context
         self._watches = watches
-        # Exclude no IPPool from the reads: nodes add these entries, so one can appear in any IPPool.
+        # ``KEPT`` takes the place of a node's name in these entries. Exclude no IPPool from the reads: nodes add these
+        # entries, so one can appear in any IPPool.
         reader = IpPoolReader(cluster, container_id(context.driver_name, KEPT), max_excluded=0)
         self._entries = Whereabouts(cluster, KEPT, context.driver_name, time.monotonic, reader, self._update_soon)
         self._queue: WorkQueue[str] = WorkQueue(self._update, context.logger)
@@ -102,6 +106,7 @@ class KeptEntries:
         self._queue.add(_KEY, after=BATCH_SECONDS)
 
     def _update(self, _key: str) -> None:
+        """Add the entries that stable addresses lack, and remove those of addresses that no reservation has."""
         watches = self._watches
         if not watches.reservations.synced:
             return

@@ -44,9 +44,13 @@ class Occupancy:
     used: IpSet
     blocks: IpSet
     kept: IpSet
+    """The stable addresses, which reservations keep for pods that may be recreated."""
 
     def counts(self, pool: Pool, reserved: IpSet, foreign: Sequence[range] = ()) -> dict[int, Counts]:
-        """Count by IP family. Another program has assigned ``foreign``, which a block can still cover."""
+        """Count by IP family. ``foreign`` are the addresses that another program has assigned.
+
+        Those are not free, but they count as unclaimed unless a block covers them.
+        """
         counts = {}
         for family, usable in pool.usable.items():
             used, skipped = usable & self.used, (usable & reserved).intervals
@@ -87,6 +91,7 @@ def pool_status(
     ``pool`` is why it is refused, or else its counts for each IP family. A dual-stack pool shows the counts of the
     family that runs out first.
     """
+    # Each condition is its type, status, reason and message.
     if isinstance(pool, RefusedPool):
         counts = Counts()
         # With Ready=False alone, Helm and Flux would wait until their timeout. Stalled tells them that it has failed.
@@ -105,6 +110,7 @@ def pool_status(
     network = "" if isinstance(pool, RefusedPool) else body["spec"].get("network")
     gateways = [str(ipset.ip(address)) for address in other_gateways]
     before = (body.get("status") or {}).get("conditions") or ()
+    # A condition keeps its time of transition as long as its status stays the same.
     since = {(condition["type"], condition["status"]): condition["lastTransitionTime"] for condition in before}
     return {
         "observedGeneration": body["metadata"].get("generation", 0),

@@ -5,6 +5,8 @@ A node that shares a range with whereabouts records its addresses there, and rep
 same, the next pass is skipped. States are compared instead of events being counted, so it does not matter what happened
 before the watches began, or what a restore of etcd has undone. Writes never rely on the watches: a pass reads from the
 API server.
+
+The records are of two kinds: an *entry* in an IPPool object, and a *reservation* (OverlappingRangeIPReservation).
 """
 
 from __future__ import annotations
@@ -33,7 +35,7 @@ class Interest:
     pools: tuple[Pool, ...] = ()
     """The pools that the node uses, and that share their ranges with whereabouts."""
     addresses: frozenset[int] = frozenset()
-    """All addresses that the node uses, numbered on the default network."""
+    """All addresses that the node uses, as integers of ``ipset`` that encode no network name."""
 
     def holders(self, ip_pools: Iterable[IpPool | None]) -> dict[str, dict[int, str]]:
         """Return the container ID of each entry that concerns the node, by IPPool and address.

@@ -28,6 +28,7 @@ from dragoman_kit.json_access import object_at, text_at
 
 _REASON = "AddressNotPersistent"
 _TARGET_LABEL = "kubevirt.io/migrationJobUID"
+"""KubeVirt puts this label on the pod that a guest migrates into."""
 _COMMON_LABELS = ("kubevirt.io", "kubevirt.io/created-by")
 """All pods of an instance have the same values for these."""
 _NETWORK_STATUS = "k8s.v1.cni.cncf.io/network-status"
@@ -42,6 +43,7 @@ class GuestLink:
     request: AssignAddresses
     pod: JsonObject
     instance: Owner
+    """The VirtualMachineInstance that owns the pod."""
 
     @classmethod
     def find(cls, context: Context, cluster: Cluster, pods: StartingPods, request: AssignAddresses) -> GuestLink | None:
@@ -64,6 +66,7 @@ class GuestLink:
 
         key = (driver, pool, self._namespace, self.instance.kind, self.instance.uid, device)
         digest = hashlib.sha256(repr(key).encode()).hexdigest()
+        # The instance's name is cut, so that the whole fits the 253 characters of an object's name.
         name = f"{self._namespace}.{self.instance.name[:150].rstrip('.-')}.{digest[:12]}"
         return Identity(new_reservation(name, pool, self._namespace, self.instance, device), self.instance.uid)
 
@@ -78,6 +81,7 @@ class GuestLink:
             cause = "the AddressReservation CRD is missing or refuses its reservation"
             self.warn(cause, "apply this release's CRDs, then restart the virtual machine")
         elif not assigned.shared and self._arrives_with_addresses():
+            # The target of a migration should share its addresses with the source, but this one has got its own.
             cause = "the pod that it leaves has no reservation for it in this range"
             self.warn(cause, f"restart the virtual machine, since this pod has {' and '.join(assigned.addresses)}")
 

@@ -3,6 +3,8 @@
 A *stable* pool gives a recreated pod its earlier addresses. The reservation's name is a hash of what stays the same
 when the pod and its claim are recreated: the pool, the owner (a StatefulSet's pod or a claim that the user has named),
 and the device's place in the claim.
+
+The reservation's *holder* is the node and pod that have the addresses now.
 """
 
 from __future__ import annotations
@@ -43,6 +45,8 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
     claim = read_claim(cluster, allocation)
     metadata, device = claim["metadata"], _device(claim, allocation, driver)
 
+    # A claim that the user has named is the owner itself. A generated claim gets a new name with each pod, so its
+    # addresses last only if the pod belongs to a StatefulSet.
     is_generated = metadata.get("generateName") or any(reference["kind"] == "Pod" for reference in owners(claim))
     if not is_generated:
         owner = Owner(kind="ResourceClaim", name=allocation.claim_name)

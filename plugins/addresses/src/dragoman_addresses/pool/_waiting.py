@@ -23,7 +23,7 @@ _MAX_WAITERS = 240
 _FIRST_PAUSE, _LONGEST_PAUSE = 0.2, 1.0
 _RANGES_SHOWN = 3
 _ADDRESSES_PER_SECOND = 1024
-"""Each attempt at a full pool reads all its blocks, so a wide one is tried less often."""
+"""Each attempt at a full pool reads all its blocks. So the pause is at least a second for this many addresses."""
 _FAST_QUEUES = 4
 """With more queues than this, the pauses grow in proportion, so that the node's rate of requests stays the same."""
 
@@ -61,6 +61,7 @@ def _advice(pool: Pool, subnets: Sequence[Subnet]) -> str:
     Widening the subnet comes last, because pods with different prefixes do not reach each other.
     """
     where = "its definition" if pool.origin else "the pool"
+    # The host addresses that the ranges' start and end leave out. Moving those limits disturbs no running pod.
     outside = IpSet(subnet.network[1:-1] for subnet in subnets) - IpSet(subnet.bounds for subnet in subnets)
     harmless = "delete pods that use it"
     if outside - IpSet.of(pool.gateways):
@@ -74,6 +75,7 @@ def _range_text(subnet: Subnet) -> str:
     if subnet.bounds != subnet.network:
         limits.append(f"from {ipset.ip(first)} to {ipset.ip(last)}")
 
+    # Count what ``exclude`` removes, and not the network address, the broadcast address or the gateway.
     inner = range(max(first, subnet.network[0] + 1), min(last, subnet.network[-1] - 1) + 1)
     gateway = IpSet.of([ipset.number(subnet.gateway, ipset.network_name(first))] if subnet.gateway else [])
     if excluded := (IpSet([inner]) - subnet.usable - gateway).size:

@@ -1,4 +1,8 @@
-"""Adds to ``dragoman explain`` what the policies allow on each link of a running pod."""
+"""Adds to ``dragoman explain`` what the policies allow on each link of a running pod.
+
+The *subject* is the object that the user asks about. It is *stuck* if it cannot get or use its devices. A ``Cause`` is
+a problem with advice, and a ``Fact`` a line of information about one interface. An ``Endpoint`` is one link of a pod.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +36,7 @@ def explain_policies(request: ExplainSubject) -> Iterator[Cause | Fact]:
 
 
 def _explain(request: ExplainSubject, endpoints: Sequence[Endpoint]) -> Iterator[Cause | Fact]:
+    """Yield why the policies are not enforced, then their mistakes, and then what they allow on each link."""
     # The members of a bond have no traffic of their own.
     links = [endpoint for endpoint in endpoints if not (endpoint.device and endpoint.device.bond)]
     if (bodies := request.objects.list(NETWORK_POLICIES, endpoints[0].pod.namespace)) is None:
@@ -80,7 +85,8 @@ def _may_exist(request: ExplainSubject, network: str) -> bool:
         return True
 
     namespace, slash, name = network.partition("/")
-    if not slash:  # a class's name, which may exist only if the classes could not be listed
+    # Only a definition's name has a slash. No listed class matches, so a class may exist only if listing has failed.
+    if not slash:
         return classes is None
     definitions = request.objects.list(NETWORK_DEFINITIONS, namespace)
     return definitions is None or any(body["metadata"]["name"] == name for body in definitions)

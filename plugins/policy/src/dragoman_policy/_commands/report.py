@@ -1,4 +1,8 @@
-"""Formats the verdicts of ``dragoman policy check`` as a table, JSON or YAML, and chooses its exit code."""
+"""Formats the verdicts of ``dragoman policy check`` as a table, JSON or YAML, and chooses its exit code.
+
+A *verdict* says whether one connection, a *flow*, is allowed. It has two *sides*: the sender's egress and the
+receiver's ingress. It is *enforced* if real traffic follows it; a side's *doubts* say why it may not.
+"""
 
 from __future__ import annotations
 

@@ -44,6 +44,7 @@ class LinkFilter:
         self._content: Mapping[str, Content] | None = _NO_TABLES if is_new else None
         """The tables by family, as last read or written. None if they have to be read."""
         self._generation: int | None = None
+        """The generation for which ``_content`` is valid."""
 
     @property
     def has_rules(self) -> bool:
@@ -82,8 +83,10 @@ class LinkFilter:
             set_commands, rule_commands = table.change(old[family], new[family], rulesets[family], earlier_ports)
             prepare += set_commands
             switch += rule_commands
+        # A link that carries no traffic yet needs only one.
         if not in_use:
             prepare, switch = prepare + switch, []
+        # The link's name goes into a table through netlink, in a transaction of its own.
         needs_name = [family for family in _FAMILIES if new[family].rules and old[family].links != new[family].links]
 
         old_generation = self._read_generation(namespace) if old == _NO_TABLES else self._generation

@@ -1,4 +1,9 @@
-"""The hooks through which the agent has network policy enforced on each link that it attaches to a pod."""
+"""The hooks through which the agent has network policy enforced on each link that it attaches to a pod.
+
+A policy is enforced with nftables rules in the pod's network namespace. A *bypass* is a way in which a device or a pod
+can get traffic past those rules. The setting ``unenforceable`` says whether a selected pod with a bypass is refused.
+A *record* is the ledger's entry for a device.
+"""
 
 from __future__ import annotations
 
@@ -52,7 +57,7 @@ class PolicyPlugin:
 
     @hookimpl
     def start(self) -> None:
-        """Watch policies at once where they are expected. Otherwise a node without devices makes no request."""
+        """Start watching policies if they are required or stored. Otherwise the watch waits for the first device."""
         self._enforcer = Enforcer(self._context, self._settings, self._kernel)
         self._context.metrics(lambda: generate_latest(self).decode())
         if self._settings.required or self._enforcer.policies.has_stored:
@@ -77,7 +82,7 @@ class PolicyPlugin:
         """Wait for a list of policies, and refuse a pod that could get past its rules, if the settings say so."""
         link = request.link
         policies = self._policies(link.record)
-        # A link that is already in its pod is better off with rules than without.
+        # Refuse only a link that has not been attached yet. One that is in its pod is better off with rules than not.
         if policies and self._settings.unenforceable == "refuse" and link.record.attached is None:
             pods = self._read_pods(link.pod.namespace, link.pod.name)
             _refuse(link.record, policies, (pod for pod in pods if pod.uid == link.pod.uid))

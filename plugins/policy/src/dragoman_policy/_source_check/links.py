@@ -1,5 +1,7 @@
 """Finds the MACs and addresses that count as a link's own for the source check.
 
+The *source check* drops the frames that a pod sends with any other MAC or address.
+
 ``observe`` reads those that the link has in its pod, and ``assigned`` returns those that Dragoman gives it. The
 functions raise ``OSError`` or ``DeviceError``.
 """
@@ -72,6 +74,7 @@ def assigned(attachment: Attachment, mac: str | None) -> SourceAddresses:
 def link_local(mac: str) -> str:
     """Return the IPv6 address that the kernel derives from a MAC (RFC 4291, appendix A)."""
     first, *rest = bytes.fromhex(mac.replace(":", ""))
+    # The prefix fe80::/64, and then the MAC with its "local" bit inverted and ff:fe in its middle.
     return str(IPv6Address(bytes([0xFE, 0x80, *bytes(6), first ^ 2, *rest[:2], 0xFF, 0xFE, *rest[2:]])))
 
 
@@ -81,6 +84,8 @@ def _find(attachment: Attachment, links: Sequence[LinkInfo]) -> LinkInfo | None:
     target = attachment.record.prepared.target if attachment.record.prepared else None
     if named or not (attachment.record.attached and isinstance(target, Link)):
         return named
+    # The link is attached, but has another name now. Search by identity, and skip bonds unless the link is itself
+    # created in the pod, because a bond takes the MAC of a member.
     return identity.find((link for link in links if link.kind != "bond" or target.created_in_pod), target.identity)
 
 
