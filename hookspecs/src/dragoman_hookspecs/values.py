@@ -48,6 +48,7 @@ class Format(Generic[T]):
                 return self.convert(text)
 
         advice = self.advice(value) or (quote_advice(value) if text is None and not self.types else "")
+        # The semicolon is only added if there is advice to follow it.
         raise ValueError(f"must be {self.expected}, not {_shown(value)}{advice and '; '}{advice}")
 
     def normalise(self, value: Any) -> Any:
@@ -106,6 +107,7 @@ def one_of(*names: str) -> Format[str]:
     def convert(text: str) -> str:
         if text in names:
             return text
+        # The unpacking raises ValueError if the text matches several names that differ only in case.
         (name,) = [name for name in names if name.lower() == text.lower()]
         return name
 
@@ -165,7 +167,10 @@ def _sysctl(text: str) -> str:
 
 
 SYSCTL = Format(expected="a whole number", pattern=r"[\s\S]*", convert=_sysctl, types=("boolean", "integer"))
-"""The value of a sysctl, as the text that is written to the kernel."""
+"""The value of a sysctl, as the text that is written to the kernel.
+
+Any text is accepted, and booleans and numbers are normalised. Only other JSON values, such as 1.5, are refused.
+"""
 
 
 # Hardware
@@ -175,6 +180,8 @@ _HEX = "[0-9a-fA-F]"
 
 def _hardware_address(expected: str, *lengths: int) -> Format[str]:
     """Return the format of addresses of these lengths in bytes: hex digits in pairs, in fours or without separators."""
+    # A template for ``str.format``, in which doubled braces stand for those of the regular expression. For six bytes,
+    # its three alternatives match 02:00:00:00:00:01, 0200.0000.0001 and 020000000001.
     forms = "{h}{{2}}([:-]{h}{{2}}){{{pairs}}}|{h}{{4}}([.:-]{h}{{4}}){{{quads}}}|(0x)?{h}{{{digits}}}"
     return Format(
         expected=expected,
@@ -297,12 +304,17 @@ VLANS = Format(
 _MEGA = 10**6
 _AMOUNT = "[+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?"
 _DECIMAL_SUFFIXES = {suffix.strip(): Decimal(1000) ** power for power, suffix in enumerate("num kMGTPE", -3)}
-"""From ``n`` (nano) to ``E`` (exa). The space in the text stands for no suffix."""
+"""The factor of each decimal suffix of a Kubernetes quantity.
+
+Each character of the string is one suffix, from ``n`` (1000 to the power of -3) to ``E``. The space means no suffix.
+"""
 _BINARY_SUFFIXES = {f"{suffix}i": Decimal(1024) ** power for power, suffix in enumerate("KMGTPE", 1)}
 _SUFFIXES = _DECIMAL_SUFFIXES | _BINARY_SUFFIXES
 _QUANTITY = f"(?P<amount>{_AMOUNT})(?P<suffix>{'|'.join(_SUFFIXES)})"
-_BITS = f"(({any_case('bit')})[sS]?(/s)?|b(ps|/s)?)"  # a capital B alone stands for bytes
+_BITS = f"(({any_case('bit')})[sS]?(/s)?|b(ps|/s)?)"
+"""Matches a unit of bits, such as ``bit``, ``bits/s``, ``b`` or ``bps``. A capital B alone would stand for bytes."""
 _RATE = f"{_AMOUNT}([nuPE]|[PE]i| ?([kKmMgGtT]i?)?{_BITS}?)"
+"""Matches a Kubernetes quantity, such as ``500M``. Kilo to tera may be in either case and have a unit: ``10 gbit``."""
 
 
 def bits_per_second(quantity: str) -> int:
@@ -317,6 +329,7 @@ def _bits(text: str) -> int:
     # Kubernetes reads a final m as milli. Before a unit, as in tc's 100mbit, it is mega. A milli value that comes to
     # less than 1M is refused, because it was probably meant as mega.
     if not text.endswith("m"):
+        # Spell the prefix as Kubernetes does: in upper case (M, G, Ki), except for the decimal kilo, which is k.
         quantity = re.sub("K$", "k", re.sub("[kmgt]", lambda prefix: prefix[0].upper(), quantity))
     elif bits_per_second(quantity) < _MEGA:
         raise ValueError(text)
@@ -357,7 +370,7 @@ RATE = Format(
 )
 """Bits per second. The normal form is a Kubernetes quantity."""
 BIT_RATE = Format(expected=RATE.expected, pattern=_RATE, convert=_bits, types=("number",), advice=_rate_advice)
-"""Bits per second as a number, so that a tenant rule can give a range."""
+"""Bits per second as a number, so that a rule that limits a parameter's values can give a numeric range."""
 MEGABITS = Format(
     expected="whole Mbit/s such as 500 or 10Gbit",
     pattern=f"{INTEGER.pattern}|{_DECIMAL} ?([kKMgGtT]{_BITS}?|m?{_BITS})",
@@ -365,7 +378,7 @@ MEGABITS = Format(
     types=("integer",),
     advice=lambda value: _rate_advice(value) or _octal_advice(value),
 )
-"""A rate of which a number alone counts Mbit/s, as for ``ip link``."""
+"""A rate in whole Mbit/s. A number without a unit is taken as Mbit/s, as ``ip link`` takes it."""
 QUANTITY = Format(expected="a quantity such as 100m or 2Gi", pattern=r"[\s\S]*", convert=str, types=("number",))
 """A Kubernetes quantity, which YAML may have read as a number. Whoever uses the text checks it."""
 

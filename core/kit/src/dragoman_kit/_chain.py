@@ -1,12 +1,14 @@
 """Explains why a node does not publish a device, from the steps that the node reports in its NodeReport.
 
+A NodeReport is the Kubernetes object in which a node's agent describes its state.
+
 Each device manager passes the same *chain* of steps, from an installed package to a published device. The agent records
 a *stop* wherever a manager loses devices: all of them, as when it is disabled, or some, as when one of two parents is
 missing. A stop of the second kind explains only a request for one of its ``values``. The later steps are the
 scheduler's and the claim's: a device is selected, is free, and takes the parameters.
 
-Most managers of a node are unused. To keep reports small, they have no stop there, and this module words the message
-for them when the report is read.
+Most managers of a node are unused. To keep reports small, the agent records no stop for those. This module creates
+their stop, such as "has no settings", when the report is read.
 """
 
 from __future__ import annotations
@@ -22,7 +24,7 @@ from dragoman_kit.wording import some
 
 
 class Step(enum.StrEnum):
-    """The steps in their order. Each value is the reason of its failure."""
+    """The steps in their order. Each value is the reason that is reported when the step fails."""
 
     INSTALLED = "NotInstalled"
     LOADED = "NotLoaded"
@@ -56,6 +58,7 @@ class Stop(_Record, frozen=True):
     """Attribute values by which the lost devices may be asked for, such as the name of their parent."""
 
     def problem(self) -> Problem:
+        # The round trip replaces characters that cannot be encoded (lone surrogates).
         cause, advice = (text.encode(errors="replace").decode() for text in (self.cause, self.advice))
         return Problem(reason=self.step.value, message=cause or self.step.value, advice=advice)
 
@@ -70,9 +73,11 @@ class Manager(_Record, frozen=True, kw_only=True):
     type_unknown: bool = False
     """Whether ``type`` is only the plugin's name."""
     attributes: tuple[str, ...] | None = None
+    """The names of the attributes that its devices can have, if they are known."""
     used: bool = False
     """Whether it has settings or devices."""
     publishes: bool = False
+    """Whether any of its devices is published."""
     stops: tuple[Stop, ...] = ()
 
 
@@ -101,6 +106,7 @@ class NodeChain(_Record, frozen=True, kw_only=True):
     plugins: tuple[PluginGroup, ...] = ()
     managers: tuple[Manager, ...] = ()
     pools: tuple[Pool, ...] | None = None
+    """None if the report does not list the pools."""
     stops: tuple[Stop, ...] = ()
     """The stops that concern all managers."""
     in_pod: bool = False
@@ -159,6 +165,7 @@ class NodeChain(_Record, frozen=True, kw_only=True):
         return Manager(type=type_)
 
     def _stop_of_pools(self, names: Collection[str]) -> Stop | None:
+        """Return why none of these pools has a published device. None if one has, or if that is not known."""
         if not names or self.pools is None:
             return None
         if pools := [pool for pool in self.pools if pool.name in names]:
@@ -189,7 +196,7 @@ def not_installed(name: str, package: str, *, in_pod: bool = False) -> Stop:
 def _stop_of(alternatives: Sequence[Manager], values: Collection[str], *, in_pod: bool) -> Stop | None:
     """Return the stop that best explains why none of these managers offers the device, or None.
 
-    One device of any of them would do, so among equals the stop nearest to success counts.
+    One device of any of these managers would do. So where several stops qualify, the one at the latest step is chosen.
     """
     stops = [stop for manager in alternatives for stop in manager.stops]
 

@@ -1,7 +1,7 @@
 """Removes what may be a secret from text and JSON data.
 
 Secrets are found in two ways: by their *shape*, such as a PEM block or the password in a URL, and as the value of a
-key whose name suggests a secret. Where the end of a value is in doubt, the rest of its line goes too. All patterns take
+key whose name suggests a secret. If the end of a value is in doubt, the rest of its line is removed. All patterns take
 linear time, because plugins and users choose the text.
 """
 
@@ -25,6 +25,7 @@ _SECRET_KEY: Final = re.compile(
     r"|(?:^[nt]?|[-_.])(?:pass|pwd|auth|sig)$|(?<!settings)[-_]key$)"
     r"|(?<!settings)(?<!capacity)Key$|[a-z](?:Pass|Pwd|Auth)$"
 )
+
 """Matches the name of a key that holds a secret. ``settingsKey`` and ``capacityKey`` are known to be harmless."""
 _KEY_WORDS: Final = ("pass", "secret", "token", "credential", "auth", "cookie", "psk", "key", "pwd", "sig", "input_")
 _SHAPE_WORDS: Final = ("-----", "@", "bearer ", "basic ", "eyj", "alias ", "!")
@@ -59,8 +60,13 @@ _KEY: Final = re.compile(
     """,
     re.VERBOSE,
 )
-"""Matches any key with what separates it from its value. Quotes may be escaped, as in JSON inside a string."""
+"""Matches any key with what separates it from its value. Quotes may be escaped, as in JSON inside a string.
+
+The alternatives are, in order: ``KEY, value:`` of an environment entry; a quoted key; ``key:``; ``key=``, ``key =>``,
+a URL-encoded ``=`` or the ``>`` of an XML tag; and a space, as after a command-line flag.
+"""
 _END: Final = r"(?=[\s,;)\]}]|\Z)"
+"""Looks ahead for what can follow a complete value."""
 _SIMPLE_VALUE: Final = re.compile(rf"""\s*+b?(\\*+["'])(?P<value>[^"'\\]*+)\1{_END}""")
 """A quoted value without escapes, whose end is therefore certain."""
 _NO_VALUE: Final = re.compile(rf" ?(?:null|None|[Tt]rue|[Ff]alse)(?=[,}}]|\n|\Z)| ?{REDACTED}(?=; |\n|\Z)")
@@ -69,7 +75,11 @@ _COMPLAINT: Final = re.compile(
     r" (?:is missing|is required|is not a known key|is locked by the device class|(?P<value_follows>must be"
     r"(?>(?: (?:text|a whole number|a number|a list|an object|true|false|null|or))+), not(?= )))"
 )
-"""What our validators say about a key. It stays, so that an error about a password can still be understood."""
+"""Matches a validator's message after a key, as in "password: is missing".
+
+Such a message is kept, so that an error about a password can still be understood. With the group ``value_follows``
+("must be text, not"), the refused value comes next and is redacted.
+"""
 
 _QUOTED: Final = re.compile(r"""['"].*['"]""", re.DOTALL)
 _LINE: Final = re.compile(r"(?P<indent>[ \t]*+)(?P<text>[^\n]*+)")
@@ -83,12 +93,14 @@ def is_secret(key: str) -> bool:
 def redact(value: Any) -> Any:
     """Copy JSON data without the values of secret-looking keys, and with all text redacted."""
     if isinstance(value, Mapping):
-        named = is_secret(str(value.get("name", "")))
+        # An entry such as {"name": "DB_PASSWORD", "value": ...} has its key in the field "name".
+        names_secret = is_secret(str(value.get("name", "")))
         return {
-            _redact_key(key): REDACTED if is_secret(key) or (named and key == "value") else redact(item)
+            _redact_key(key): REDACTED if is_secret(key) or (names_secret and key == "value") else redact(item)
             for key, item in value.items()
         }
     if isinstance(value, list | tuple):
+        # Pair each item with the one before it, to find the value after a flag such as "--password".
         pairs = zip([None, *value], value, strict=False)
         return [REDACTED if _is_secret_flag(before) else redact(item) for before, item in pairs]
     return redact_text(value) if isinstance(value, str) else value
@@ -151,13 +163,13 @@ def _holds_secret(key: str) -> bool:
 def _occurrences(text: str, secret: str) -> Iterator[tuple[int, int]]:
     """Yield the spans where the text has the secret, literally or escaped as in Python or JSON."""
     for form in {secret, repr(secret)[1:-1], json.dumps(secret)[1:-1], json.dumps(secret, ensure_ascii=False)[1:-1]}:
-        # A short value may also be part of an ordinary word.
+        # A short secret may also be part of an ordinary word, so it counts only where it stands alone.
         pattern = re.escape(form) if len(form) > 5 else rf"(?<!\w){re.escape(form)}(?!\w)"
         yield from (match.span() for match in re.finditer(pattern, text) if match[0].strip())
 
 
 def _redact_key(key: str) -> str:
-    # YAML reads {password:x} as one key.
+    # A key can contain a secret too: YAML reads {password:x} as one key.
     return key if key.isidentifier() else redact_text(key)
 
 
@@ -176,19 +188,23 @@ def _values(text: str) -> Iterator[tuple[int, int]]:
             yield simple.span("value")
             position = simple.end()
         else:
+            # The value's end is uncertain. Keep a validator's message, and hide the rest of the line or block.
             complaint = _COMPLAINT.match(text, start) if key_match["colon"] else None
             position = start = complaint.end() if complaint else start
             is_only_complaint = complaint and not complaint["value_follows"]
             if not is_only_complaint and not _NO_VALUE.match(text, start):
                 position = _end_of_block(text, start)
+                # Keep one space after the separator.
                 yield start + text.startswith(" ", start), position
 
 
 def _introduces_secret(key_match: re.Match[str]) -> bool:
+    """Return whether what follows a match of ``_KEY`` may be a secret."""
     key = key_match["key"]
     if key_match["space"]:
         return _is_secret_flag(key)
-    # "/run/token: no such file" and "claim shop/token-service: ..." name a subject; example.com/token is a key.
+    # A path or an object's name before a colon is only the subject of a message: "/run/token: no such file",
+    # "claim shop/token-service: ...". With a domain before the slash, as in example.com/token, it is a key.
     is_subject = key_match["colon"] and "/" in key and "." not in key.partition("/")[0]
     # pydantic quotes the input of an error under this name, on a line below its key.
     return not is_subject and (is_secret(key) or key == "input_value")
@@ -200,6 +216,7 @@ def _end_of_block(text: str, start: int) -> int:
     end, depth = rest.end(), len(first_line["indent"])
     while end < len(text):
         line = _line(text, end + 1)
+        # A YAML list below a key may be indented no deeper than the key.
         is_item = not rest["text"].strip() and line["text"].startswith("- ")
         if line["text"].strip() and len(line["indent"]) <= depth and not is_item:
             break

@@ -1,5 +1,7 @@
-"""Kubernetes objects from files, folders and standard input.
+"""Reads Kubernetes objects from files, folders and standard input, for commands that take manifests with ``-f``.
 
+A file that the user has named must be valid. A folder may also hold unrelated files, such as Helm templates, so a
+caller can pass the ``kinds`` that it uses: what has nothing to do with them is then skipped with a note.
 ``docs/reference/manifests.md`` describes the accepted input.
 """
 
@@ -70,6 +72,7 @@ class _Origin:
 
     file: str
     positions: _positions.Positions | None
+    """Finds the line and column of a value in the file. None if the file is too large for that."""
     document: int
     """The index of its document in the file."""
     items: str = ""
@@ -87,6 +90,7 @@ class Manifest:
     source: str
     body: JsonObject
     in_list: bool = field(default=False, compare=False)
+    """Whether it is an item of a list rather than a document of its own."""
     _origin: _Origin | None = field(default=None, compare=False, repr=False)
 
     def place(self, fault: Fault) -> str:
@@ -131,7 +135,7 @@ class File:
         return self.content.replace(b"\0", b"").decode(errors="replace")
 
     def contents(self, kinds: Collection[str] | None) -> Contents:
-        """Return its objects and what the method ``objects`` would skip, without a report. Raises ``Unreadable``."""
+        """Return its objects and what the method ``objects`` would skip. Prints no notes. Raises ``Unreadable``."""
         if not self.in_folder or kinds is None:
             return Contents(list(parse(self.content, self.name)))
         with within_limits(self.name):
@@ -190,13 +194,14 @@ def parse(text: bytes, source: str) -> Iterator[Manifest]:
 
 
 def unique(found: Iterable[Manifest], namespace: str = "default") -> list[Manifest]:
-    """Return each object once; ``namespace`` is that of objects that name none.
+    """Return each object once. An object without ``metadata.namespace`` counts as being in ``namespace``.
 
     Of two copies the one with the higher ``resourceVersion`` is kept, else the later one. Copies that differ cause a
     warning on standard error.
     """
     kept: dict[object, Manifest] = {}
     for manifest in found:
+        # An object without a name gets a key that equals no other, so it is always kept.
         key = _identity(manifest.body, namespace) or object()
         old, new = kept.setdefault(key, manifest), manifest
         if old is new or same(old.body, new.body):
@@ -247,7 +252,10 @@ def within_limits(source: str) -> Iterator[None]:
 
 @contextmanager
 def or_files(connect: Callable[[], AbstractContextManager[_Cluster]]) -> Iterator[_Cluster]:
-    """Connect, for a command that also takes manifests with ``-f``. Raises ``NoCluster``, which suggests that."""
+    """Connect to the cluster, for a command that can also read manifests with ``-f``.
+
+    If connecting fails, this raises ``NoCluster`` with a message that suggests ``-f``.
+    """
     with ExitStack() as stack:
         try:
             cluster = stack.enter_context(connect())
@@ -259,7 +267,7 @@ def or_files(connect: Callable[[], AbstractContextManager[_Cluster]]) -> Iterato
 def none_of(given: Iterable[Path], kinds: Sequence[str], seen: Collection[str]) -> Unreadable:
     """Return the error for files that hold no object of these kinds; ``seen`` are the kinds that they do hold.
 
-    Without it a mistyped path would look like a healthy cluster.
+    Without this error, a mistyped path would look like a healthy cluster.
     """
     others = f", only {listed(sorted(set(seen)), 'and')}" if seen else ", nor any other object"
     return Unreadable(
@@ -296,6 +304,7 @@ def _check_size(size: int, path: Path) -> None:
 
 
 def _documents(text: bytes, source: str) -> Iterator[tuple[_Origin, Any]]:
+    """Yield each parsed document of a file with its place, and show the progress. Raises ``Unreadable``."""
     positions = _positions.Positions(text) if len(text) <= _positions.MAX_BYTES else None
     number = 0
     try:
@@ -324,6 +333,7 @@ def _related(text: bytes, source: str, kinds: Collection[str]) -> Contents:
                         others.append(manifest)
                         skipped.append(manifest.source)
             elif document is not None:
+                # A scalar, or a list of something else, such as a JSON patch. The list's mappings go into ``others``.
                 skipped.append(origin.source)
                 for index, item in enumerate(document if isinstance(document, list) else ()):
                     if isinstance(item, dict):
@@ -337,13 +347,16 @@ def _related(text: bytes, source: str, kinds: Collection[str]) -> Contents:
         if relevant and (not _TEMPLATE.search(searchable) or b"resourceVersion" in searchable):
             raise
         return Contents(error=str(error))
+
+    # A file without any Kubernetes object is reported once by its name, not once for each document.
     return Contents(objects, others, [source] if skipped and not objects else skipped)
 
 
 def _is_object(body: JsonObject, kinds: Collection[str]) -> bool:
     """Return whether it is a Kubernetes object.
 
-    One of a used kind counts even if its header is wrong, so that the caller can report that.
+    A mapping whose kind is in ``kinds`` counts even if it lacks ``apiVersion`` or spells the key ``Kind``. The caller
+    can then report that mistake.
     """
     if isinstance(body.get("kind"), str) and isinstance(body.get("apiVersion"), str):
         return True
@@ -368,12 +381,12 @@ def _flatten(source: str, document: Any, origin: _Origin) -> Iterator[Manifest]:
 
     kind, items = document.get("kind"), document.get("items")
     if kind is None and items and _is_object_array(items):
-        # kubectl writes the kind after the items.
+        # kubectl writes the kind after the items, so a truncated file has items but no kind.
         raise Unreadable(f"{source} has items but no kind: is the file cut off?")
     if isinstance(kind, str) and kind != "List" and kind.strip(" .").lower() == "list":
         raise Unreadable(f"{source} has the kind {kind!r}; did you mean List?")
 
-    # A named object without items, such as an AccessList, is no list.
+    # Some kinds end in "List" without being lists, such as AccessList. Such an object has a name and no items.
     is_named = "items" not in document and _identity(document, "") is not None
     if is_named or not (isinstance(kind, str) and kind.endswith("List")):
         yield Manifest(source, document, bool(origin.items), origin)
@@ -406,6 +419,7 @@ def same(one: JsonObject, other: JsonObject) -> bool:
 
 
 def _revision(manifest: Manifest) -> int:
+    """Return an object's ``resourceVersion`` as a number, or 0 if it has none that is a number."""
     text = str(manifest.body["metadata"].get("resourceVersion"))
     return int(text) if re.fullmatch(r"[0-9]{1,20}", text) else 0
 

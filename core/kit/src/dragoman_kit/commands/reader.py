@@ -96,7 +96,7 @@ class ClusterReader:
         try:
             return self._in_served_version(kind, namespace, read)
         except ApiRefused as error:
-            # No object can have a name that does not fit into a path.
+            # The request is bad if the name does not fit into a URL path. No object can have such a name.
             if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.BAD_REQUEST):
                 raise
             return None
@@ -115,7 +115,11 @@ class ClusterReader:
         return False
 
     def _in_served_version(self, kind: ObjectKind, namespace: str, read: Callable[[str, JsonObject], _T]) -> _T | None:
-        """Call ``read`` with each version's path until one is found. Return None for a missing optional kind."""
+        """Call ``read`` with the path of each API version until one is served, and return its result.
+
+        ``read`` also gets the ``apiVersion`` and ``kind`` to add to each object. The result is None if the cluster
+        lacks the kind and may do so (``_is_optional``).
+        """
         not_found = []
         for version, path in collection_paths(kind, namespace).items():
             try:
@@ -137,7 +141,8 @@ class ClusterReader:
 class CompactReader(ClusterReader):
     """A reader for clusters of any size, since 0.1.4. It shows its progress on a terminal.
 
-    A long list stays compressed, and each loop over it gets new copies: keep what you need of them, and change none.
+    A long list is kept compressed, and each loop over it gets new copies of the objects. So keep what you need from an
+    object, and do not change it: the next loop would not see the change.
     """
 
     def require(

@@ -22,6 +22,7 @@ BUILT_IN: Final = {
 """Kubernetes' own kinds of workload, with their API versions."""
 
 _POD_SPEC_LISTS: Final = ("containers", "initContainers", "resourceClaims")
+"""A mapping has the shape of a pod spec if one of these keys holds a list with a mapping in it."""
 _GROUPS_WITHOUT_PODS: Final = ("resource.k8s.io", "dragoman.dev", "apiextensions.k8s.io")
 
 
@@ -56,7 +57,7 @@ class PodTemplate:
         return self.per_node or self.count > 1
 
     def path(self, in_pod: str) -> str:
-        """Return the workload's path for that of a pod's field, such as ``spec.hostNetwork``."""
+        """Turn the path of a field in a pod, such as ``spec.hostNetwork``, into its path in the workload."""
         if self.prefix is None:
             return self.spec_path + in_pod.removeprefix("spec")
         return self.prefix + in_pod
@@ -79,6 +80,8 @@ def pod_templates(body: JsonObject, *, include_missing: bool = False) -> list[Po
     layout = _LAYOUTS.get((group or BUILT_IN.get(kind, "").rpartition("/")[0], kind))
     root = _Field(body, "", [])
     known = [template for template in layout(root) if template.body or include_missing] if layout else []
+
+    # Report resourceClaims that were put into the workload's own spec. A Pod (whose prefix is "") has them there.
     if known and known[0].prefix and "resourceClaims" in root["spec"].members():
         message = f"unknown field (it belongs at {known[0].spec_path}.resourceClaims)"
         root.faults.append(Fault("spec.resourceClaims", message))
@@ -88,7 +91,11 @@ def pod_templates(body: JsonObject, *, include_missing: bool = False) -> list[Po
 
 @dataclass(frozen=True, slots=True)
 class _Field:
-    """A value, which is None if it is absent, with its path. All fields of an object share ``faults``."""
+    """A place in the object: its value, which is None if it is absent, and its path.
+
+    It can be indexed further whatever its value is. ``faults`` is one list for the whole object, to which reading a
+    field may add.
+    """
 
     value: Any
     path: str
@@ -113,6 +120,7 @@ class _Field:
         return self.value if isinstance(self.value, str) else ""
 
     def count(self, default: int = 1) -> int:
+        """Return the value as a number of pods, or ``default``. An invalid value also adds a warning to ``faults``."""
         if type(self.value) is int and self.value >= 0:
             return self.value
         if self.value is not None:
@@ -139,6 +147,7 @@ def _by_shape(root: _Field, known: Collection[str | None]) -> Iterator[PodTempla
         if not any(prefix and prefix.startswith(field.prefix) for prefix in known):
             if _is_pod_spec(field["spec"]):
                 yield replace(field.template(), partial=True)
+            # A pod spec under another key than "spec". One under "spec" was yielded with its parent, just above.
             elif field is not root and field.path.rpartition(".")[2] != "spec" and _is_pod_spec(field):
                 yield PodTemplate(body={"spec": field.value}, prefix=None, spec_path=field.path, partial=True)
         pending += reversed(children)
@@ -167,6 +176,7 @@ def _daemon_set(root: _Field) -> Iterator[PodTemplate]:
 
 
 def _surges(strategy: _Field, default: str) -> bool:
+    """Return whether an update strategy starts extra pods. ``default`` is Kubernetes' ``maxSurge`` for the kind."""
     surge = strategy["rollingUpdate"]["maxSurge"].value
     return strategy["type"].text() in ("", "RollingUpdate") and (default if surge is None else surge) not in (0, "0%")
 
@@ -188,6 +198,7 @@ def _job_set(root: _Field) -> Iterator[PodTemplate]:
 
 def _leader_worker_set(root: _Field) -> Iterator[PodTemplate]:
     groups, group = root["spec"]["replicas"].count(), root["spec"]["leaderWorkerTemplate"]
+    # A group's size includes its leader. Without a template of its own, the leader is created from that of the workers.
     workers = group["size"].count()
     if group["leaderTemplate"].value:
         workers = max(workers - 1, 0)
@@ -204,7 +215,7 @@ def _ray_cluster(spec: _Field) -> Iterator[PodTemplate]:
 
 
 def _ray_job(root: _Field) -> Iterator[PodTemplate]:
-    if not root["spec"]["clusterSelector"].value:  # which chooses an existing cluster
+    if not root["spec"]["clusterSelector"].value:  # With a selector, the job runs in an existing Ray cluster.
         yield from _ray_cluster(root["spec"]["rayClusterSpec"])
     submitter = root["spec"]["submitterPodTemplate"]
     if submitter.value:

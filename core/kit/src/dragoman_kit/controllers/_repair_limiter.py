@@ -1,4 +1,9 @@
-"""Keeps a controller from fighting over an object with another program."""
+"""Keeps a controller from fighting over an object with another program.
+
+A controller *repairs* an object by writing it again when somebody has changed or deleted it. If another program, such
+as a GitOps tool, undoes each repair, the two would write in an endless loop. So each write is remembered by its path,
+verb and content, and one that keeps repeating is delayed.
+"""
 
 from __future__ import annotations
 
@@ -19,6 +24,7 @@ from dragoman_kit.controllers._repair_backoff import RepairBackoff, timeless
 _REPLACE_SECONDS: Final = 1.0
 """An object that is created this soon after the controller deleted it is being replaced."""
 _SWEEP_SECONDS: Final = 60.0
+"""How often the histories that no longer delay anything are dropped."""
 
 
 @dataclass(slots=True)
@@ -32,7 +38,9 @@ class _History:
     version: str | None = None
     """The ``resourceVersion`` in the last answer."""
     deleted_uid: str | None = None
+    """The UID with which the controller last deleted the object."""
     deleted_at: float | None = None
+    """When the controller deleted the object; None if it has not, or has created it again."""
     reported: bool = False
     """Whether the event ``RepairDelayed`` has been attempted."""
 
@@ -41,7 +49,7 @@ class RepairLimiter:
     """A ``Cluster`` that slows down the repair of an object that something else keeps changing back. Thread-safe.
 
     A write that repeats the last one to its object passes three times. Further repetitions must be 3, 9, 27 and then 60
-    seconds apart. An earlier one raises ``ApiRefused`` with status 429, which a ``WorkQueue`` logs and retries, and the
+    seconds apart. One that comes sooner raises ``ApiRefused`` with status 429, which a ``WorkQueue`` retries, and the
     object gets one event ``RepairDelayed``. A write with new content always passes.
 
     An ``update`` carries other programs' labels and annotations, which the caller has copied from the stored object. So
@@ -86,11 +94,13 @@ class RepairLimiter:
             return self._cluster.create(path, body)
 
         object_path = api_path(path, name)
+        # After the controller's own deletion, a quick creation replaces the object, and counts towards the limit. A
+        # later one means that the object is wanted again and nobody has undone anything, so the history starts over.
         with self._lock:
             history = self._histories.get(object_path)
             if history and history.deleted_at is not None:
                 if self._clock() - history.deleted_at > _REPLACE_SECONDS:
-                    del self._histories[object_path]  # it is wanted again, and nobody has undone anything
+                    del self._histories[object_path]
                 history.deleted_at = None
         return self._write("create", object_path, body, lambda: self._cluster.create(path, body))
 
@@ -100,7 +110,8 @@ class RepairLimiter:
         version = {} if resource_version is None else {"resource_version": resource_version}
         with self._lock:
             last = self._histories.get(path, _History())
-        if uid is not None and uid == last.deleted_uid:  # Already deleted: the caller's cache is behind. No repair.
+        # Deleting the same object again is no repair, and is not counted: the caller's cache is merely behind.
+        if uid is not None and uid == last.deleted_uid:
             self._cluster.delete(path, uid=uid, **version)
             return
 
@@ -111,6 +122,7 @@ class RepairLimiter:
             history.deleted_uid, history.deleted_at = uid, self._clock()
 
     def _write(self, verb: str, path: str, body: JsonObject, send: Callable[[], JsonObject]) -> JsonObject:
+        """Call ``send`` unless the write must be delayed, and record the write if it has changed the object."""
         content = _content(verb, path, body)
         self._admit(verb, path, content)
         stored = send()
@@ -121,8 +133,9 @@ class RepairLimiter:
             # A write that changes nothing keeps the resourceVersion. It causes no watch event and so cannot loop, and
             # is not recorded.
             if metadata["resourceVersion"] not in (history.version, body["metadata"].get("resourceVersion")):
+                # The object was recreated with other content, so its deletion was no repair and does not count.
                 if verb == "create" and verb in history.backoffs and not history.backoffs[verb].repeats(content):
-                    history.backoffs.pop("delete", None)  # the deletion made room for something new
+                    history.backoffs.pop("delete", None)
                 history = self._record(verb, path, content)
                 history.version = metadata["resourceVersion"]
                 history.subject = {key: stored[key] for key in ("apiVersion", "kind")}
@@ -149,6 +162,7 @@ class RepairLimiter:
         raise ApiRefused(message, status=HTTPStatus.TOO_MANY_REQUESTS)
 
     def _record(self, verb: str, path: str, content: bytes) -> _History:
+        """Count a write and return its path's history. From time to time, drop old histories. Needs the lock."""
         now = self._clock()
         if now - self._swept_at > _SWEEP_SECONDS:
             self._swept_at = now
@@ -169,9 +183,11 @@ def _content(verb: str, path: str, body: JsonObject) -> bytes:
         parts = timeless(body["status"])
     else:
         parts = {key: value for key, value in body.items() if key not in ("metadata", "status")}
-    marks = [
+    labels_and_annotations = [
         {key: value for key, value in (metadata.get(part) or {}).items() if verb != "update" or "dragoman.dev/" in key}
         for part in ("labels", "annotations")
     ]
-    text = json.dumps([parts, marks, metadata.get("uid"), metadata.get("ownerReferences")], sort_keys=True)
+    text = json.dumps(
+        [parts, labels_and_annotations, metadata.get("uid"), metadata.get("ownerReferences")], sort_keys=True
+    )
     return hashlib.sha256(text.encode()).digest()

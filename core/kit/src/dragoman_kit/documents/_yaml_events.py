@@ -2,6 +2,9 @@
 
 PyYAML's loaders first build a node graph with two position objects per scalar, which costs several times the time and
 memory of the values themselves. Working on events also enforces the limits before anything is expanded.
+
+An *anchor* (``&a``) names a value, and an *alias* (``*a``) repeats it. Nested aliases let a few lines stand for a huge
+document, so the depth and the number of values that aliases add are limited.
 """
 
 from __future__ import annotations
@@ -29,11 +32,12 @@ That limit is the first number for each byte of the input, but at least the seco
 """
 
 _COLLECTION_TAGS: Final = frozenset({None, "!", f"{_scalars.TAG}map", f"{_scalars.TAG}seq"})
+"""The tags that a mapping or a list may have: none, or the standard ones."""
 _TOO_DEEP: Final = f"it is nested too deeply: the limit is {MAX_DEPTH} levels"
 _UNFINISHED: Final = object()
 """Stands for an anchor whose value is still being read, so that an alias inside that value can be refused."""
 _QUOTED_INPUT: Final = re.compile(r"""(?:, but found|(?<=character)|(?<=handle)) (['"]).*\1""")
-"""Without libyaml, PyYAML quotes the text that it stopped at."""
+"""Matches the piece of input that PyYAML quotes in an error if it runs without libyaml. Messages leave that out."""
 
 
 def documents(data: bytes, schema: _scalars.Schema, progress: Callable[[float], None] | None) -> Iterator[Any]:
@@ -58,7 +62,7 @@ def _syntax_error(error: yaml.MarkedYAMLError, data: bytes) -> DocumentError:
     if error.problem_mark is None:
         return DocumentError(problem)
 
-    # At the end of the input, libyaml points past the last line.
+    # Find the line of the error. At the end of the input, libyaml points past the last line, which is then used.
     number, line = 0, b""
     for number, line in enumerate(BytesIO(data)):  # noqa: B007 - the last line read is used below
         if number == error.problem_mark.line:
@@ -97,7 +101,9 @@ class _Builder:
         self._resolve = lru_cache(maxsize=1 << 16)(schema.resolve)
         self._anchors: dict[str, Any] = {}
         self._measured: dict[int, tuple[int, int, object]] = {}
+        """The results of ``_measure`` by the value's ``id``, each with the value itself."""
         self._aliased, self._max_aliased = 0, max_aliased
+        """How many values aliases have added in all documents so far, and the limit for that."""
 
     def document(self) -> Any:
         self._anchors.clear()
@@ -105,12 +111,14 @@ class _Builder:
         return self._value(self._next(), 0)
 
     def _value(self, event: Any, depth: int) -> Any:
+        """Build the value that begins with ``event``, and remember it if it has an anchor."""
         kind, anchor = type(event), event.anchor
         value: Any
         try:
             if kind is ScalarEvent:
                 if event.tag is not None:
                     value = _scalars.tagged(event.tag, event.value)
+                    # A scalar with a style is quoted or a block, and so is always text. The schema types a plain one.
                 else:
                     value = event.value if event.style else self._resolve(event.value)
             elif kind is AliasEvent:
@@ -140,9 +148,10 @@ class _Builder:
         return items
 
     def _mapping(self, depth: int) -> dict[str, Any]:
+        """Build a mapping. Its own keys win over those that the merge key ``<<`` brings in."""
         fields: dict[str, Any] = {}
         merged: dict[str, Any] = {}
-        keys: dict[str, Any] = {}
+        key_events: dict[str, Any] = {}
         while type(event := self._next()) is not MappingEndEvent:
             key = self._value(event, depth)
             if type(key) is not str:
@@ -150,10 +159,12 @@ class _Builder:
             elif key == "<<" and type(event) is ScalarEvent and not event.style:
                 merged |= _merge_sources(self._value(self._next(), depth), event)
                 continue
-            if key in keys:
+            if key in key_events:
                 hint = "; separate documents with ---" if depth == 1 and key in ("apiVersion", "kind") else ""
-                raise DocumentError(f"duplicate key {key!r}, first on line {_line(keys[key])}{hint}", _line(event))
-            keys[key] = event
+                raise DocumentError(
+                    f"duplicate key {key!r}, first on line {_line(key_events[key])}{hint}", _line(event)
+                )
+            key_events[key] = event
             fields[key] = self._value(self._next(), depth)
         return merged | fields if merged else fields
 
@@ -185,6 +196,7 @@ class _Builder:
 
 
 def _key_text(key: Any, event: Any) -> str:
+    """Return a number or a boolean as the text of a key, because JSON has no other keys. Raises ``DocumentError``."""
     if isinstance(key, int | float):
         return str(key).lower()
     hint = "; if this is a template, render it first" if isinstance(key, dict) else ""

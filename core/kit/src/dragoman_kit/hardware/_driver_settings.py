@@ -5,6 +5,10 @@ features, private flags, rings and channels (``_ethtool``) under the key ``ethto
 ``driver``, because earlier releases fail on a group under ``ethtool`` that they do not know.
 
 A setting is written only if it differs, because many writes reset the device.
+
+RSS (receive-side scaling) spreads packets over the receive queues by a table, and an *RSS context* is an additional
+table. *ntuple rules* steer single flows to a queue. Most settings are reached through the ethtool ioctl, and the newer
+ones through ethtool's generic netlink *family*.
 """
 
 from __future__ import annotations
@@ -26,6 +30,7 @@ from dragoman_kit.netlink._genl import GenericNetlink
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 
 _REFUSED = (errno.EOPNOTSUPP, errno.EINVAL, errno.ERANGE, errno.ENOENT)
+"""The errors with which a driver refuses a value for good."""
 
 _log = logging.getLogger(__name__)
 
@@ -71,7 +76,7 @@ def record(netlink: Netlink, link: LinkInfo) -> JsonObject:
 def restore_link_modes(inside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> None:
     """Restore link modes before the link leaves its pod: a forced speed shows only while the link has carrier.
 
-    ``restore`` reports what fails here.
+    A failure is ignored here, because ``restore`` tries again on the host and reports it.
     """
     if wanted := snapshot.get("driver", {}).get("link modes"):
         with contextlib.suppress(OSError):
@@ -112,6 +117,7 @@ def restore(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot, *, last_at
 
 
 def _steps(ioctl: Ioctl, index: int, state: JsonObject) -> Iterator[tuple[str, Callable[[], None]]]:
+    """Yield the name of each setting in ``state``, with the function that restores it."""
     for name, setting in _SETTINGS.items():
         if name in state:
             yield name, partial(_write, ioctl, setting, state[name])
@@ -130,6 +136,7 @@ def _write(ioctl: Ioctl, setting: _Setting, wanted: Any) -> None:
 def _read_options(family: GenericNetlink, index: int, name: str) -> dict[str, int]:
     command, kind = _messages().GROUPS[name]
     (reply,) = family.request(kind, command, _header(index))
+    # ``nla_map`` lists the message's attributes. The first is the header, which only names the link.
     return {key: value for _, key, _ in kind.nla_map[1:] if (value := reply.get_attr(key)) is not None}
 
 
@@ -159,4 +166,5 @@ def _header(index: int) -> JsonObject:
 
 
 def _messages() -> Any:
+    """Import the netlink message classes on first use, because they need pyroute2, which is slow to import."""
     return importlib.import_module("dragoman_kit.hardware._ethtool_messages")

@@ -1,6 +1,10 @@
 """Features, private flags, rings and channels of a link, through the ethtool ioctl (ethtool.h).
 
 The ioctl works on every supported kernel and reads a link's state in microseconds, so every snapshot can include it.
+A *snapshot* is the record of a link's state on the host, from which it is restored after a pod has used it.
+
+The four kinds of setting are called *groups* here. A call takes a command and 32-bit words, and returns the words as
+the kernel has filled them in. Features and private flags are bits, whose names the driver lists in a *string set*.
 """
 
 from __future__ import annotations
@@ -22,8 +26,10 @@ _GSTRINGS, _GSSET_INFO = 0x1B, 0x37
 # so they come first.
 _GET = {"privateFlags": 0x27, "channels": 0x3C, "rings": 0x10, "features": 0x3A}
 _PRIVATE_FLAG_NAMES, _FEATURE_NAMES = 2, 4
+"""The numbers of the two string sets."""
 _NAME_BYTES = 32
 _FEATURE_BLOCKS = 8
+"""For how many blocks of 32 features a request has room. The kernel answers with the number that it uses."""
 _U32 = 0xFFFFFFFF
 
 _ALIASES = {
@@ -66,7 +72,7 @@ class Driver:
         return {"features": self._get("features")}
 
     def restore(self, group: str, values: list[int]) -> None:
-        """Set one group of ``state`` if it differs; many drivers reset the device for that. Raises ``OSError``."""
+        """Set one group of ``state``, but only if it differs: a write may reset the device. Raises ``OSError``."""
         if self._get(group) != values:
             self._set(group, values)
 
@@ -108,6 +114,7 @@ class Driver:
         self.restore(group, values)
 
     def _apply_features(self, features: Mapping[str, bool]) -> None:
+        """Turn features on or off by name or alias. Raises ``DeviceError`` if one does not take effect."""
         names = self._names(_FEATURE_NAMES)
         masks = {name: self._mask(name, names) for name in features}
         # A feature that is set by its exact name is taken out of the aliases that cover it.
@@ -123,7 +130,7 @@ class Driver:
         # The kernel may ignore a request without an error, so read back what is active.
         changeable, _, active = map(_join, self._features())
         for name, on in features.items():
-            # Of an alias such as "tx", check the features that can be changed; the fixed ones only if there are none.
+            # An alias such as "tx" covers several features. Check those that can be changed, or all if none can.
             mask = masks[name] & changeable or masks[name]
             # Variants of TSO can be active while plain TSO is not, so only the plain one proves that it is on.
             if on and name in ("tso", "tcp-segmentation-offload"):
@@ -144,6 +151,7 @@ class Driver:
         raise DeviceError(f"link {self._name} has no feature {name!r}; {advice}")
 
     def _get(self, group: str) -> list[int]:
+        """Return the values of a group. For features, these are the requested ones among those that can be changed."""
         if group == "features":
             changeable, requested, _ = self._features()
             return [mask & bits for mask, bits in zip(changeable, requested, strict=True)]
@@ -151,19 +159,23 @@ class Driver:
 
     def _set(self, group: str, values: list[int]) -> None:
         if group == "features":
+            # The number of blocks, and then for each block the mask of the bits to change and their values.
             blocks = zip(self._features()[0], values, strict=True)
             values = [len(values), *(word for block in blocks for word in block)]
         elif group != "privateFlags":
+            # Rings and channels: the four maximums come before the values.
             values = self._call(_GET[group], *[0] * 8)[:4] + values
         self._call(_GET[group] + 1, *values)
 
     def _features(self) -> list[list[int]]:
         """Return the changeable, the requested and the active features, each in words of 32 bits."""
+        # Each block has four words, of which the first three are the ones returned.
         blocks, *words = self._call(_GET["features"], _FEATURE_BLOCKS, *[0] * 4 * _FEATURE_BLOCKS)
         return [words[column : 4 * blocks : 4] for column in range(3)]
 
     def _names(self, string_set: int) -> list[str]:
         """Return the names in one of the driver's string sets: first ask for their number, then for the names."""
+        # The request names the string set by a bit in a 64-bit mask, which is passed as two words.
         mask = struct.unpack("=II", struct.pack("=Q", 1 << string_set))
         count = self._call(_GSSET_INFO, 0, *mask, 0)[-1]
         if not count:
@@ -174,6 +186,7 @@ class Driver:
 
 
 def _join(words: Sequence[int]) -> int:
+    """Return words of 32 bits as one number, with the first word lowest."""
     return sum(word << 32 * index for index, word in enumerate(words))
 
 

@@ -1,10 +1,12 @@
 """Reads, writes and preserves the two settings for an RDMA device's traffic class.
 
+The *traffic class*, or type of service, is the priority that RDMA over Ethernet (RoCE) puts into its IP packets.
 Only port 1 is handled, because the RDMA device of a link has one port.
 
-``tos`` is rdma_cm's default, in configfs. ``trafficClass`` is a file of NVIDIA's own driver, which can also hold rules
-for single addresses. Nodes usually set them once, at boot. But binding a driver creates a device that has neither, and
-a move to another namespace resets ``tos``. So whoever does that takes a snapshot first.
+``tos`` is the default of rdma_cm, the kernel's RDMA connection manager, and is set in configfs. ``trafficClass`` is a
+file of NVIDIA's own driver, which can also hold rules for single addresses. Nodes usually set them once, at boot. But
+binding a driver creates a device that has neither, and a move to another namespace resets ``tos``. So the code that
+binds or moves a device reads the values first (a *snapshot*), and restores them afterwards.
 """
 
 from __future__ import annotations
@@ -59,8 +61,8 @@ class TrafficClasses:
     def restore(self, parent: str, snapshot: JsonObject) -> None:
         """Set what the hardware's device has lost since a ``snapshot``. A value that was set since then stays.
 
-        It waits for a new device. A failure is only logged: the node may have another driver by now, and must still
-        get its hardware back.
+        This waits some seconds for the device to appear. A failure is only logged: the node may have another driver by
+        now, and must still get its hardware back.
         """
         deadline = time.monotonic() + _APPEAR_SECONDS
         try:
@@ -85,13 +87,16 @@ class TrafficClasses:
         return None
 
     def write(self, device: str, key: str, value: int) -> None:
-        """Change a setting that ``read`` finds."""
+        """Change a setting. Do nothing if it has that value already, or if ``read`` does not find it."""
         if self.read(device, key) not in (None, value):
             with _unless_missing(), self._file(device, key) as path:
                 self._write(path, str(value))
 
     def _try_to_restore(self, parent: str, snapshot: JsonObject) -> bool:
-        """Return False if the device or one of its files is not there yet, or udev has renamed it meanwhile."""
+        """Set the values and rules that the device lacks, and return whether that is complete.
+
+        It is not if the device or one of its files is not there yet, or if udev has renamed the device meanwhile.
+        """
         if (device := self._device_of(parent)) is None:
             return False
 
@@ -158,6 +163,7 @@ def _global_class(text: str) -> int:
 
 
 def _addresses_of(rule: str) -> str:
+    """Return a rule without its last part, the class. The result is empty for a line that is no rule."""
     return rule.rpartition(",")[0]
 
 

@@ -1,6 +1,10 @@
-"""A NIC's link modes, coalescing and the other settings that are one structure each (ethtool.h, net_tstamp.h).
+"""Reads and writes a NIC's link modes, interrupt coalescing and other ethtool settings (ethtool.h, net_tstamp.h).
 
-Each ``read`` returns JSON with only what can be configured, and each ``write`` takes it. All raise ``OSError``.
+They are recorded before a link goes into a pod, and restored afterwards. ``link.ethtool`` takes a command and the
+32-bit words of its structure, and returns those words as the kernel has filled them in. *Link modes* are speed, duplex
+and autonegotiation, with bit masks of the supported and the advertised modes.
+
+Each ``read`` returns JSON with only what can be configured, and each ``write`` takes that JSON. All raise ``OSError``.
 """
 
 from __future__ import annotations
@@ -48,7 +52,11 @@ class Structure:
 
 
 def _tunable(command: int, number: int, size: int) -> Structure:
-    """Return the structure of a tunable: its number, its type, its size in bytes, and the value."""
+    """Return the structure of a tunable, which is a single value that ethtool addresses by a number.
+
+    ``command`` is 0x48 for the NIC's tunables and 0x4E for its PHY's. The words are the number, the type, the size in
+    bytes, and the value.
+    """
     return Structure(command, (number, size.bit_length(), size, 0), (3,))  # The types of 1, 2 and 4 bytes are 1 to 3.
 
 
@@ -70,7 +78,7 @@ FEC = Structure(0x50, [0] * 3, (1,))
 
 
 def write_fec(link: Ioctl, wanted: Sequence[int]) -> None:
-    """Set forward error correction. The kernel's mode "none" (never configured) cannot be written, so "auto" is."""
+    """Set forward error correction. The kernel refuses the mode "none" (never configured), so that becomes "auto"."""
     FEC.write(link, [wanted[0] & ~_FEC_NONE or _FEC_AUTO])
 
 
@@ -86,6 +94,7 @@ def write_coalescing(link: Ioctl, wanted: Sequence[int]) -> None:
 
 def read_queue_coalescing(link: Ioctl) -> dict[str, list[int]]:
     """Return the coalescing of the queues that differ from the whole link."""
+    # The reply repeats the request, and then has one structure for each queue: a command word, and the values.
     count, size = _steering.queue_count(link), _COALESCE_WORDS + 1
     request = (_GCOALESCE, *_queue_mask((1 << count) - 1))
     words, usual = link.ethtool(_PER_QUEUE, *request, *[0] * size * count)[len(request) :], read_coalescing(link)
@@ -101,6 +110,7 @@ def write_queue_coalescing(link: Ioctl, wanted: Mapping[str, Sequence[int]]) -> 
 
 
 def _coalesce(link: Ioctl, command: Sequence[int], wanted: Sequence[int]) -> None:
+    """Write coalescing values, with the words of ``command`` in front."""
     if any(wanted[position] for position in _ADAPTIVE):
         # Intel's drivers take new intervals only while adaptive coalescing is off.
         with contextlib.suppress(OSError):
@@ -136,6 +146,7 @@ def write_link_modes(link: Ioctl, wanted: JsonObject) -> None:
     Not every difference is certain: without carrier, most drivers report no speed, and some report other modes.
     """
     present = read_link_modes(link)
+    # ``keys`` are the fields to write. ``certain`` are those in which a difference can be trusted.
     keys = ["autoneg", "mdix"] if wanted["autoneg"] else ["autoneg", "mdix", "speed", "duplex"]
     if wanted["autoneg"]:
         certain = [*keys, "advertised"] if present["supported"] == wanted["supported"] else keys
@@ -154,6 +165,7 @@ def write_link_modes(link: Ioctl, wanted: JsonObject) -> None:
 
 
 def _link_settings(link: Ioctl) -> tuple[dict[str, int], list[int], list[int]]:
+    """Return the fields of the link's settings, and the masks of its supported and its advertised modes."""
     # The kernel answers a request without room for the masks with their length, negated.
     length = -_LINK_HEADER.unpack(to_bytes(link.ethtool(_GLINKSETTINGS, *to_words(bytes(_LINK_HEADER.size)))))[-1]
     header = to_words(_LINK_HEADER.pack(*[0] * 8, length))

@@ -6,6 +6,9 @@ devices. In exclusive mode the device has to move too.
 Only its hardware identifies a device. The kernel reuses names such as ``mlx5_4``, udev replaces them shortly after a
 driver is bound, and the character devices are renumbered at every move. Nor does the name of its link identify it: in
 shared mode sysfs shows the name that the link has in its pod, and another link on the host may have the same.
+
+In this module, a device's ``parent`` is its hardware, and its *nodes* are its character devices in ``/dev/infiniband``.
+Programs do RDMA through the ``uverbs`` node. A *record* is what the ledger has stored about one prepared device.
 """
 
 from __future__ import annotations
@@ -54,6 +57,7 @@ class RdmaDevice:
     links: frozenset[str]
     """The Ethernet interfaces of its ports, which may be in a pod. Empty on InfiniBand."""
     ports: int
+    """The number of its ports."""
     host_links: frozenset[str] | None = None
     """Those of ``links`` that are on the host, or None if that is not known."""
 
@@ -97,7 +101,9 @@ def instances(sys: Path) -> list[Instance]:
     """List the hardware RDMA devices of all namespaces. sysfs hides one that is in a pod, but not its ``uverbs``."""
     verbs = list_folder(sys / "class/infiniband_verbs")
     parents = {name: parent for node in verbs if (name := read_attribute(node / "ibdev")) and (parent := _parent(node))}
+
     known = set(parents.values())
+    # Add the devices of hardware that has no uverbs node.
     parents |= {device.name: device.parent for device in devices(sys) if device.parent not in known}
     nodes = _character_devices(sys, parents)
     return [Instance(name=name, parent=parent, nodes=tuple(nodes[name])) for name, parent in sorted(parents.items())]
@@ -169,10 +175,11 @@ def prepared_names(record: Record) -> list[str]:
 
 
 def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
-    """Return the RDMA devices of a prepared link, out of ``instances``."""
+    """Return those RDMA devices that belong to a prepared link. ``known`` is the result of ``instances``."""
     if not record.prepared or not isinstance(record.prepared.target, Link):
         return []
 
+    # Take the link's hardware from the stored RDMA devices. If none are stored, derive it from the link itself.
     names = prepared_names(record)
     parents: Collection[str | None]
     if stored := from_state((record.attached or record.prepared).state):
@@ -196,10 +203,13 @@ def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
     for record in records:
         state = record.prepared.state if record.prepared else {}
         if nodes := state.get(_SHARED_NODES_KEY):
+            # A link on top of a host link, such as a macvlan link, that shares the RDMA devices of that host link.
             accesses.append(Access(names=tuple(sorted(filter(None, map(name_of, nodes)))), shared=True))
         elif prepared_names(record):
+            # A link that brings RDMA devices of its own.
             accesses.append(Access(names=tuple(instance.name for instance in of_record(known(), record))))
         elif parents := {instance.parent for instance in from_state(state)}:
+            # RDMA devices that are stored without being companions of a link.
             accesses.append(Access(names=tuple(instance.name for instance in known() if instance.parent in parents)))
         else:
             accesses.append(Access())
@@ -207,7 +217,10 @@ def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
 
 
 class RdmaMover:
-    """The ``Mover`` that brings a link's RDMA devices along: ``NetdevManager(..., movers=[RdmaMover(sys)])``."""
+    """Finds a link's RDMA devices, and moves them into a pod and back together with the link.
+
+    It implements the protocol ``Mover``: ``NetdevManager(..., movers=[RdmaMover(sys)])``.
+    """
 
     kind = "rdma"
 
@@ -215,7 +228,7 @@ class RdmaMover:
         self._sys = sys
 
     def find(self, link: LinkInfo) -> list[str]:
-        """Return the names of a host link's RDMA devices. Those of a netvsc link include its VF's."""
+        """Return the names of a host link's RDMA devices. Those of a netvsc (Hyper-V) link include its VF's."""
         known = devices(self._sys)
         if not known:
             return []
@@ -265,7 +278,8 @@ class RdmaMover:
         if not now:
             return " ".join(["RDMA device", *(instance.name for instance in before), "no longer exists"])
 
-        # The other nodes come and go with their kernel modules, which does not disturb a running program.
+        # Only the uverbs nodes are compared. The other nodes come and go with their kernel modules, which does not
+        # disturb a running program.
         old, new = _verbs_nodes(before), _verbs_nodes(now)
         if old - new:
             return f"RDMA device {now[0].name} is now {', '.join(sorted(new)) or 'without a uverbs node'}"
@@ -291,6 +305,7 @@ class RdmaMover:
         ):
             if _rdma_netlink.move(host, name, handle):
                 return
+            # The host does not have the device. That is fine if an earlier attempt has already moved it.
             with namespaces.entered(handle), _rdma_netlink.connect() as pod:
                 if _rdma_netlink.index_of(pod, name) is None:
                     raise missing
@@ -317,6 +332,7 @@ class RdmaMover:
 
 
 def _character_devices(sys: Path, names: Iterable[str]) -> dict[str, list[str]]:
+    """Return the paths of the character devices of each named RDMA device. All of them share ``rdma_cm``."""
     shared = ["rdma_cm"] if (sys / "class/misc/rdma_cm").exists() else []
     nodes = {name: list(shared) for name in names}
     if not nodes:
@@ -342,7 +358,9 @@ def _parent(folder: Path) -> str | None:
 
 
 def _read(sys: Path, folder: Path) -> RdmaDevice:
+    """Read an RDMA device from its sysfs folder."""
     ports = list_folder(folder / "ports")
+    # These files name the device's links: "parent" for an rxe device, and the link of each port's first GID (address).
     files = [folder / "parent", *(port / "gid_attrs/ndevs/0" for port in ports)]
     links = frozenset(filter(None, map(read_attribute, files)))
     host_links = None
@@ -369,9 +387,11 @@ def _own_host_links(sys: Path, folder: Path) -> set[str] | None:
 
 def _serves(device: RdmaDevice, links: Collection[str], functions: Collection[str | None]) -> bool:
     """Return whether a device belongs to one of these host links, whose PCI addresses are ``functions``."""
+    # An InfiniBand device names no links, so only its hardware can decide.
     if not device.links:
         return device.parent in functions
     if device.host_links is not None:
         return not device.host_links.isdisjoint(links)
+    # The device's link may be in a pod and only have the same name as a host link, so compare the hardware too.
     is_other_hardware = device.parent and functions and device.parent not in functions
     return not is_other_hardware and not device.links.isdisjoint(links)

@@ -3,6 +3,10 @@
 A *snapshot* is the record of a link's state on the host, taken before the link moves into a pod. A daemon on the host
 renews what expires, and cannot while the link is in a pod. So a pod does not inherit such addresses and routes, and the
 host gets back only what is left of their lifetimes.
+
+Addresses and routes are ``Entry`` dictionaries with the kernel's netlink fields. An address has its remaining seconds
+in ``cacheinfo``: ``ifa_valid`` until it is removed, and ``ifa_preferred`` until new connections stop using it. A route
+has them in ``expires``.
 """
 
 from __future__ import annotations
@@ -21,11 +25,13 @@ from dragoman_kit.netlink import Entry, _configure, gateway_of
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 
 _FOREVER = 0xFFFFFFFF
+"""The kernel's value for an unlimited lifetime. As the age of a snapshot, it makes every limited lifetime expire."""
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 _STAMPS_PER_SECOND, _STAMP_RANGE = 100, 2**32
 """The kernel stamps an address in hundredths of a second, with a 32-bit number that wraps around."""
 _STAMP_SKEW = 1.0
 """Seconds by which the kernel's tick counter and ``time.monotonic`` may differ."""
+# The kernel's RTPROT_DHCP, RTN_UNICAST, RTNH_F_ONLINK and IFA_F_NOPREFIXROUTE.
 _PROTO_DHCP, _TYPE_UNICAST, _ON_LINK, _NO_PREFIX_ROUTE = 16, 1, 0x4, 0x200
 
 _USE_DHCP = "set dhcp: true, so that the pod takes the lease over and Dragoman renews it"
@@ -45,7 +51,7 @@ def expires(entry: Entry) -> bool:
 
 
 def ip_of(entry: Entry) -> str:
-    """Return the link's own address of an entry, which for a point-to-point address is not ``address``."""
+    """Return the link's own IP in an address entry. For a point-to-point address, the key ``address`` is the peer."""
     return str(entry.get("local", entry["address"]))
 
 
@@ -100,6 +106,8 @@ def aged(snapshot: LinkSnapshot) -> LinkSnapshot:
     age = _age(snapshot)
     addresses, lost = _age_addresses(snapshot["addresses"], age)
     routes, ended = _age_routes(snapshot["routes"], age, lost, addresses)
+
+    # The kernel would refuse a route or nexthop whose gateway was reachable only through what has expired.
     gateways = _Gateways(gone=[*map(_subnet, lost), *_on_link((), ended)], reachable=_on_link(addresses, routes))
     lost_ips = set(map(ip_of, lost))
     return {
@@ -142,6 +150,7 @@ def _has_lifetimes(snapshot: LinkSnapshot) -> bool:
 
 
 def _counts_down(entry: Entry) -> bool:
+    """Return whether either lifetime is running: an address that is valid forever can still cease to be preferred."""
     return expires(entry) or entry.get("cacheinfo", {}).get("ifa_preferred", 0) not in (0, _FOREVER)
 
 
@@ -182,7 +191,11 @@ def _destination(route: Entry) -> Network | None:
 
 
 def _came_with(route: Entry, lost: Sequence[Entry], kept: Sequence[Entry]) -> bool:
-    """Return whether a route has a lost address as its source, is its subnet's, or is from the same lease."""
+    """Return whether a route depends on an expired (``lost``) address.
+
+    It does if that address is its source, if it leads to a subnet in which no ``kept`` address remains, or if it came
+    from DHCP and no leased address remains.
+    """
     lost = [entry for entry in lost if entry["family"] == route["family"]]
     kept = [entry for entry in kept if entry["family"] == route["family"]]
     return bool(lost) and (

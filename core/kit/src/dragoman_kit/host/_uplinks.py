@@ -3,6 +3,9 @@
 An *upper* link is one that is stacked on another, as a VLAN link is. The *view* is this process's cache of the host's
 addresses and routes (``_view``).
 
+A route is an ``Entry``, a dictionary with the kernel's netlink fields: ``priority`` is its metric, ``dst_len`` its
+prefix length, and ``prefsrc`` its source address. ``outgoing`` returns the indexes of a route's links.
+
 All functions look at the calling thread's namespace. If the kernel cannot be read, they raise ``OSError`` or
 ``DumpInterrupted``; they never return an empty result instead, which would make every link look free.
 """
@@ -19,16 +22,19 @@ from dragoman_kit.host import _uppers, _view
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _nexthops, step, wire
 from dragoman_kit.netlink._nexthops import outgoing
 
+# Constants of <linux/rtnetlink.h>.
 _TYPE_LOCAL = 2
 _TABLE_MAIN = 254
 _PROTO_RA = 9
 _RTM_GETROUTE = 26
 _RTM_F_FIB_MATCH = 0x2000
+"""Makes a lookup return the whole matching route, with all its hops, instead of only the hop that was chosen."""
 _DEAD, _LINK_DOWN = 0x1, 0x10
+"""The flags of a hop that cannot be used."""
 _PREFERENCE_RANK = {1: 0, 0: 1, 3: 2}
 """The rank of the kernel's values for high, medium and low router preference (RFC 4191). The lowest rank wins."""
 _NO_ROUTE = (errno.ENETUNREACH, errno.EHOSTUNREACH, errno.EACCES, errno.EINVAL, errno.EAGAIN, errno.EOPNOTSUPP)
-"""What a lookup returns without a route, for one that rejects or drops, and on a host without that family."""
+"""The errors of a route lookup if there is no route, if the route rejects or drops, or if the IP family is off."""
 _UNROUTED = ("192.0.0.8", "100:0:0:1::1")
 """Dummy addresses (RFC 7600, RFC 9780), for which the kernel chooses a default route. Nothing is sent to them."""
 
@@ -40,7 +46,7 @@ class HostUse:
     reason: str
     """A sentence that names the link."""
     essential: bool
-    """No device may take an essential link. Any other goes only to a device with ``selected_by_name``."""
+    """No device may take an essential link. Other used links may be taken only if the settings select them by name."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -155,12 +161,14 @@ def _kernel_agrees(netlink: Netlink, defaults: Sequence[Entry]) -> bool:
     """Check the cached default routes: return whether the kernel's lookups lead over the links that they predict."""
     for address in _UNROUTED:
         known = [route for route in defaults if route["family"] == _family(address)]
+        # The kernel has no route, so the cache must have no default route in the main table either.
         if not (chosen := route_to(netlink, address)):
             if _best(known):
                 return False
             continue
         table = chosen["table"]
         expected = _in_use(known) if table == _TABLE_MAIN else [route for route in known if route["table"] == table]
+        # The cache is wrong if the kernel chose a more specific route, or a link that no expected route leads over.
         if chosen["dst_len"] or not set(outgoing(chosen)) <= {index for route in expected for index in outgoing(route)}:
             return False
     return True
@@ -172,6 +180,7 @@ def route_to(netlink: Netlink, address: str) -> Entry | None:
 
 
 def _in_use(defaults: Sequence[Entry]) -> list[Entry]:
+    """Return the best default routes, and the best of those that have carrier."""
     # While the best route has no carrier, the next one may be all that the node has.
     return [*_best(defaults), *_best(filter(_has_carrier, defaults))]
 
@@ -183,6 +192,7 @@ def _node_links(netlink: Netlink, defaults: Sequence[Entry], endpoints: NodeEndp
     families = _needed_families(defaults, endpoints)
     for route in (default for default in _in_use(defaults) if default["family"] in families):
         what = f"carries a default route of the host ({_origin(route)}), and {families[route['family']]}"
+        # The advice on changing the route is left out if the link would stay essential for another reason.
         for index in outgoing(route):
             yield index, what if index in needed_anyway else f"{what}; {_way_out(route)}"
     yield from of_endpoints
@@ -197,6 +207,8 @@ def _needed_families(defaults: Sequence[Entry], endpoints: NodeEndpoints) -> dic
     evidence = {_family(server): f"the API server is at {server}" for server in remote or servers}
     evidence |= {_family(address): f"the node's address is {address}" for address in endpoints.addresses}
 
+    # A family can be ruled out only if the API server is known, and so is the node's address or a default route of
+    # the API server's family. Otherwise both families count as needed.
     has_uplink = any(route["family"] in evidence for route in _best(defaults))
     if not (servers and (endpoints.addresses or has_uplink)):
         for family in (socket.AF_INET, socket.AF_INET6):
@@ -218,6 +230,7 @@ def _way_out(route: Entry) -> str:
 
 
 def _endpoint_links(netlink: Netlink, endpoints: NodeEndpoints) -> Iterator[tuple[int, str]]:
+    """Yield the index of each link that has a node address or leads to an API server, with the reason."""
     for address in endpoints.addresses:
         yield from ((index, f"has the node's address {address}") for index in holders(netlink, address))
     for server, port in endpoints.api_servers:
@@ -231,6 +244,7 @@ def _best(defaults: Iterable[Entry]) -> list[Entry]:
     def rank(route: Entry) -> tuple[int, int]:
         return route.get("priority", 0), _PREFERENCE_RANK.get(route.get("pref", 0), 1)
 
+    # A route that is limited to certain sources or to a type of service is no general default route.
     main = [route for route in defaults if route["table"] == _TABLE_MAIN and not (route["src_len"] or route["tos"])]
     return [
         route
@@ -265,8 +279,8 @@ def holders(netlink: Netlink, address: str) -> list[int]:
 def _routes_to(netlink: Netlink, server: str, port: int, node_addresses: Sequence[str]) -> Iterator[Entry]:
     """Yield the routes of connections to an API server. The kernel is asked, so that policy rules apply.
 
-    A connection is routed once to choose its source address, and again with that. The kubelet's replies come from the
-    node's address.
+    The kernel routes a connection twice: without a source address in order to choose one, and then from that address.
+    Both lookups are made here. A third is from the node's address, because the kubelet's replies come from there.
     """
     chosen = [route["prefsrc"] for route in _look_up(netlink, server, port) if "prefsrc" in route]
     for source in dict.fromkeys(("", *chosen, *node_addresses)):
@@ -275,6 +289,7 @@ def _routes_to(netlink: Netlink, server: str, port: int, node_addresses: Sequenc
 
 
 def _look_up(netlink: Netlink, destination: str, port: int, source: str = "", *, all_hops: bool = False) -> list[Entry]:
+    """Ask the kernel for the route of a TCP packet, as ``ip route get`` does. The list is empty if there is none."""
     length = ipaddress.ip_address(destination).max_prefixlen
     request: Entry = {"family": _family(destination), "dst": destination, "dst_len": length}
     request |= {"ip_proto": socket.IPPROTO_TCP, "dport": port}

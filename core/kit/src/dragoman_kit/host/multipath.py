@@ -8,6 +8,11 @@ and the others are read from the kernel.
 The kernel shows a route with one hop as a plain route, without its weight. While that hop is alone, the route therefore
 carries the weight in its ``cwnd`` metric, which TCP ignores unless it is locked (ip-route(8)). Unlike a file, this mark
 changes atomically with the route, and disappears when an administrator replaces the route or the node reboots.
+
+A *hop* is one way that a multipath route can take: a link (``oif``) and a gateway. A *dead* hop is one that the kernel
+has marked as unusable. Routes and hops are dictionaries with the kernel's netlink fields, of which ``prefsrc`` is the
+source address, and a hop's ``hops`` is its weight minus one. Below, ``present`` is a route as the kernel has it now,
+``recorded`` the route in the snapshot, and ``known`` the hops of ``recorded``.
 """
 
 from __future__ import annotations
@@ -43,25 +48,28 @@ def withdraw(netlink: Netlink, index: int) -> None:
     """
     with _lock:
         routes = netlink.routes(index, where=_prefilters.has_hops_or_metrics)
-        # The kernel itself updates the nexthop groups of routes that name one.
+        # A route with ``nh_id`` takes its hops from a nexthop group, which the kernel updates itself.
         shared = [route for route in routes if "nh_id" not in route and "multipath" in with_weights(route)]
         if not shared:
             return
         leaving = _addresses(netlink, index)
         for route in shared:
             _withdraw(netlink, route, index, leaving)
-        # Otherwise a link that returns before this one has left would add these hops again.
+        # Take the link down. Otherwise another link of the route, if it returns before this one has left, would add
+        # this link's hops again.
         netlink.set_link(index, up=False)
 
 
 def _withdraw(netlink: Netlink, present: Entry, index: int, leaving: Collection[str]) -> None:
+    """Replace a route with one that lacks the hops of link ``index``. ``leaving`` are that link's addresses."""
     route = with_weights(_configure.as_request(present))
     # The kernel refuses a dead hop in a new route.
     others = [hop for hop in route["multipath"] if hop["oif"] != index and not hop["flags"] & _DEAD]
     if not others:
         return
     if route["family"] == socket.AF_INET6 and (len(others) > 1 or not others[0]["hops"]):
-        return  # Each IPv6 hop is a route of its own, and there is no weight to keep.
+        # Each IPv6 hop is a route of its own, so the others survive. Only a last hop with a weight needs the mark.
+        return
     if route.get("prefsrc") in leaving:
         del route["prefsrc"]
     _replace(netlink, present, _with_hops(route, others))
@@ -78,9 +86,11 @@ def rejoin(netlink: Netlink, index: int, former_index: int, recorded: Entry) -> 
         present = _find(netlink, recorded, known)
         current = _hops(with_weights(present)) if present else []
         if all(_among(hop, current) for hop in own):
+            # The route has this link's hops already.
             _delete_leftovers(netlink, recorded, current)
             return
 
+        # Try to restore the other links' lost hops too. If the kernel refuses one as unreachable, merge without them.
         merged = _hops_of_other_links(present, index, known) + own
         if orphans := _orphaned_hops(netlink, known, merged, route_exists=present is not None):
             try:
@@ -109,7 +119,10 @@ def _hops_of_other_links(present: Entry | None, index: int, known: Sequence[Entr
 def _orphaned_hops(
     netlink: Netlink, known: Sequence[Entry], merged: Sequence[Entry], *, route_exists: bool
 ) -> list[Entry]:
-    """Return the hops that nobody else will restore: the kernel deleted their route, or ``withdraw`` dropped them."""
+    """Return the recorded hops that are missing although their link is up, and that nobody else will restore.
+
+    Either the kernel has deleted their whole route, or ``withdraw`` has dropped them because they were dead.
+    """
     orphans = []
     for hop in known:
         was_dropped = not route_exists or hop["flags"] & _DEAD
@@ -121,7 +134,7 @@ def _orphaned_hops(
 
 
 def _delete_leftovers(netlink: Netlink, recorded: Entry, hops: Sequence[Entry]) -> None:
-    """Delete the one hop that ``withdraw`` had left, if a daemon has added the whole route again behind it."""
+    """Delete the marked one-hop route that ``withdraw`` had left, if a daemon has since added the whole route again."""
     for route in _with_key(netlink, recorded) if len(hops) > 1 else ():
         if _mark(route) and "multipath" not in route and _among(_hops(route)[0], hops):
             netlink.delete_route(_configure.as_request(route) | {"flags": 0})
@@ -179,6 +192,7 @@ def _with_hops(route: Entry, hops: Sequence[Entry], *, mark: bool = True) -> Ent
     """Return the route with these hops. With ``mark``, a single hop's weight is kept in the ``cwnd`` metric."""
     result = {key: value for key, value in route.items() if key not in ("oif", *_HOP_ATTRIBUTES)}
     result |= {"flags": 0, "multipath": [hop | {"flags": hop["flags"] & _ONLINK} for hop in hops]}
+    # An IPv6 route needs the mark only for a weight above 1.
     needed = len(hops) == 1 and (route["family"] == socket.AF_INET or hops[0]["hops"])
     if mark and needed and _MARK not in dict(_metrics(route)):
         result["metrics"] = {"attrs": [*_metrics(route), [_MARK, _MARK_BASE + hops[0]["hops"] + 1]]}
@@ -190,7 +204,7 @@ def _among(hop: Entry, hops: Iterable[Entry]) -> bool:
 
 
 def _in_order(hops: Sequence[Entry], known: Sequence[Entry]) -> list[Entry]:
-    """Order hops as the snapshot does. If it was taken while some were away, their order is lost: sort by gateway."""
+    """Order hops as the snapshot does. If the snapshot lacks some of them, their order is lost, so sort by gateway."""
     if all(_among(hop, known) for hop in hops):
         return sorted(hops, key=lambda hop: [_among(hop, [recorded]) for recorded in known].index(True))
     return sorted(hops, key=lambda hop: (ipaddress.ip_address(gateway_of(hop) or 0).packed, hop["oif"]))
@@ -206,6 +220,7 @@ def _find(netlink: Netlink, recorded: Entry, known: Sequence[Entry]) -> Entry | 
     """Find what is left of a recorded route, preferring the one with most of its hops."""
 
     def likeness(route: Entry) -> tuple[int, bool]:
+        """Return how many recorded hops a route has, and whether hops can be merged into it even without any."""
         # IPv6 merges all routes with a gateway by itself.
         merges = route["family"] == socket.AF_INET6 and gateway_of(_hops(route)[0]) is not None
         shared = route["proto"] == recorded["proto"] and "multipath" in with_weights(route)
@@ -216,6 +231,7 @@ def _find(netlink: Netlink, recorded: Entry, known: Sequence[Entry]) -> Entry | 
 
 
 def _replace(netlink: Netlink, old: Entry, new: Entry) -> None:
+    """Replace exactly the route ``old``, even if other routes have the same destination, table and metric."""
     if old["family"] == socket.AF_INET6 or _hops(_with_key(netlink, old)[0]) == _hops(old):
         netlink.add_route(new, replace=True)
         return

@@ -1,6 +1,6 @@
-"""Finds the host links that stay on the node while a manager builds on them: parents, PFs, NICs that lease queues.
+"""Finds the host links that stay on the node while a manager builds on them, such as parents and PFs.
 
-An entry of the setting ``ifaces`` chooses them by one name or by selectors.
+An *entry* is one item of a manager's setting ``ifaces``. It chooses its links by one name or by selectors.
 """
 
 from __future__ import annotations
@@ -65,9 +65,9 @@ class Resolution:
 
 
 class DefaultRoute:
-    """The links that ``defaultRoute`` stands for in some entries.
+    """Finds the links that the selector ``defaultRoute`` matches: the link of the node's default route.
 
-    With ``physical`` these are the NICs below the route's link, such as the ports of a bond.
+    With ``physical``, the selector matches the NICs below that link instead, such as the ports of a bond.
     """
 
     def __init__(self, sys: Path, choices: Sequence[Choice], *, physical: bool = False) -> None:
@@ -77,13 +77,14 @@ class DefaultRoute:
         self._sys = sys
         self._physical = physical
         self._index: int | None = None
+        """The index of the link that had the default route at the last lookup."""
 
     def indexes(self, netlink: Netlink, links: Sequence[LinkInfo]) -> set[int]:
-        """Return their indexes, given all ``links`` of the host. Raises ``OSError`` if the routes cannot be read."""
+        """Return the indexes of the matching links, given all ``links`` of the host. Raises ``OSError``."""
         if not self.is_used:
             return set()
 
-        # The route disappears while a lease is renewed or the card resets. Its last link stands in until it is back.
+        # The route disappears while a lease is renewed or the card resets. Until it is back, its last link is used.
         link = _uplinks.default_link(netlink, links) or next(
             (candidate for candidate in links if candidate.index == self._index), None
         )
@@ -105,7 +106,8 @@ class Resolver:
 
     A link belongs to the entry that names it, or else to the first whose selectors match it. A VF of one of the node's
     PFs may go to a pod at any time, so it matches only by exact name, PCI address or ``defaultRoute``.
-    The entries with an index in ``sharing`` get every link that they match, and keep none from other entries.
+    The entries with an index in ``sharing`` are exempt from this ownership: they get every link that they match, and
+    other entries can still get the same links. For ``physical``, see ``DefaultRoute``.
     """
 
     def __init__(
@@ -119,6 +121,8 @@ class Resolver:
     def resolve(self, netlink: Netlink, links: Sequence[LinkInfo]) -> Resolution:
         """Choose among all ``links`` of the host. Raises ``OSError`` if the routes cannot be read."""
         by_name, default_route = created_links.by_name(links), self.default_route.indexes(netlink, links)
+
+        # Entries that name a link own it before any selectors are tried. ``owners`` maps a link's index to its entry.
         named = {
             entry: by_name[name]
             for entry, name in enumerate(self._choices)
@@ -128,6 +132,7 @@ class Resolver:
 
         chosen: list[Chosen] = []
         problems: dict[int, str] = {}
+        # Entries with equal selectors are matched only once.
         matching: dict[Choice, list[Chosen]] = {}
         for entry, choice in enumerate(self._choices):
             if not isinstance(choice, str):
@@ -135,6 +140,7 @@ class Resolver:
                     matching[choice] = list(self._matches(entry, choice, links, default_route))
                 kept = matches = [replace(match, entry=entry) for match in matching[choice]]
                 if entry not in self._sharing:
+                    # The entry becomes the owner of each link that has none yet, and keeps only its own.
                     kept = [match for match in matches if owners.setdefault(match.link.index, entry) == entry]
                 chosen += kept
                 if matches and not kept:
@@ -151,10 +157,12 @@ class Resolver:
     def _matches(
         self, entry: int, selectors: Sequence[Selector], links: Sequence[LinkInfo], default_route: set[int]
     ) -> Iterator[Chosen]:
+        """Yield the links that the selectors match. ``default_route`` has the indexes that ``defaultRoute`` matches."""
         routed = [selector for selector in selectors if selector.default_route]
         for link in links:
             try:
                 match = select(self._sys, selectors, link, default_route)
+                # The link is a VF (it has a physical function) and was not named. Only defaultRoute may then match it.
                 if match and match.function and match.function.physical_function and not match.by_name:
                     match = select(self._sys, routed, link, default_route)
                 if match:
@@ -172,6 +180,8 @@ def stable_name(sys: Path, link: LinkInfo) -> str:
     if (device := hardware.device_of(sys, link)) is None:
         return tags.fitting_name(link.name)
     if address := _pci_address(device):
+        # The address names the link only if it is the function's single link. Representors, which stand for VFs on the
+        # card's switch, show the same address and do not count.
         representors = sum(is_representor(sys, name) for name in pci.link_names(sys, address))
         if hardware.link_count(sys, device) - representors <= 1 and not is_representor(sys, link.name):
             return tags.fitting_name(re.sub("[:.]", "-", address))
@@ -179,7 +189,7 @@ def stable_name(sys: Path, link: LinkInfo) -> str:
 
 
 def find(sys: Path, links: Sequence[LinkInfo], name: str) -> LinkInfo | None:
-    """Return the link that has a ``Chosen.name`` now. Raises ``OSError``."""
+    """Return the link that a ``Chosen.name`` stands for now, or None. Raises ``OSError``."""
     named = created_links.by_name(links).get(name)
     # A name in the form of a PCI address or MAC is looked up as hardware first, because a link can return from a pod
     # under any name, even that one.
@@ -191,6 +201,7 @@ def find(sys: Path, links: Sequence[LinkInfo], name: str) -> LinkInfo | None:
 def below(link: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:
     """Return a link, its ports and the link that it is stacked on, and so on down to the hardware."""
     stack = [link]
+    # The loop also visits the links that it appends.
     for upper in stack:
         lower = None if upper.kind in _PAIRS else upper.lower
         stack += [
@@ -245,5 +256,6 @@ def check_choices(key: str, choices: Sequence[Choice]) -> None:
 def _pci_address(device: str) -> str | None:
     """Return the PCI address in a device's sysfs path, if any. A lookup by the link's name could race with a rename."""
     path = Path(device)
+    # A virtio device is a child of its PCI device.
     name = path.parent.name if path.name.startswith("virtio") else path.name
     return name if pci.is_address(name) else None

@@ -2,6 +2,9 @@
 
 Companions usually move after their link. IPoIB is the exception: moving the RDMA device deletes its link and creates a
 new one, so that device moves first. A *snapshot* is the record of a link's state on the host, used to restore it.
+
+IPoIB is IP over InfiniBand. A *record* is what the ledger has stored about one prepared device, and its *target* names
+the link. In *exclusive* RDMA mode, an RDMA device is visible in one namespace only; in shared mode it need not move.
 """
 
 from __future__ import annotations
@@ -77,7 +80,10 @@ class Companions:
         return replace(target, companions=companions), {} if implied else rdma.to_state(instances)
 
     def before_move_in(self, record: Record, snapshot: LinkSnapshot, netns: Netns) -> LinkSnapshot:
-        """Move an RDMA device that recreates its link when it moves, and return the snapshot for the link."""
+        """Return the snapshot with which to move the link. If moving its RDMA device recreates the link, move that now.
+
+        The recreated link is then put on the host with the snapshot's settings, from where it moves like any other.
+        """
         if not self._rdma or not rdma.prepared_names(record):
             return snapshot
         if not (names := self._rdma.current(record)):
@@ -85,11 +91,11 @@ class Companions:
         if not self._rdma.recreates_link(dict(snapshot)):
             return snapshot
 
-        if staying := list(filter(self._rdma.is_on_host, names)):
+        if still_on_host := list(filter(self._rdma.is_on_host, names)):
             self._check_recreatable(snapshot)
             with step(f"take link {snapshot['name']} out of the host's routes"), Netlink() as netlink:
                 multipath.withdraw(netlink, identity.require(netlink, snapshot["identity"], snapshot["name"]).index)
-            for name in staying:
+            for name in still_on_host:
                 self._rdma.move_in(name, netns)
             # The new link has default settings. It is on the host, or since Linux 6.17 in the pod.
             move_back(_in_passing(_recreated(snapshot)), netns, host=self._host)
@@ -106,7 +112,12 @@ class Companions:
     def move_back(
         self, record: Record, snapshot: LinkSnapshot, netns: Netns | None, move_link: Callable[[LinkSnapshot], bool]
     ) -> bool:
-        """Return the companions and the link to the host. ``move_link`` takes a snapshot, and decides the result."""
+        """Return the companions and then the link to the host. Return whether the link still exists.
+
+        ``move_link`` moves the link back and restores the snapshot that it is given. It returns False if the link is
+        gone.
+        """
+        # The RDMA mover if moving the RDMA device will recreate the link, else None.
         recreating = (
             self._rdma
             if self._rdma and self._rdma_names(record) and self._rdma.recreates_link(dict(snapshot))
@@ -115,7 +126,9 @@ class Companions:
         if recreating or (netns is None and snapshot["kind"] == "ipoib"):  # A reboot recreates the link too.
             snapshot = _recreated(snapshot)
         if recreating and netns:
-            with contextlib.suppress(DeviceError):  # The call below meets the same errors, and must be reached.
+            # Take the old link out of the pod before moving the RDMA device deletes it. Errors must not keep that
+            # device in the pod, and the last call of ``move_link`` reports any that remain.
+            with contextlib.suppress(DeviceError):
                 move_link(_in_passing(snapshot))
 
         for mover, name in reversed(self._current(record)):
@@ -135,13 +148,15 @@ class Companions:
         ]
 
     def _verify(self, record: Record, result: Verified, now: Sequence[Instance]) -> Verified:
+        """Return ``result`` after comparing a link's RDMA devices, as they are ``now``, with the recorded ones."""
         attached = result.attached or record.attached
         assert attached is not None
         assert self._rdma is not None
         # Earlier releases did not record the RDMA devices. Then the present ones count as unchanged.
         before = rdma.from_state(attached.state) or now
         if not now and record.allocation.device.identity.startswith("vmbus:"):
-            # Azure withdraws the VF while it services the host. The netvsc link keeps working, so it must stay.
+            # A link on the VMBus is Hyper-V's netvsc, which gets RDMA from a VF. Azure withdraws that VF while it
+            # services the host. The link keeps working, so it is not reported as lost.
             return replace(result, drift=(f"the VF of link {attached.interface} and its RDMA device are gone",))
         if problem := self._rdma.problem(before, now, attached=True):
             return replace(result, lost=problem)
@@ -174,6 +189,7 @@ class Companions:
         return current
 
     def _check_recreatable(self, snapshot: LinkSnapshot) -> None:
+        """Raise ``DeviceError`` if recreating the IPoIB link would lose its partition links or its MTU."""
         what = f"moving the RDMA device of link {snapshot['name']} recreates the link"
         if (device := snapshot.get("device")) and hardware.link_count(self._host.sys, device) > 1:
             raise DeviceError(f"{what} and would delete its partition links; remove them or use shared RDMA mode")

@@ -1,4 +1,8 @@
-"""``InPodManager``: base of device managers whose links are created inside the pod."""
+"""``InPodManager``: base of device managers whose links are created inside the pod.
+
+A *port* is a link that is a member of such a link, which is then the port's *master*. A device's *siblings* are the
+other devices of its claim. A *record* is what the ledger has stored about one prepared device.
+"""
 
 from __future__ import annotations
 
@@ -70,7 +74,8 @@ class InPodManager(Generic[S]):
     works with any one of its ports, so containers can start while others are lost.
     """
 
-    # Subclasses own every name that is not defined here yet, so additions must be name-mangled or module functions.
+    # Plugins subclass this, and may already use any name that is not defined here. To avoid a clash, a new member must
+    # have a name-mangled name (``__name``), or be a function of the module.
     type = ""
     redundant = False
 
@@ -81,7 +86,7 @@ class InPodManager(Generic[S]):
         self.settings = settings
         self.__leases = Leases(context.state_dir / "dhcp-leases", context.logger, wait=1.0)
         self.__configured: dict[str, Netns] = {}
-        """Where this run has finished configuring a link, by identity."""
+        """For each link that this run of the agent has finished configuring, by identity: the namespace of its pod."""
 
     def inventory(self) -> Inventory:
         """Return all devices. Override this."""
@@ -115,7 +120,7 @@ class InPodManager(Generic[S]):
         return ()
 
     def add_port(self, netlink: Netlink, link: LinkInfo, port: LinkInfo) -> None:
-        """Make ``port`` a port of ``link``. It is up, so a bond overrides this to take it down first."""
+        """Make ``port`` a port of ``link``. The port is up, so a bond overrides this to take the port down first."""
         netlink.set_link(port.index, master=link.index)
 
     @hookimpl
@@ -167,6 +172,7 @@ class InPodManager(Generic[S]):
             if absent := next((port.allocation for port in ports if port.link is None), None):
                 raise AttachPending(f"it waits for its port, device {absent.device.name} of request {absent.request}")
 
+            # A repeated call must not create the link again if it is finished, or only waits for its DHCP lease.
             configured = self.__configured.get(link.identity) == target
             if not (configured or self.__leases.pending(link.identity, target)):
                 pod.create(link, parameters, lambda netlink, name: self.make_link(netlink, name, allocation, ports))
@@ -212,11 +218,12 @@ class InPodManager(Generic[S]):
         return [self.__verify(record) for record in request.records]
 
     def __complete(self, link: Link, allocation: Allocation) -> Link:
-        """Return the link with the fields that mark it as created in the pod, and name its redundant ports."""
+        """Return the link marked as created in the pod, and with the names of its port requests if ``redundant``."""
         redundant = tuple(self.port_requests(allocation)) if self.redundant else ()
         return replace(link, created_in_pod=True, redundant_ports=redundant)
 
     def __ports(self, links: Sequence[LinkInfo], record: Record, target: Netns) -> list[Port]:
+        """Return the ports of a record's link in the order in which they join. ``links`` are those of the pod."""
         names = self.port_requests(record.allocation)
         members = (sibling for name in names for sibling in record.siblings if _is_of(name, sibling.allocation))
         return [Port(member.allocation, _find_port(links, member, target)) for member in members]
@@ -232,23 +239,26 @@ class InPodManager(Generic[S]):
                     raise DeviceError(f"link {port.name} cannot join {link.name}: it is in another bond, bridge or VRF")
 
     def __verify(self, record: Record) -> Verified:
-        leased = _autoconfigured.updated(record, _links.current(record, self.__leases))
-        of_link = (*lease_problems(record, self.__leases), *route_problems(record))
+        """Compare one record with its link in the pod."""
+        # The record's ``attached`` with the present addresses from DHCP and IPv6 autoconfiguration, if they differ.
+        readdressed = _autoconfigured.updated(record, _links.current(record, self.__leases))
+        link_problems = (*lease_problems(record, self.__leases), *route_problems(record))
         if record.attached and record.netns:
             # What one pod does to its links must not stop the verification of all others.
             with contextlib.suppress(DeviceError, OSError), open_pod(record.netns) as pod:
                 links = pod.netlink.links() if pod else []
                 if link := identity.find(links, _prepared(record)[1].identity):
                     ports = self.__ports(links, record, record.netns)
-                    seen = leased or record.attached
-                    if any(port.link and port.link.mac == link.mac for port in ports):  # Else the pod has set it.
-                        seen = replace(seen, mac=link.mac)
+                    current = readdressed or record.attached
+                    # Report a MAC that the link has taken from a port. Any other MAC was set by the pod itself.
+                    if any(port.link and port.link.mac == link.mac for port in ports):
+                        current = replace(current, mac=link.mac)
                     return Verified(
-                        attached=None if seen == record.attached else seen,
+                        attached=None if current == record.attached else current,
                         drift=tuple(f"{port.name} is not a port of {link.name}" for port in _loose(ports)),
-                        problems=(*of_link, *self.problems(record, link, ports)),
+                        problems=(*link_problems, *self.problems(record, link, ports)),
                     )
-        return Verified(attached=leased, problems=of_link)
+        return Verified(attached=readdressed, problems=link_problems)
 
     def __recover(self, record: Record) -> Recovered:
         prepared, link = _prepared(record)
@@ -260,7 +270,7 @@ class InPodManager(Generic[S]):
             except DeviceError as error:  # The link still works, and the next verification reports the port.
                 self.context.logger.warning("%s", error)
 
-        # An agent of release 0.1.1 writes the record again without the fields that it does not know.
+        # An agent of release 0.1.1 drops the fields of ``__complete`` when it rewrites a record, so add them again.
         complete = self.__complete(link, record.allocation)
         if complete == link:
             return Recovered(outcome=Recovery.INTACT)
@@ -291,6 +301,7 @@ def _has_link(allocation: Allocation) -> bool:
 
 
 def _is_of(request: str, allocation: Allocation) -> bool:
+    """Return whether the allocation is for this request, or for one of its subrequests (``request/subrequest``)."""
     return request in (allocation.request, allocation.request.partition("/")[0])
 
 
@@ -299,7 +310,10 @@ def _no_link(request: str) -> str:
 
 
 def _find_port(links: Sequence[LinkInfo], member: Record, target: Netns) -> LinkInfo | None:
-    """Find a sibling's link by its name, because a bond can change the MAC that identifies it, or by its identity."""
+    """Return a sibling's link in the pod, or None if it is not there.
+
+    The name is tried before the identity, because a bond can change the MAC that identifies its port.
+    """
     link = member.prepared.target if member.prepared else None
     if not isinstance(link, Link):
         raise DeviceError(_no_link(member.allocation.request))
@@ -307,7 +321,8 @@ def _find_port(links: Sequence[LinkInfo], member: Record, target: Netns) -> Link
         return None
 
     named = next((candidate for candidate in links if candidate.name == member.attached.interface), None)
-    masters = {candidate.master for candidate in links}  # They have the MAC of a port, possibly of one that has left.
+    # Masters are left out of the search by identity: a master has the MAC of a port, possibly of one that has left.
+    masters = {candidate.master for candidate in links}
     return named or identity.find((candidate for candidate in links if candidate.index not in masters), link.identity)
 
 

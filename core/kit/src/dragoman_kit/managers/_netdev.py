@@ -1,4 +1,10 @@
-"""``NetdevManager``: base of device managers whose devices are links that go into pods."""
+"""``NetdevManager``: base of device managers whose devices are links that go into pods.
+
+A *record* is what the ledger has stored about one prepared device. Its *snapshot* is the link's state on the host, from
+which the link is restored when it returns. A link's *identity*, such as its PCI address, finds it under any name.
+A *tag* is a text in the alias of a created link that names its manager and allocation. A *companion* is a device that
+goes into the pod together with a link, such as its RDMA device.
+"""
 
 from __future__ import annotations
 
@@ -62,7 +68,8 @@ class NetdevManager(Generic[S]):
     ``type`` must be the type in the manager's descriptor. It is part of the tag.
     """
 
-    # Subclasses own every name that is not defined here yet, so additions must be name-mangled or module functions.
+    # Plugins subclass this, and may already use any name that is not defined here. To avoid a clash, a new member must
+    # have a name-mangled name (``__name``), or be a function of the module.
     type = ""
     __movers: Sequence[Mover] = ()
 
@@ -131,6 +138,7 @@ class NetdevManager(Generic[S]):
             return {}
         name = self.host_name(allocation.device)
         if allocation.share_id:
+            # A shared device has one link for each share, and each needs a name of its own.
             name = tags.fitting_name(name, f"-{tags.digest(allocation.share_id, 6)}")
         return {"name": name, "tag": tags.tag(self._owner, allocation)}
 
@@ -194,17 +202,20 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
-        """Resume DHCP leases and recreate missing links. With complete records, also delete leftover links."""
+        """Resume DHCP leases and recreate missing links.
+
+        If the request has all of this manager's records (``complete``), also delete the links that none of them needs.
+        """
         self.__leases.resume()
 
-        named = {tags.tag(self._owner, record.allocation) for record in request.records}
-        self.__recorded |= named
+        record_tags = {tags.tag(self._owner, record.allocation) for record in request.records}
+        self.__recorded |= record_tags
         if request.complete:
-            # Forget the tags whose records have disappeared. The agent drops an outdated record without freeing its
-            # device if another claim has that device in a pod.
-            self._set_up -= self.__recorded - named
-            self._set_up |= named
-            self.__recorded = named
+            # Forget the tags whose records have disappeared without ``free_device``. That happens when the agent drops
+            # a record whose device another claim has in a pod by now.
+            self._set_up -= self.__recorded - record_tags
+            self._set_up |= record_tags
+            self.__recorded = record_tags
             # Pass the live set, not a copy: a concurrent setup adds to it before it creates its link.
             for name in created_links.prune(self._owner, self._set_up):
                 self.context.logger.warning("link %s of a claim that is no longer known was deleted", name)
@@ -217,7 +228,7 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Report a link's new addresses, ended lease or withheld route, and what has become of its RDMA devices."""
+        """Report a link's new addresses, an ended lease, a route that could not be used, and changed RDMA devices."""
         results = []
         for record in request.records:
             attached = _autoconfigured.updated(record, _links.current(record, self.__leases))
@@ -247,6 +258,7 @@ class NetdevManager(Generic[S]):
         return Prepared(state=plan, target=Link(name=name, identity=identity.of_tag(tag))), was_created
 
     def _recover(self, record: Record, present: Mapping[str, LinkInfo]) -> Recovered:
+        """Prepare a record's device again if it needs that. ``present`` are the host's links by name."""
         # This thread cannot see a link that may be in a pod. The agent verifies those itself.
         may_be_in_pod = record.attached is not None or record.snapshot is not None
         device, is_on_host = record.allocation.device, _is_there(record, present)

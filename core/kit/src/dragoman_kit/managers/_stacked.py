@@ -1,7 +1,13 @@
-"""``StackedManager``: devices, health, VLANs and bandwidth limits of links on a parent interface.
+"""``StackedManager``: base of the managers that create links on top of a parent, such as macvlan or ipvlan links.
+
+It publishes their devices with their health, puts a VLAN link between parent and link if a claim asks for one, and
+limits each link's bandwidth.
 
 An *entry*, or ``iface``, is one item of the manager's setting ``ifaces``. It chooses its parents by name or by
 selectors, and may have a name of its own. Each parent of an entry yields one shared device, or one device per link.
+
+A created link carries a *tag* in its alias, which names its manager and allocation. A *record* is what the ledger has
+stored about one prepared device.
 """
 
 from __future__ import annotations
@@ -64,7 +70,8 @@ from dragoman_kit.pod import _neighbours, _shaping
 P = TypeVar("P", bound=Parent)
 P_co = TypeVar("P_co", bound=Parent, covariant=True)
 
-# A link has one receive handler, which each of these kinds takes for itself, as a bridge or bond does.
+# A link has only one receive handler in the kernel. Each of these kinds (key) installs a handler (value) on its parent,
+# as a bridge or bond does on its ports. So only kinds with the same handler can share a parent.
 _RECEIVE_HANDLERS = {"macvlan": "macvlan", "macvtap": "macvlan", "ipvlan": "ipvlan", "ipvtap": "ipvlan"}
 
 
@@ -86,6 +93,8 @@ class StackedManager(NetdevManager[Settings[P]]):
         super().__init__(context, settings)
         self._vlans = OnDemandVlans(self._owner, context.host.proc, context.host.sys)
         self._kernel_support = False
+        """Whether the kernel has this kind of link. Each inventory asks again until it has."""
+        # Only entries with a name of their own may share a parent with another entry.
         named = [index for index, iface in enumerate(settings.ifaces) if entry_name(iface)]
         self.__resolver = parents.Resolver(context.host.sys, [iface.choice for iface in settings.ifaces], sharing=named)
 
@@ -150,6 +159,7 @@ class StackedManager(NetdevManager[Settings[P]]):
                 for device in self.__devices_on(chosen, links, inherited[chosen.link.index])
             ]
 
+        # Explain each entry that has no parent, unless it asks for no links or is marked as optional.
         causes = []
         for index, why in resolution.problems.items():
             iface = ifaces[index]
@@ -162,6 +172,7 @@ class StackedManager(NetdevManager[Settings[P]]):
     def __devices_on(
         self, chosen: parents.Chosen, links: Sequence[LinkInfo], inherited: Mapping[str, AttributeValue]
     ) -> Iterator[Device]:
+        """Yield the devices of one entry on one parent, with the parent's attributes and health added."""
         iface, parent = self.settings.ifaces[chosen.entry], chosen.link
         if not iface.link_count:
             return
@@ -189,8 +200,13 @@ class StackedManager(NetdevManager[Settings[P]]):
             # A port of a bridge can still carry vlan links, because they get their frames before the bridge does.
             if link.index == parent.master and link.kind != "vrf" and (handler or link.kind != "bridge"):
                 return f"parent {parent.name} is a port of {link.kind} {link.name}; use {link.name} as the parent"
+
+            # Only links directly on the parent compete for its receive handler, and only with kinds that need it.
+            # Entries with VLANs are not checked: their links can sit on a VLAN link instead.
             if not handler or iface.vlans or link.lower != parent.index:
                 continue
+            # A link is foreign if Dragoman did not create it. Ours have a tag, or a staging name until they get one.
+            # A macvlan link in passthru mode takes the parent for itself alone.
             foreign = identity.tag_of(link) is None and not tags.is_staging_name(link.name)
             if foreign and (link.passthru or _RECEIVE_HANDLERS.get(link.kind or "", handler) != handler):
                 return f"parent {parent.name} is taken by {link.kind} link {link.name}"
@@ -205,6 +221,7 @@ class StackedManager(NetdevManager[Settings[P]]):
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
         """Follow links, and the RDMA devices that appear some time after them, unless no parent is configured."""
+        # An RDMA device causes no link event, so its sysfs folder is polled.
         verbs, routed = self.context.host.sys / "class/infiniband_verbs", self.__resolver.default_route.is_used
         if self.settings.ifaces:
             watch_links(
@@ -274,7 +291,7 @@ class StackedManager(NetdevManager[Settings[P]]):
 
     @hookimpl
     def free_device(self, request: FreeDevice) -> None:
-        """Delete the link, and its VLAN if no other link uses that."""
+        """Delete the link, and also the VLAN link below it if no other link uses that VLAN link."""
         super().free_device(request)
         if key := self.lower_vlan(request.record.allocation):
             self._vlans.release(key, self._tag(request.record.allocation))
@@ -329,7 +346,7 @@ def _for_one_parent(iface: P, chosen: parents.Chosen) -> P:
 
 
 def _first_come(manager: str, devices: Sequence[Device]) -> Iterator[Device]:
-    """Make a device unhealthy if it cannot share its parent with those of an earlier entry."""
+    """Yield all devices, and mark as unhealthy each one that cannot share its parent with an earlier device."""
     occupancy = Occupancy()
     for device in devices:
         if conflict := occupancy.conflict(manager, device):
@@ -391,8 +408,9 @@ def _verified(reader: ParentReader, record: Record, result: Verified) -> Verifie
 
 
 def _within_reservation(record: Record) -> Record:
-    """Return the record with a ``rateLimit`` of at most the bandwidth that it consumes."""
+    """Return the record with a ``rateLimit`` of at most the bandwidth that the scheduler has reserved for it."""
     allocation = record.allocation
+    # A capacity's name may have a domain in front, as in "example.com/bandwidth".
     consumed = {name.rpartition("/")[2]: quantity for name, quantity in allocation.consumed_capacity.items()}
     if not (reserved := bits_per_second(consumed.get(BANDWIDTH, ""))):
         return record

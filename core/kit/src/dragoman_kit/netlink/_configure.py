@@ -26,7 +26,9 @@ _RTNH_F_ONLINK = 0x4
 _RULE_DETACHED = 0x8 | 0x10
 """Flags that the kernel sets on a rule while its input or output link is missing. A request must not have them."""
 _IPV6_METRIC = 1024
+"""The metric that the kernel gives an IPv6 route that has none."""
 _TICKS_PER_SECOND = 100
+"""The unit in which the kernel lists a route's remaining lifetime (USER_HZ)."""
 _CAPABILITIES = "this needs the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN on the host"
 
 
@@ -94,8 +96,9 @@ def route_entry(route: Route) -> Entry:
 def add_address(netlink: Netlink, index: int, entry: Entry, *, detect_duplicates: bool) -> None:
     """Add an address unless it exists.
 
-    An IPv6 address skips duplicate detection, because the kernel refuses a route with a tentative source. With
-    ``detect_duplicates`` its flags are then restored, so that detection runs the next time the link comes up.
+    An IPv6 address is added without duplicate address detection (the flag NODAD). During that detection it would be
+    "tentative", and the kernel refuses a route with a tentative source. With ``detect_duplicates`` the flag is then
+    removed again, so that detection runs the next time the link comes up.
     """
     flags = entry["flags"] & ~_IFA_F_COMPUTED
     wanted = {key: value for key, value in entry.items() if key not in ("proto", "cacheinfo")} | {"index": index}
@@ -136,7 +139,8 @@ def add_route(
 ) -> None:
     """Add a route over the link unless the same route exists.
 
-    Raises ``FileExistsError`` when another route has its destination, table and metric; ``append`` adds it after that.
+    Raises ``FileExistsError`` if another route has its destination, table and metric. With ``append``, the route is
+    added behind that one instead. ``former_index`` is the index that the link has in the hops of a multipath entry.
     """
     wanted = _over(entry, index, former_index)
     try:

@@ -1,5 +1,8 @@
 """List, detach and restore the tcx and XDP programs of a link. They stay attached when it changes namespace.
 
+XDP and tcx are the two places at which an eBPF program can be attached to a network link to see its packets.
+A *BPF link* is something else than a network link: a kernel object through which a process holds such an attachment.
+
 Classic tc filters need nothing: the kernel drops them with the link's queueing disciplines. In all functions here, the
 calling thread must be in the link's namespace.
 """
@@ -95,7 +98,8 @@ def detach_programs(netlink: Netlink, index: int) -> None:
 def restore_programs(netlink: Netlink, link: LinkInfo, wanted: Iterable[Program], *, reattach: bool) -> None:
     """Detach the programs that are not ``wanted``. Raises ``OSError``.
 
-    ``reattach`` also attaches missing ones that are still loaded. Only its owner can recreate a BPF link.
+    With ``reattach``, wanted programs that are missing are attached again if they are still loaded. That is impossible
+    for one that was held by a BPF link, which only its owner can recreate. A program that stays missing is logged.
     """
     index, present, wanted = link.index, programs(link), list(wanted)
     for program in present:
@@ -171,6 +175,7 @@ def _xdp_link(index: int, program: int) -> int:
     matches = []
     cursor = array.array("I", [0, 0, 0])  # the id to start after, the next id, and flags
     info = array.array("I", [0] * 6)  # struct bpf_link_info: word 0 is the type, 2 the program, 4 the XDP interface
+    # Walk through all BPF links of the kernel. After the last one, ENOENT ends the loop.
     with _ignoring(errno.ENOENT, *_NO_ACCESS):
         while True:
             _call(_LINK_GET_NEXT_ID, cursor)

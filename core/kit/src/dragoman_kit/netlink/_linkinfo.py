@@ -25,6 +25,7 @@ _FIELDS = {
     48: "carrier_losses", 54: "permanent_mac", 56: "parent_device", 57: "parent_bus", 58: "gro_max_size",
     63: "gso_ipv4_max_size", 64: "gro_ipv4_max_size",
 }  # fmt: skip
+"""The name under which each plain ``IFLA_`` attribute is decoded, by its number."""
 _XDP_HOOKS = {"xdpdrv": "xdp_drv_prog_id", "xdpgeneric": "xdp_skb_prog_id", "xdpoffload": "xdp_hw_prog_id"}
 _CONF = {2: 1, 10: 2}  # The attribute with the sysctls, by address family: IFLA_INET_CONF and IFLA_INET6_CONF.
 _DOT1Q = 0x8100
@@ -40,6 +41,7 @@ _WORTH_KEEPING = 12
 _INFO_OFFSET = 16
 _ATTRIBUTES_OFFSET = 32
 _INFO = struct.Struct("=4xiI")
+"""The link's index and flags in ``struct ifinfomsg``, which follows the netlink header."""
 _WANTED = nlattr.Selector({*_FIELDS, _LINKINFO, _XDP, _PROP_LIST}, _ATTRIBUTES_OFFSET)
 _CACHED_ATTRIBUTES = 1024
 _Fields = tuple[int, int, tuple[int, ...], tuple[bytes, ...]]
@@ -90,9 +92,9 @@ class LinkInfo:
     linkmode: int = 0
     """The kernel's number; 1 is dormant."""
     proto_down: int = 0
-    """The kernel's number."""
+    """Not 0 if the link is held down by a protocol (``ip link set protodown on``)."""
     lower_elsewhere: tuple[int, int] | None = None
-    """Replaces ``lower`` if that link is in another namespace: that one's id as seen from here, and the index there."""
+    """Set instead of ``lower`` if the lower link is in another namespace: that namespace's ID, and the index there."""
     carrier_losses: int = field(default=0, compare=False)
     """How often the link has lost its carrier. Comparisons ignore it."""
     xdp: tuple[tuple[str, int], ...] = field(default=(), compare=False)
@@ -129,6 +131,7 @@ def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, 
         decoded |= _decode(type_, _without_timers(value) if type_ == _LINKINFO else value)
 
     lower, namespace = decoded.pop("lower", None), decoded.pop("lower_namespace", None)
+    # A VXLAN link names the link below it in an option of its kind.
     lower = decoded.pop("vxlan_lower", lower)
     return LinkInfo(
         index=index,
@@ -164,6 +167,8 @@ def _decode(type_: int, data: bytes) -> Mapping[str, Any]:
 
 
 def _of_kind(info: Any) -> Mapping[str, Any]:
+    """Return the link's kind, and the fields that come from the options of that kind."""
+
     def option(name: str) -> Any:
         return info.get(("data", name))
 

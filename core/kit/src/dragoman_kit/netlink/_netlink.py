@@ -1,4 +1,7 @@
-"""``Netlink``: links, addresses, routes, rules and neighbours of one network namespace."""
+"""``Netlink``: links, addresses, routes, rules and neighbours of one network namespace.
+
+All but links are passed as an ``Entry``: a dictionary with the fields and attributes of the netlink message.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ from dragoman_kit.netlink._prefilters import Prefilter
 from dragoman_kit.netlink.wire import Entry
 
 _IFF_UP = 0x1
-# RTM_NEW…; DEL is one more and GET two more.
+# The message types that create an object (RTM_NEW…). Adding 1 gives the type that deletes it, and 2 the one that reads.
 _RTM_LINK, _RTM_ADDRESS, _RTM_ROUTE, _RTM_NEIGHBOUR, _RTM_RULE = 16, 20, 24, 28, 32
 _RTM_SETLINK, _RTM_NEWLINKPROP, _RTM_DELLINKPROP = 19, 108, 109
 _RTEXT_FILTER_SKIP_STATS = 0x8
@@ -24,7 +27,7 @@ _NTF_PROXY = 0x08
 _FAMILIES = (socket.AF_INET, socket.AF_INET6)
 _CREATE = _rtnl.NLM_F_CREATE | _rtnl.NLM_F_EXCL
 _REPLACE = _rtnl.NLM_F_CREATE | _rtnl.NLM_F_REPLACE
-_APPEND = _rtnl.NLM_F_CREATE | 0x800
+_APPEND = _rtnl.NLM_F_CREATE | 0x800  # NLM_F_APPEND
 _LISTINGS = ListingParser()
 
 
@@ -33,7 +36,7 @@ class Netlink(_rtnl.Rtnl):
 
     A context manager, for one thread at a time. Requests that the kernel refuses raise ``OSError``
     (``FileExistsError`` for a name in use, and so on). ``where`` is a test on the undecoded message, which saves
-    decoding those that the caller would drop.
+    decoding those that the caller would drop. Its default, ``bool``, passes every message.
     """
 
     @classmethod
@@ -48,6 +51,7 @@ class Netlink(_rtnl.Rtnl):
     def links(self, *, mentioning: Sequence[str | bytes] = ("",)) -> list[LinkInfo]:
         """List all links. ``mentioning`` skips parsing those whose message has none of these values."""
         messages = self.dump(wire.LINK, _RTM_LINK + 2, {"ext_mask": _RTEXT_FILTER_SKIP_STATS})
+        # An empty value, which is the default, occurs in every message, so there is nothing to filter.
         if not all(mentioning):
             return _LISTINGS.parse(messages)
         return [parse_link(message) for message in filter(_prefilters.mentioning(*mentioning), messages)]
@@ -117,7 +121,7 @@ class Netlink(_rtnl.Rtnl):
         return self._entries(wire.ADDRESS, _RTM_ADDRESS, {"index": index})
 
     def add_address(self, entry: Entry, *, replace: bool = False) -> None:
-        """Add an address, or change the one that exists."""
+        """Add an address. With ``replace``, change it if it exists; otherwise that raises ``FileExistsError``."""
         self.request(wire.ADDRESS, _RTM_ADDRESS, entry, _REPLACE if replace else _CREATE)
 
     def delete_address(self, entry: Entry) -> None:

@@ -1,5 +1,9 @@
 """An rtnetlink socket: requests with their acknowledgement, and dumps that are complete or fail.
 
+A *dump* is a request for a whole list, such as all routes. The kernel sends it in parts, and marks it as interrupted if
+the list changed between them. Requests are described by a message class (``kind``), a message type and an ``entry``
+with the fields; the module ``wire`` encodes them.
+
 pyroute2's own sockets are not used. In 0.9.7 they keep one unread acknowledgement for each lookup, run an event loop
 for each handle, take sequence numbers from a pool that can run out, and fork to reach a namespace; a plain socket has
 none of that, costs a tenth of the time, and lets an interrupted dump be seen.
@@ -29,6 +33,7 @@ NLMSG_ERROR, NLMSG_DONE = 2, 3
 _SOL_NETLINK, _NETLINK_EXT_ACK, _NETLINK_GET_STRICT_CHK = 270, 11, 12
 _NLM_F_CAPPED, _NLM_F_ACK_TLVS, _NLMSGERR_ATTR_MSG = 0x100, 0x200, 1
 _HEADER = struct.Struct("=IHHII")
+"""``struct nlmsghdr``: length, type, flags, sequence number and port ID."""
 _RECEIVE_BYTES = 1 << 16
 _TIMEOUT_SECONDS = 30
 _DUMP_ATTEMPTS = 50
@@ -41,8 +46,9 @@ class DumpInterrupted(DeviceError):
 class Rtnl:
     """One socket in the network namespace that the calling thread is in now. Not for use by two threads at once.
 
-    A refused request raises ``OSError`` with the kernel's errno and, if there is one, its message. ``connection``
-    is a socket to use instead of a new one; it is closed with this.
+    A refused request raises ``OSError`` with the kernel's errno and, if there is one, its message. ``groups`` is a bit
+    mask of the multicast groups to listen to. ``connection`` is a socket to use instead of a new one; ``close`` closes
+    it too.
     """
 
     def __init__(self, groups: int = 0, *, connection: socket.socket | None = None) -> None:
@@ -96,13 +102,14 @@ class Rtnl:
         replies: list[bytes] = []
         while True:
             for reply_type, reply_flags, payload in self._receive(sequence):
+                # The acknowledgement is an NLMSG_ERROR with the code 0, for which nothing is raised.
                 if reply_type == NLMSG_ERROR:
                     _raise_error(payload, reply_flags, request=entry)
                     return replies
                 replies.append(payload)
 
     def dump(self, kind: wire.MessageClass, type_: int, entry: wire.Entry) -> list[bytes]:
-        """Read a complete list of messages, header included, again if it changed meanwhile.
+        """Return all messages of a dump, header included. The dump is repeated if the list changed meanwhile.
 
         Raises ``DumpInterrupted`` or ``OSError``.
         """
@@ -188,6 +195,7 @@ class Rtnl:
 def _open(groups: int) -> socket.socket:
     opened = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, socket.NETLINK_ROUTE)
     try:
+        # Ask for the kernel's explanations of errors, and let the kernel apply the filters of a dump request.
         for option in (_NETLINK_EXT_ACK, _NETLINK_GET_STRICT_CHK):
             opened.setsockopt(_SOL_NETLINK, option, 1)
         opened.bind((0, groups))

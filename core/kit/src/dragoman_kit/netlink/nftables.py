@@ -25,23 +25,27 @@ _FAMILIES = {"inet": 1, "ip": 2, "arp": 3, "netdev": 5, "bridge": 7, "ip6": 10}
 _IP_HOOKS = ("prerouting", "input", "forward", "output", "postrouting", "ingress")
 _OTHER_HOOKS = {"arp": ("input", "output", "forward"), "netdev": ("ingress", "egress")}
 
+# Message types: the subsystem nftables (0xA00) plus the operation.
 _NEW_TABLE, _GET_TABLE, _DELETE_TABLE = 0xA00, 0xA01, 0xA02
 _NEW_CHAIN, _GET_CHAIN, _DELETE_CHAIN = 0xA03, 0xA04, 0xA05
 _NEW_RULE, _GET_RULE = 0xA06, 0xA07
 _NEW_ELEMENTS, _GET_ELEMENTS, _DELETE_ELEMENTS = 0xA0C, 0xA0D, 0xA0E
 _GET_GENERATION, _GET_OBJECT = 0xA10, 0xA13
 
+# Attribute numbers, and the values that they take. Numbers repeat, because each kind of object counts from 1.
 _TABLE, _TABLE_FLAGS, _DORMANT = 1, 2, 0x1
 _CHAIN_NAME, _CHAIN_HOOK, _CHAIN_POLICY, _CHAIN_TYPE = 3, 4, 5, 7
 _HOOK_NUMBER, _HOOK_PRIORITY, _HOOK_DEVICE = 1, 2, 3
 _DROP, _ACCEPT = 0, 1
 _RULE_CHAIN, _RULE_EXPRESSIONS, _RULE_USER_DATA = 2, 4, 7
 _COMMENT_HEADER_BYTES = 2
+"""A rule's comment is in its user data, after one byte each for the type and the length."""
 _SET, _ELEMENTS = 2, 3
 _OBJECT_NAME, _OBJECT_DATA, _COUNTER_PACKETS = 2, 4, 2
 _GENERATION_ID = _LIST_ITEM = _ELEMENT_KEY = _DATA_VALUE = 1
 
 _Request = tuple[int, int, bytes]
+"""A message type, flags, and the packed attributes."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -78,7 +82,7 @@ def table_names(netlink: Rtnl, family: str) -> list[str]:
 
 
 def base_chains(netlink: Rtnl, family: str) -> list[tuple[str, BaseChain]]:
-    """Return a family's base chains, each after the name of its table."""
+    """Return a family's base chains, as pairs of the table's name and the chain."""
     chains = _dump(netlink, _GET_CHAIN, family)
     return [(text(chain[_TABLE]), _base_chain(family, chain)) for chain in chains if _CHAIN_HOOK in chain]
 
@@ -137,7 +141,7 @@ class Table:
         return frozenset(names)
 
     def set_link_name(self, set_: str, name: str) -> None:
-        """Make a name the only element of such a set."""
+        """Make ``name`` the only element of a set of the type ``ifname``."""
         key = nested(_ELEMENT_KEY, nlattr.pack(_DATA_VALUE, _nft_rules.link_name(name)))
         self._commit(
             (_DELETE_ELEMENTS, 0, string(_SET, set_)),
@@ -158,7 +162,8 @@ class Table:
     def delete(self) -> None:
         """Delete the table if it exists."""
         with contextlib.suppress(FileNotFoundError):
-            self._get(_GET_TABLE)  # a transaction that fails takes much longer
+            # Raises if the table is missing. A transaction that fails would take much longer to find that out.
+            self._get(_GET_TABLE)
             self._commit((_DELETE_TABLE, 0, b""))
 
     def _new_chain(self, chain: BaseChain, rules: Iterable[bytes]) -> Iterator[_Request]:

@@ -2,6 +2,9 @@
 
 These functions run in the calling thread's namespace, the host's. ``snapshot`` records the link's state on the host,
 ``PodLink`` configures it in the pod, and ``move_back`` brings it back.
+
+``outside`` is a netlink handle on the host, and ``inside`` one in the pod. A link's *identity*, such as its PCI
+address, finds the link under any name.
 """
 
 from __future__ import annotations
@@ -72,8 +75,8 @@ def move_in(
     """
     snapshot = as_snapshot(former)
     name = parameters.pod_if_name or snapshot["name"]
-    if fault := rules.interface_name(name):
-        raise DeviceError(f"link {snapshot['name']} cannot go into the pod: {fault}")
+    if name_error := rules.interface_name(name):
+        raise DeviceError(f"link {snapshot['name']} cannot go into the pod: {name_error}")
     _lifetimes.check_inherit(snapshot, parameters)
 
     host = host or HostPaths()
@@ -97,6 +100,7 @@ def move_in(
         with _undone_on_error(snapshot, parameters, target, host, leases):
             with step(f"move link {link.name} into the pod as {name}"):
                 _host_routes.withdraw(outside, link, snapshot)
+                # The kernel refuses to rename a link to one of its own alternative names.
                 if name in link.altnames:
                     outside.delete_altname(link.index, name)
                 outside.set_link(link.index, net_ns_fd=handle, ifname=name)
@@ -108,6 +112,7 @@ def move_in(
 def _undone_on_error(
     snapshot: LinkSnapshot, parameters: Parameters, target: Netns, host: HostPaths, leases: Leases | None
 ) -> Iterator[None]:
+    """Move the link back to the host if the block fails. ``AttachPending`` is no failure: the link stays."""
     try:
         yield
     except AttachPending:
@@ -139,6 +144,7 @@ def current(record: Record, leases: Leases) -> Attached | None:
     if lease is None:
         return None
 
+    # Keep the IPv6 addresses (with a colon) and the static ones. Any other address is that of the previous lease.
     inherited = _lifetimes.inherited(snapshot, parameters, "addresses") if snapshot else []
     static = {address.partition("/")[0] for address in parameters.addresses} | set(map(_lifetimes.ip_of, inherited))
     ips = [ip for ip in attached.ips if ":" in ip or ip.partition("/")[0] in static]
@@ -148,6 +154,7 @@ def current(record: Record, leases: Leases) -> Attached | None:
 
 
 def _check_on_host(outside: Netlink, snapshot: LinkSnapshot, parameters: Parameters) -> LinkInfo:
+    """Find the link on the host. Refuse the parameter ``mac`` if the link can only be recognized by its MAC."""
     link = find_unchanged(outside, snapshot) or identity.require(outside, snapshot["identity"], snapshot["name"])
     if parameters.mac and identity.hangs_on_mac(snapshot["identity"], link):
         raise DeviceError(f"the MAC of link {link.name} cannot be changed: it has no other identity; leave out mac")

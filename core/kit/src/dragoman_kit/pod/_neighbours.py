@@ -20,11 +20,15 @@ from dragoman_kit.pod._packets import ARP, BROADCAST, IPV6, PacketSocket, checks
 
 # RFC 5227 takes up to nine seconds. Hosts in a data centre answer within milliseconds, and a pod is waiting.
 _PROBES, _PROBE_SECONDS = 3, 0.1
+"""How many rounds of requests are sent, and how long each waits for answers."""
 _CARRIER_SECONDS, _POLL_SECONDS = 8.0, 0.1
+"""How long to wait for a link's carrier, and how often to look."""
 
 _ARP_REQUEST = struct.pack("!HHBBH", 1, 0x0800, 6, 4, 1)
 """The start of an ARP request: Ethernet, IPv4, addresses of 6 and 4 bytes, operation 1."""
 _MAX_ADDRESSES, _MAX_ANSWERS = 16, 64
+"""How many addresses ``address_holders`` asks for at a time, and how many answers are kept."""
+# IPv6 neighbour discovery: the protocol and message types, the flags of an advertisement, and the options' headers.
 _ICMPV6, _SOLICITATION, _ADVERTISEMENT = 58, 135, 136
 _ROUTER, _OVERRIDE = 0x80, 0x20
 _SOURCE_MAC_OPTION, _TARGET_MAC_OPTION = b"\x01\x01", b"\x02\x01"
@@ -51,6 +55,7 @@ def probe(target: Netns, index: int, addresses: Sequence[str], *, host_link: int
     if host_link:
         target, index = netns.own(), host_link
     link = _ethernet_link(target, index)
+    # Any answer is a conflict. The first is reported.
     for address, mac in _answers(target, link, addresses, {}):
         raise AddressConflict(
             f"address {address} is already used by {mac} on the network of "
@@ -71,19 +76,22 @@ def address_holders(
         routers = {*gateways, *filter(None, map(gateway_of, netlink.routes(named.index)))}
     link = _ethernet_link(target, named.index)
 
+    # The link's own addresses are probed without a source. A router is asked from one of them, so only routers of a
+    # family in which the link has an address are asked. The length of a packed address stands for its family.
     ips = [ipaddress.ip_interface(address).ip for address in addresses[:_MAX_ADDRESSES]]
     own = [str(ip) for ip in ips]
     sources = {len(ip.packed): ip.packed for ip in ips}
     reachable = [router for router in routers if len(ipaddress.ip_address(router).packed) in sources]
-    others = sorted(reachable)[:_MAX_ADDRESSES]
+    asked_routers = sorted(reachable)[:_MAX_ADDRESSES]
 
     prober = target, link
     # The answer to an ARP probe has no destination address, so only an ipvlan link's parent receives it.
     if link.kind == "ipvlan" and link.lower_elsewhere:
+        # ``lower_elsewhere`` is the namespace and the index of the parent.
         prober = netns.own(), _ethernet_link(netns.own(), link.lower_elsewhere[1])
 
-    holders: dict[str, list[str]] = {address: [] for address in (*own, *others)}
-    for address, mac in _answers(*prober, own, {}) + _answers(target, link, others, sources):
+    holders: dict[str, list[str]] = {address: [] for address in (*own, *asked_routers)}
+    for address, mac in _answers(*prober, own, {}) + _answers(target, link, asked_routers, sources):
         if mac != link.mac:
             holders.setdefault(address, []).append(mac)
     return holders

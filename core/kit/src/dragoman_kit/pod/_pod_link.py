@@ -2,6 +2,10 @@
 
 Addresses and routes have two sources besides DHCP. *Written* ones are in the claim's parameters. *Inherited* ones are
 those that the link had on the host; they come from its *snapshot*, the record of its state before the move.
+
+The *common* parameters are those that every manager's links accept, such as ``mtu`` and ``routes``. The *cluster link*
+is the pod's ``eth0``. With *source routing*, the link gets a routing table of its own, which is used for packets from
+the link's addresses. A route whose ``dst_len`` (prefix length) is 0 is a default route.
 """
 
 from __future__ import annotations
@@ -48,6 +52,7 @@ class PodLink:
     handle: int
     """A file descriptor of that namespace."""
     proc: Path
+    """Where procfs is mounted, for the sysctls."""
     probe_on: int | None
     """The index of a host link that sends the conflict probes in this link's place."""
     gateways: Sequence[str] = ()
@@ -75,7 +80,8 @@ class PodLink:
             table = self._join_vrf()
             self._write_sysctls([*addresses, *inherited])
 
-        # The kernel announces the addresses that a link has when it comes up. Those to be probed must wait.
+        # The kernel announces the addresses that a link has when it comes up. Addresses that must first be probed for
+        # conflicts are therefore added after the link is up and the probe has passed.
         probing = bool(addresses) and self.parameters.detect_conflicts
         self._add_addresses([] if probing else addresses)
         self._separate_arp()
@@ -88,7 +94,10 @@ class PodLink:
         return self.finish(leases, table)
 
     def finish(self, leases: Leases | None, table: int) -> LinkInfo:
-        """Run the steps of ``configure`` from DHCP on. After ``AttachPending`` this is called again."""
+        """Run the steps of ``configure`` from DHCP on. ``table`` is the link's VRF table, or else the main table.
+
+        If DHCP has no lease yet, this raises ``AttachPending``, and the next attempt to attach calls it again.
+        """
         routes = self._routes(table)
         self._prepare_cluster_link(routes)
         if self.parameters.dhcp:
@@ -102,6 +111,7 @@ class PodLink:
         return self.link
 
     def _set_link(self) -> None:
+        """Set the link's own attributes: MTU, MAC, queue length, flags and offload sizes."""
         parameters, link = self.parameters, self.link
         for what, key, value in (
             ("the MTU", "mtu", parameters.mtu),
@@ -126,6 +136,7 @@ class PodLink:
             with step(f"set {json_key(key)} of link {link.name} to {size}"):
                 self.netlink.set_link(link.index, **{key: size})
 
+        # Read the link again, so that the later steps use its new MAC.
         if parameters.mac:
             self.link = self.netlink.link_at(link.index) or link
 
@@ -148,13 +159,16 @@ class PodLink:
         return table
 
     def _write_sysctls(self, addresses: Sequence[Entry]) -> None:
+        """Write the sysctls that the addresses and routes need. The parameters' own sysctls override them."""
         parameters, name = self.parameters, self.link.name
         families = {entry["family"] for entry in addresses}
         ipv4, ipv6 = {}, {}
+        # arp_notify and ndisc_notify make the kernel announce the link's addresses when the link comes up.
         if socket.AF_INET in families:
             with contextlib.suppress(DeviceError):  # Plain IPv4 also works with a read-only /proc/sys.
                 sysctl.write(self.proc, "ipv4", name, {"arp_notify": "1"})
 
+        # A colon marks an IPv6 address.
         in_routes = (f"{route.destination}{route.gateway}" for route in parameters.routes)
         if socket.AF_INET6 in families or any(":" in text for text in in_routes):
             # Runtimes turn IPv6 off in pods that have no IPv6 address of the cluster.
@@ -205,6 +219,8 @@ class PodLink:
         """Return whether a written route belongs in the link's own table instead of the main one."""
         if route["table"] != numbers.MAIN_TABLE or not self.parameters.source_routing:
             return False
+        # A default route without a metric would compete with that of the cluster link. It goes into the main table
+        # only with keepClusterRoutes, which keeps the cluster reachable.
         if not route["dst_len"] and not route.get("priority"):
             return not self.parameters.keep_cluster_routes
         # Routes of length 1 count as default routes: two of them cover all addresses.
@@ -223,6 +239,7 @@ class PodLink:
         parameters = self.parameters
         has_default = parameters.dhcp_default_route or any(not route["dst_len"] for route in routes)
         if has_default or parameters.keep_cluster_routes or parameters.confine_routes:
+            # The link's group marks the links that the container runtime has created, as opposed to Dragoman's.
             with step(f"set the group of {numbers.CLUSTER_LINK}"):
                 owners.mark_runtime_links(self.netlink)
 
@@ -230,8 +247,10 @@ class PodLink:
             with step(f"remove the default route of {numbers.CLUSTER_LINK}"):
                 cluster.remove_defaults(self.netlink, self.link.index)
 
-        own = [ip_network(address, strict=False) for address in parameters.addresses]
-        if parameters.keep_cluster_routes or (parameters.confine_routes and confinement.shared_subnets(own, routes)):
+        own_subnets = [ip_network(address, strict=False) for address in parameters.addresses]
+        if parameters.keep_cluster_routes or (
+            parameters.confine_routes and confinement.shared_subnets(own_subnets, routes)
+        ):
             with step(f"keep the cluster's routes on {numbers.CLUSTER_LINK}"):
                 cluster.keep(self.netlink, self.link.index, parameters.cluster_networks)
 
@@ -268,6 +287,7 @@ class PodLink:
         return self.pod_name[:_MAX_HOST_NAME].rstrip("-.")
 
     def _add_routing(self, routes: Sequence[Entry]) -> None:
+        """Add the routes, then the written and inherited rules and neighbours."""
         for entry in routes:
             with step(f"add route {_configure.describe_route(entry)} over link {self.link.name}"):
                 add_route(self.netlink, self.link.index, entry, self._snapshot["ifindex"])
@@ -288,7 +308,10 @@ class PodLink:
                 _configure.add_neighbour(self.netlink, self.link.index, entry)
 
     def _route_by_source(self) -> None:
-        """Set up source routing. The written rules come first, and so win over derived ones of the same priority."""
+        """Set up source routing, and the routing that ``keepClusterRoutes`` and ``confineRoutes`` ask for.
+
+        The written rules have been added before, so they win over rules of the same priority that are added here.
+        """
         with step(f"set up source routing for link {self.link.name}"):
             is_pinned = self.parameters.dhcp_default_route is not None  # The DHCP client then fills the link's table.
             if self.parameters.source_routing:
@@ -308,8 +331,9 @@ class PodLink:
     def _announce(self, addresses: Sequence[Entry], *, now: bool) -> None:
         """Announce the addresses to the neighbours in the two cases in which the kernel has not done so.
 
-        The kernel announces only when the link comes up. With ``now``, the addresses were added later, after a conflict
-        probe. Hardware has no carrier yet at that moment, so its addresses are announced once it has.
+        The kernel announces only at the moment when the link comes up. First case (``now``): the addresses were added
+        later, after a conflict probe, and are announced at once. Second case: hardware (a link without a ``kind``) has
+        no carrier yet at that moment, so its addresses are announced once it has carrier.
         """
         if not (now or self.link.kind is None) or not _neighbours.is_ethernet(self.link):
             return

@@ -32,10 +32,12 @@ SPARE_NAME = "dragoman%d"
 """The name of a returning link whose own name is taken. The kernel fills in a free number."""
 
 _HARDWARE_SECONDS = 2.0
+"""How long one call waits for hardware to reappear on the host."""
 _POLL_SECONDS = 0.05
 _ATTRIBUTES: Final = (
     "mtu", "mac", "broadcast", "alias", "flags", "group", "queue_length", "linkmode", "proto_down", "gso_max_segs",
 )  # fmt: skip
+"""The keys of a snapshot that are plain attributes of the link, in the order in which they are restored."""
 _STACKED_KINDS = frozenset({"vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec"})
 
 _log = logging.getLogger(__name__)
@@ -52,8 +54,9 @@ def move_back(
     """Move a link to the host and restore everything in its snapshot, ``former``. Return False if the link is gone.
 
     The link is found by its identity in ``target``, or on the host, where the kernel puts hardware when a namespace is
-    destroyed. With the ``parameters`` and ``leases`` of ``move_in``, its rules, VRF and DHCP lease are removed too.
-    A link that NetworkManager or systemd-networkd had configured is first offered to it, which can take some seconds.
+    destroyed. If the ``parameters`` and ``leases`` that ``move_in`` got are passed, the link's rules, VRF and DHCP
+    lease are removed too. If NetworkManager or systemd-networkd had configured the link, that daemon first gets the
+    chance to configure it again, which can take some seconds.
     A link that Dragoman created replaces a host link with the same name and tag.
 
     Raises ``DeviceError`` if hardware has not reappeared yet, or if a setting could not be restored (all others are).
@@ -80,6 +83,7 @@ def _fetch(outside: Netlink, snapshot: LinkSnapshot, target: Netns, parameters: 
         except FileNotFoundError:
             return
         home = stack.enter_context(netns.opened(netns.own()))
+        # Equal cookies (the kernel's IDs of namespaces) mean that the target is the host itself.
         if netns.cookie(home) == netns.cookie(handle):
             return
 
@@ -96,7 +100,7 @@ def _fetch(outside: Netlink, snapshot: LinkSnapshot, target: Netns, parameters: 
 
 
 def undo_shared(inside: Netlink, identity_: str, parameters: Parameters, inherited_rules: Iterable[Entry] = ()) -> None:
-    """Undo what a link's parameters changed in its pod besides the link, which has left."""
+    """Undo the changes that a link's parameters made elsewhere in its pod, such as rules. The link has already left."""
     if parameters.rate_limit:
         _shaping.undo(inside, identity_)
     changes.undo(inside, parameters, inherited_rules)
@@ -113,7 +117,8 @@ def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) 
 def _delete_copy(outside: Netlink, snapshot: LinkSnapshot) -> None:
     """Delete a second link with the same name and tag on the host.
 
-    The manager creates one if the ledger is outdated and does not say that the link is in a pod.
+    Such a copy exists if the ledger missed that the link is in a pod: the manager then finds no link on the host, and
+    creates it again.
     """
     other = outside.link(snapshot["name"]) if snapshot["identity"].startswith("tag:") else None
     if other and identity.matches(snapshot["identity"], other):
@@ -124,7 +129,8 @@ def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, sna
     """Move the link into the namespace ``home``, under a spare name if its own is taken."""
     name = SPARE_NAME if outside.link(snapshot["name"]) else snapshot["name"]
     for altname in link.altnames:
-        # A name in use would block the move. The kernel also drops it when a namespace is destroyed.
+        # An alternative name that is in use on the host would block the move. The kernel drops such a name too when it
+        # returns a link from a destroyed namespace.
         if altname == snapshot["name"] or outside.link(altname):
             inside.delete_altname(link.index, altname)
     try:
@@ -161,8 +167,10 @@ def _is_away(snapshot: LinkSnapshot, host: HostPaths) -> bool | None:
     """Return whether the link may still exist in another namespace; None if the snapshot gives no way to check."""
     if device := snapshot.get("device"):
         return hardware.has_link_elsewhere(host.sys, device)
+    # A virtual link has a kind, and is destroyed with its namespace.
     if snapshot["kind"] is not None:
         return False
+    # PCI hardware has a link somewhere as long as a driver is bound to it.
     identity_type, _, address = snapshot["identity"].partition(":")
     return bool((host.sys / "bus/pci/devices" / address / "driver").exists()) if identity_type == "pci" else None
 
@@ -185,13 +193,14 @@ def _restore(
     failures: list[str] = []
     has_own_name = link.name == snapshot["name"] or _rename(outside, link, snapshot)
     if not has_own_name and parameters and link.name == parameters.pod_if_name:
-        # The kernel has returned it under the pod's name, which may be that of another link that waits to get it back.
+        # The kernel has returned the link under the name that it had in the pod. That may be the host name of another
+        # link that is about to return, so free the name.
         outside.set_link(link.index, up=False)
         outside.set_link(link.index, ifname=SPARE_NAME)
     name = snapshot["name"] if has_own_name else _find_name(outside, snapshot)
     link = replace(link, name=name)
 
-    # First, because an XDP program limits the MTU, the channels and the features.
+    # The eBPF programs come first, because an XDP program limits the MTU, the channels and the features.
     if "programs" in snapshot:
         with noting(failures, "detach the pod's eBPF programs"):
             programs = (_ebpf.Program(*program) for program in snapshot["programs"])
@@ -207,19 +216,24 @@ def _restore(
             with noting(failures, f"set net.{family}.conf.{name}.{leaf}"):
                 sysctl.write(host.proc, family, name, {leaf: value})
 
-    remainder = _offer_to_daemon(outside, link, snapshot)
-    if remainder is None:
+    # A network daemon that takes the link brings it up and adds most addresses and routes. Otherwise that is done here.
+    left_by_daemon = _offer_to_daemon(outside, link, snapshot)
+    if left_by_daemon is None:
         _restore_up_state(outside, link, snapshot, failures)
-    # Some settings depend on later ones or need the link up, and igb rebuilds its RSS table when it comes up.
+
+    # The driver's settings get a second pass: some depend on later ones or need the link up, and the driver igb
+    # rebuilds its RSS (receive-side scaling) table when the link comes up.
     if unfinished or snapshot.get("driver"):
         failures += _driver_settings.restore(outside, link, snapshot, last_attempt=True)
-    if remainder is None:
+
+    if left_by_daemon is None:
         _restore_network(outside, link, snapshot, failures)
     else:
-        _add_the_rest(outside, link, remainder)
+        _add_the_rest(outside, link, left_by_daemon)
 
     if failures:
         raise DeviceError(f"link {snapshot['name']} is back on the host, but Dragoman cannot {'; '.join(failures)}")
+    # A link that Dragoman created is found by its tag, so it may keep the spare name.
     if not has_own_name and not snapshot["identity"].startswith("tag:"):
         raise ForeignLink(
             f"link {snapshot['name']} is back on the host as {name}: a foreign link has taken its name; rename that one"
@@ -238,7 +252,8 @@ def _restore_attributes(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot
                 try:
                     outside.set_link(link.index, **_change(key, value))
                 except OSError as error:
-                    # If the MAC cannot be set, no pod has changed it either: an ipvlan link follows its parent's MAC.
+                    # Ignore a created link that does not support setting its MAC, because no pod can have changed that
+                    # MAC either. It differs because an ipvlan link follows its parent's MAC.
                     if (key, error.errno) != ("mac", errno.EOPNOTSUPP) or not snapshot["identity"].startswith("tag:"):
                         raise
 
@@ -255,12 +270,15 @@ def _offer_to_daemon(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -
     """
     if not _network_daemons.has_configured(snapshot):
         return None
-    if link.up:  # The daemon has taken the link already, and does not bring it up again after our rename.
+    # If the link was found up, the daemon has taken it already. Renaming took it down, and the daemon does not bring it
+    # up a second time.
+    if link.up:
         outside.set_link(link.index, up=True)
     return _network_daemons.hand_over(outside, link.index, snapshot)
 
 
 def _restore_up_state(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, failures: list[str]) -> None:
+    """Bring the link up or down, as it was in the snapshot."""
     if dead_hops := snapshot.get("dead_hops"):
         # These are hops of multipath routes that were unusable in the snapshot. The kernel accepts a hop only over a
         # link that is up. They carried no traffic, so a failure is not worth a retry.
@@ -283,6 +301,7 @@ def _add_the_rest(outside: Netlink, link: LinkInfo, rest: LinkSnapshot) -> None:
 
 
 def _restore_network(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, failures: list[str]) -> None:
+    """Add the snapshot's addresses, routes and neighbours, with their lifetimes reduced by the time that has passed."""
     snapshot = _lifetimes.aged(snapshot)
     for entry in snapshot["addresses"]:
         with noting(failures, f"add address {entry['address']}/{entry['prefixlen']}"):

@@ -32,8 +32,11 @@ _PAD, _MASK, _ROUTER, _LEASE_TIME, _OVERLOAD, _TYPE, _SERVER_ID, _MESSAGE = 0, 1
 _RENEWAL_TIME, _REBINDING_TIME, _CLASSLESS_ROUTES, _END = 58, 59, 121, 255
 _REQUESTED = [_MASK, _CLASSLESS_ROUTES, _ROUTER, _LEASE_TIME, _RENEWAL_TIME, _REBINDING_TIME]
 _MIN_REPLY_BYTES, _MAX_REPLY_BYTES = 576, 1500
+"""The range of the reply size that the client offers to accept. Every DHCP client must accept 576 bytes."""
+# The least time to wait for the DHCPACK after an offer, and how often a waiting client checks whether to stop.
 _MIN_ACK_SECONDS, _STOP_SECONDS = 3.0, 0.2
 _MIN_LEASE_SECONDS = 4
+"""A shorter lease is treated as if it were this long."""
 
 
 class LeaseRefused(Exception):
@@ -49,9 +52,13 @@ class Lease:
     routes: Sequence[Sequence[str]]
     """Each is a destination and a gateway ("" for on-link)."""
     server: str
+    """The server's IP address."""
     server_mac: str
+    """The MAC that the reply came from, as hex digits without separators."""
     renew_at: float
+    """From when the client asks this server to extend the lease (T1)."""
     rebind_at: float
+    """From when the client asks any server, by broadcast (T2)."""
     expires_at: float
 
     @property
@@ -71,14 +78,21 @@ class Acquisition:
     began: float = field(default_factory=time.monotonic)
     backoff: timing.Backoff = field(default_factory=timing.Backoff)
     xid: int = field(default_factory=_new_xid)
-    """The transaction ID. It stays until an offer is taken, so a call can take an offer that the last one asked for."""
+    """The transaction ID. It stays until an offer is taken, so a call accepts a late offer for the previous call."""
     secs: int = 0
-    """The field ``secs`` of the latest DHCPDISCOVER. The DHCPREQUEST must repeat it (RFC 2131, section 3.1)."""
+    """The field ``secs`` (seconds since ``began``) of the latest DHCPDISCOVER.
+
+    The DHCPREQUEST must repeat it (RFC 2131, section 3.1).
+    """
 
 
 def open_socket(name: str, guest_mac: str | None = None) -> PacketSocket:
-    """Open a socket for DHCP on a link of the calling thread's namespace, or for the guest that has taken the link."""
-    # The bytes of a reply, by offset: IPv4 without options, the protocol UDP, and both bytes of the destination port.
+    """Open a socket for DHCP on a link of the calling thread's namespace.
+
+    With ``guest_mac``, the socket acts for the virtual machine (the *guest*) that has taken over the link.
+    """
+    # The socket receives only packets that have these bytes at these offsets: IPv4 without options, the protocol UDP,
+    # and both bytes of the destination port.
     replies = {0: 0x45, 9: _UDP, 22: 0, 23: _CLIENT_PORT}
     if guest_mac:
         return PortSocket(name, IPV4, replies, bytes.fromhex(guest_mac.replace(":", "")))
@@ -128,7 +142,8 @@ class Client:
             chosen: dict[str, Any] = {"requested_ip": offer.ip, "server_id": offer.server}
             self.socket.send(self._packet(xid, _REQUEST, secs=acquisition.secs, **chosen, **self._wishes()), BROADCAST)
 
-        # The request goes out at once. The delay keeps growing, for a server that offers and then fails or refuses.
+        # The request goes out at once. The backoff's delay is not reset, so that a server that offers and then fails or
+        # refuses is asked less and less often.
         backoff.due_at = now = time.monotonic()
         return self._exchange(xid, request, backoff, _ACK, max(deadline, now + _MIN_ACK_SECONDS), offer.server)
 
@@ -174,7 +189,10 @@ class Client:
         deadline: float,
         server: str | None = None,
     ) -> Lease:
-        """Call ``send`` whenever a message is due, until a reply of the ``expected`` type arrives."""
+        """Call ``send`` whenever a message is due, until a reply of the ``expected`` type arrives.
+
+        With ``server``, replies from other servers are ignored.
+        """
         began = time.monotonic()
         while (now := time.monotonic()) < deadline and not self.stopped.is_set():
             if now >= schedule.due_at:
@@ -183,6 +201,7 @@ class Client:
 
             timeout = min(deadline - now, schedule.due_at - now, _STOP_SECONDS)
             for _, payload, sender in receive([self.socket], timeout):
+                # Bytes 2 and 3 of the IP header are the packet's length. Bytes 4 to 7 of the message are its xid.
                 message = payload[_HEADER_BYTES : int.from_bytes(payload[2:4])]
                 if message[4:8] != xid.to_bytes(4):
                     continue
@@ -195,6 +214,7 @@ class Client:
     ) -> bytes:
         """Return a DHCP message of this type inside its UDP and IP headers. Empty options are left out."""
         mac = self.socket.mac.hex(":")
+        # Type 1 is an Ethernet address, and type 0 any other identifier (RFC 2132, section 9.14).
         client_id = {"type": 0, "key": self.client_id.encode()} if self.client_id else {"type": 1, "key": mac}
         options = {"message_type": type_, "client_id": client_id} | {
             key: value for key, value in options.items() if value
@@ -203,10 +223,12 @@ class Client:
         message = {"xid": xid, "secs": secs, "flags": flags, "ciaddr": source, "chaddr": mac, "options": options}
         body = _encode(message).ljust(_MIN_BYTES, b"\0")
 
-        start = struct.pack("!BBHIBB", 0x45, 0, _HEADER_BYTES + len(body), 0, 64, _UDP)
+        # The IP header up to its checksum: version 4 without options, no type of service, the length, no fragments,
+        # a TTL of 64, and the protocol. The UDP header has 8 bytes; its checksum of 0 means that there is none.
+        ip_start = struct.pack("!BBHIBB", 0x45, 0, _HEADER_BYTES + len(body), 0, 64, _UDP)
         addresses = socket.inet_aton(source) + socket.inet_aton(to)
         udp = struct.pack("!HHHH", _CLIENT_PORT, _SERVER_PORT, 8 + len(body), 0)
-        return start + checksum(start + addresses) + addresses + udp + body
+        return ip_start + checksum(ip_start + addresses) + addresses + udp + body
 
 
 def parse_reply(data: bytes, expected: int, sender: bytes, began: float, server: str | None = None) -> Lease | None:
@@ -233,6 +255,7 @@ def _options(data: bytes) -> dict[int, bytes]:
         raise ValueError("not a DHCP reply")
     options: dict[int, bytes] = {}
     _read_field(data[_OPTIONS:], options)
+    # The bits of the option "overload" say which of the fields "file" and "sname" hold further options.
     overload = int.from_bytes(options.get(_OVERLOAD, b"")[:1])
     for bit, part in ((1, _FILE), (2, _SNAME)):
         if overload & bit:
@@ -242,6 +265,7 @@ def _options(data: bytes) -> dict[int, bytes]:
 
 def _read_field(data: bytes, options: dict[int, bytes]) -> None:
     """Add the options in one field of a message to ``options``."""
+    # Each option is a byte with its code, a byte with its length, and the value.
     while (data := data.lstrip(bytes([_PAD]))) and (code := data[0]) != _END:
         end = 2 + data[1]
         if end > len(data):
@@ -262,10 +286,12 @@ def _seconds(value: bytes) -> int:
 
 
 def _lease(ip: str, options: dict[int, bytes], sender: bytes, began: float) -> Lease | None:
+    """Return the lease that a reply describes, or None if its address cannot be used."""
     address = ipaddress.IPv4Interface(f"{ip}/{_address(options[_MASK]) if _MASK in options else 32}")
     if address.ip.is_unspecified or address.ip.is_multicast or address.ip.is_loopback:
         return None
 
+    # Times that the server leaves out or sets to 0 default to 7/8 and 1/2 of the lease (RFC 2131, section 4.4.5).
     seconds = max(_seconds(options[_LEASE_TIME]), _MIN_LEASE_SECONDS)
     rebind = min(_seconds(options.get(_REBINDING_TIME) or bytes(4)) or seconds, seconds * 7 / 8)
     renew = min(_seconds(options.get(_RENEWAL_TIME) or bytes(4)) or seconds / 2, rebind)
@@ -287,6 +313,10 @@ def _lease(ip: str, options: dict[int, bytes], sender: bytes, began: float) -> L
 
 
 def _classless_routes(data: bytes) -> Iterator[tuple[str, str]]:
+    """Yield the destination and the gateway of each route in the option of RFC 3442.
+
+    A route is encoded as its prefix length, only the bytes of the destination that the prefix covers, and the gateway.
+    """
     while data:
         end = 1 + (data[0] + 7) // 8
         network = ipaddress.IPv4Network((data[1:end].ljust(4, b"\0"), data[0]), strict=False)

@@ -4,6 +4,8 @@ Each lease is stored in a file, from which the next agent continues. It is store
 and routes are added, and as applied afterwards. That distinguishes interrupted work, which is finished, from what the
 pod's workload has removed, which stays removed. A *guest* is a KubeVirt virtual machine that has taken over the link;
 for a guest, the lease is only renewed.
+
+The *workload* is whatever runs in the pod; it may change routes itself. ``inside`` is a netlink handle in the pod.
 """
 
 from __future__ import annotations
@@ -34,12 +36,16 @@ ACQUIRE_SECONDS = 10.0
 """How long one attempt waits for a server. Many servers ping an address for up to three seconds before offering it."""
 
 _RENEW_SECONDS = 3.0
+"""How long one attempt to renew a lease waits for an answer."""
 _MIN_DELAY, _MAX_DELAY = 1.0, 60.0
+"""The bounds of the seconds between a failed attempt and the next."""
 _WARNING_INTERVAL = 60.0
-_DECLINE_DELAY = 10.0  # RFC 2131, section 3.1
+_DECLINE_DELAY = 10.0
+"""The least seconds to wait after declining an address that another host uses (RFC 2131, section 3.1)."""
 _ON_LINK = 0x4
+"""RTNH_F_ONLINK: the kernel accepts the route's gateway even if that is outside the link's subnets."""
 _LAST_SECONDS = 10.0
-"""If a renewal fails this close to the lease's end, the rank of the link's default route is noted for later."""
+"""If a renewal fails this close to the lease's end, ``Renewal._precedence`` is recorded while the route is there."""
 _NO_ANSWER = (
     "no DHCP server answered yet; the link stays up and the client keeps trying. A spanning-tree port forwards after "
     "30 to 50 s; if it takes longer, check the cable, the VLAN and the server"
@@ -76,7 +82,10 @@ class Renewal(threading.Thread):
         self._applied = applied
         """Whether the lease's address and routes were put on the link; None if that is unknown."""
         self._precedence = precedence
-        """The rank of the link's default route among the workload's when the last lease ended."""
+        """How the link's default route ranked among the workload's default routes when the last lease ended.
+
+        The default route of the next lease gets the same rank.
+        """
         self._logger = logger
         self._began = time.monotonic()
         self._acquisition: Acquisition | None = None
@@ -92,13 +101,15 @@ class Renewal(threading.Thread):
 
     def run(self) -> None:
         """Work until ``stopped`` is set or the link is gone."""
+        # Begin at once if there is no lease, or if applying it was interrupted.
         delay = self._until_due() if self.lease and self._applied is not False else 0
         while not self.stopped.wait(delay):
             try:
                 self._refresh()
                 delay = self._until_due()
             except _LinkGone:
-                # An agent that lacks the mount of the namespaces sees every pod as gone.
+                # Delete the lease's file only if the folder of the pods' namespaces is there. An agent in which that
+                # folder is not mounted sees every pod as gone.
                 if Path(self.link.target.path).parent.exists():
                     files.remove(self.path, durable=False)
                 return
@@ -106,7 +117,10 @@ class Renewal(threading.Thread):
                 delay = self._failed(error)
 
     def release(self, target: Netns | None = None) -> None:
-        """Stop, notify the server if possible, and delete the file."""
+        """Stop the thread, release the lease if possible, and delete its file.
+
+        ``target`` replaces the stored path to the pod's namespace if it is the same namespace (it has the same cookie).
+        """
         self.stopped.set()
         if self.is_alive():
             self.join()
@@ -114,7 +128,8 @@ class Renewal(threading.Thread):
             self.link = dataclasses.replace(self.link, target=target)
         if lease := self.lease:
             with contextlib.suppress(OSError, DeviceError), self._client() as (inside, _, client):
-                # The host gets its address back, and a guest may have migrated with its own.
+                # Keep the lease at the server if its address stays in use: the link had this address on the host and
+                # gets it back there, or a guest may have migrated to another node with it.
                 if lease.ip != self.link.host_ip and not client.is_for_guest:
                     client.release(lease)
                 self._remove_address(inside, lease)
@@ -162,6 +177,7 @@ class Renewal(threading.Thread):
             if old is None or old.expires_at <= time.monotonic():
                 new = self._acquire(inside, client, old)
             elif self._applied is False:
+                # The lease is valid, but applying it was interrupted. That is finished without asking the server.
                 new = old
             else:
                 new = self._renew(inside, client, old)
@@ -174,6 +190,7 @@ class Renewal(threading.Thread):
         self.bound.set()
 
     def _acquire(self, inside: Netlink, client: Client, ended: Lease | None) -> Lease:
+        """Ask for a new lease, preferably of the previous address. The first attempt removes the ``ended`` lease."""
         if self._acquisition is None:
             if ended is not None:
                 self._end(inside, ended)
@@ -182,6 +199,7 @@ class Renewal(threading.Thread):
         return client.acquire(ACQUIRE_SECONDS, preferred, acquisition=self._acquisition)
 
     def _renew(self, inside: Netlink, client: Client, lease: Lease) -> Lease:
+        """Return the extended lease. If the server refuses, take the lease off the link and raise ``LeaseRefused``."""
         try:
             return client.renew(lease, min(_RENEW_SECONDS, lease.expires_at - time.monotonic()))
         except LeaseRefused:
@@ -194,7 +212,7 @@ class Renewal(threading.Thread):
             raise
 
     def _note_precedence(self, inside: Netlink, lease: Lease) -> None:
-        """Note whether the link's default route is in force, unless it has already gone with the address."""
+        """Record the rank of the link's default route, unless the kernel has already removed it with the address."""
         precedence = withholding.precedence(inside, self.link.index)
         if self._has_address(inside, lease):
             self._precedence = precedence
@@ -250,7 +268,10 @@ class Renewal(threading.Thread):
         self._store(new, applied=True)
 
     def _extend(self, inside: Netlink, old: Lease, new: Lease) -> None:
-        """Update the lifetime and the routes. What the workload has removed returns only if the server changes it."""
+        """Update the lifetime and the routes of a lease whose address stays the same.
+
+        An address that the workload has removed stays removed. So does a route, unless the server has changed it.
+        """
         interrupted = self._applied is False
         if interrupted or self._has_address(inside, new):
             self._add_address(inside, new)
@@ -270,6 +291,7 @@ class Renewal(threading.Thread):
             if not _neighbours.is_ethernet(link):
                 raise DeviceError(f"link {link.name} is not Ethernet and cannot use dhcp")
 
+            # KubeVirt makes the link a port of a bridge when a guest takes it over.
             mac = guest_mac(inside.links(), link) if link.master else None
             with netns.entered(handle):
                 packets = open_socket(link.name, mac)
@@ -280,6 +302,7 @@ class Renewal(threading.Thread):
                 yield inside, link, client
 
     def _store(self, lease: Lease, *, applied: bool) -> None:
+        """Make this the current lease, and write it to the file. A failed write raises only before the first lease."""
         self.lease, self._applied = lease, applied
         if applied:
             self._precedence = None
@@ -294,7 +317,8 @@ class Renewal(threading.Thread):
             self._logger.error("the DHCP lease of %s cannot be stored in %s: %s", lease.ip, self.path, error)  # noqa: TRY400 - no traceback needed
 
     def _add_address(self, inside: Netlink, lease: Lease) -> None:
-        # Rounded up, so that the kernel never drops an address that still counts as valid here.
+        # Two seconds longer than the lease, so that the kernel never drops an address that still counts as valid here.
+        # The lifetime is a field of 32 bits.
         seconds = min(max(int(lease.expires_at - time.monotonic()), 0) + 2, 0xFFFFFFFF)
         lifetime = {"cacheinfo": {"ifa_preferred": seconds, "ifa_valid": seconds}, "index": self.link.index}
         inside.add_address(_configure.address_entry(lease.address) | lifetime, replace=True)
@@ -324,7 +348,9 @@ class Renewal(threading.Thread):
         return [entry for entry in self._route_entries(lease) if _key(entry) not in present]
 
     def _add_routes(self, inside: Netlink, lease: Lease, old: Lease | None, *, own: bool) -> None:
-        """Replace the routes from the DHCP server.
+        """Replace the routes from the DHCP server with those of ``lease``.
+
+        Routes of the ``old`` lease that the workload has removed are not added again.
 
         With ``own``, also add the routes of the claim's parameters, which the kernel removed with the previous address.
         """
@@ -332,7 +358,8 @@ class Renewal(threading.Thread):
         wanted = [route for route in self._route_entries(lease) if route not in removed]
         default = next((route for route in wanted if not route["dst_len"]), None)
         if self.link.default_route:
-            # A second route to the router would stay when the workload replaces the first.
+            # With dhcpDefaultRoute, ``_update_derived_routes`` adds the default route, so it is left out here. A second
+            # route to the router would stay when the workload replaces the first.
             wanted = [route for route in wanted if route["dst_len"]]
         self._remove_routes(inside, keep=wanted)
 
@@ -351,7 +378,12 @@ class Renewal(threading.Thread):
     def _update_derived_routes(
         self, inside: Netlink, lease: Lease, default: Entry | None, *, had_router: bool = False
     ) -> None:
-        """Update what depends on the lease: the route of ``dhcpDefaultRoute``, the link's table and the detours."""
+        """Update the routing that is derived from the lease. Failures are only logged.
+
+        That is the route of ``dhcpDefaultRoute``, and what ``changes.follow_lease`` maintains, such as the link's own
+        routing table. ``default`` is the lease's default route, if any. ``had_router``: the previous lease had one.
+        """
+        # The routes that are written in the claim's parameters, as opposed to those inherited from the host.
         written = [entry for entry in self.link.routes if entry["proto"] == numbers.STATIC]
         try:
             if self.link.default_route:

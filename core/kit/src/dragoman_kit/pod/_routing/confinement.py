@@ -1,4 +1,8 @@
-"""``confineRoutes``: a link's routes serve its own addresses, and connections that the pod opens beyond the cluster.
+"""Implements the parameter ``confineRoutes``, which limits the traffic that may use a link's routes.
+
+The routes of such a *confined* link serve only packets from the link's own addresses, and connections that the pod
+opens to destinations outside the cluster. The *workload* is whatever runs in the pod, and ``inside`` is a netlink
+handle in the pod.
 
 The routes move from the main table to the link's own, as with the CNI plugin sbr. Rules called *detours* lead to them,
 but only in place of a *given* route, which is one from the container runtime or from Dragoman (``detours``). So every
@@ -9,7 +13,7 @@ detours, and go where they would without the link:
 - those to the cluster's networks;
 - UDP from a port outside the ephemeral range. A server on the wildcard address replies without a source address.
 
-These rules come after all others of their priority, so that a packet from a link's own address finds that link's table
+The rules of this module come after all others of their priority, so a packet from a link's address finds its table
 first.
 """
 
@@ -73,8 +77,9 @@ def take_routes(inside: Netlink, index: int, addresses: Iterable[Entry], written
     moved = []
     for route in _configure.in_order(routes):
         destination = entries.destination(route)
+        # The kernel's route to a subnet that the link no longer has an address in is never moved.
         if route["proto"] == numbers.KERNEL and destination not in own:
-            if route["table"] == table_of(index):  # of an earlier lease
+            if route["table"] == table_of(index):  # It was moved there for an earlier DHCP lease.
                 entries.delete_route(inside, route)
         elif route["table"] == MAIN_TABLE and destination not in shared and not _is_pod_default(route):
             flags = route["flags"] & entries.ON_LINK
@@ -92,10 +97,12 @@ def shared_subnets(own: Collection[Subnet], written: Iterable[Entry]) -> set[Sub
 
 
 def _is_pod_default(route: Entry) -> bool:
+    """Return whether it is a regular default route: not a fallback from DHCP, and not from a router advertisement."""
     return not route["dst_len"] and metric(route) < FALLBACK_METRIC and route["proto"] != numbers.ADVERTISED
 
 
 def _is_autoconfigured(route: Entry) -> bool:
+    """Return whether the kernel maintains this IPv6 route itself: it is advertised, expires, or is link-local."""
     if route["family"] != socket.AF_INET6:
         return False
     expires = route.get("cacheinfo", {}).get("rta_expires")
@@ -103,7 +110,7 @@ def _is_autoconfigured(route: Entry) -> bool:
 
 
 def update(inside: Netlink) -> None:
-    """Follow the links, addresses, routes and rules of a pod that has confined links. Raises ``OSError``."""
+    """Recompute the exemptions and detours from the pod's present links, addresses and routes. Raises ``OSError``."""
     if not (listed := entries.rules_of(inside, numbers.CONFINED_MARK)):
         return
     owners = Owners(inside)
@@ -114,6 +121,8 @@ def update(inside: Netlink) -> None:
 
     present = entries.rules_of(inside, CONFINEMENT)
     detours.replace(inside, present, _wanted_rules(inside, owners, confined, present) if confined else [])
+
+    # Remove the marks of links that have left the pod.
     for mark in marks:
         if mark["table"] - FIRST_MARK_TABLE not in confined:
             inside.delete_rule(mark)
@@ -142,6 +151,7 @@ def _wanted_rules(inside: Netlink, owners: Owners, confined: Collection[int], pr
         in_main = [route for route in main_table if route["family"] == family]
 
         # If a confined link has the default route, replies have no other way, and are better off with the detours.
+        # So an exemption then does not apply to routes over that link (suppress_ifgroup), unless it is for a network.
         default_link = next(map(entries.link_of, filter(_is_pod_default, in_main)), 0)
         unless_over_confined = {"suppress_ifgroup": owners.group(default_link)} if default_link in confined else {}
         for selectors in (*_stored_selectors(present, family), *_other_sources(inside, owners, confined, family)):
@@ -175,9 +185,13 @@ def _other_sources(inside: Netlink, owners: Owners, confined: Collection[int], f
 
 
 def _detours(inside: Netlink, owners: Owners, routes: Sequence[Entry], in_main: Sequence[Entry]) -> Iterator[Detour]:
-    """Yield a detour for each confined route, round the best given one that it outranks. ``in_main`` is best first."""
+    """Yield a detour for each confined route. Its *rival* is the best route of the main table that it outranks.
+
+    ``in_main`` are the given routes of the main table, best first.
+    """
     for route in sorted(routes, key=metric):
         is_leased = metric(route) > FALLBACK_METRIC
+        # Routes of length 0 or 1 act as default routes. They get a detour only if they come from a DHCP lease.
         if route["proto"] in (numbers.DERIVED, numbers.BOOT) or (route["dst_len"] <= 1 and not is_leased):
             continue
         destination = entries.destination(route)
@@ -202,7 +216,8 @@ def _outranks(route: Entry, other: Entry) -> bool:
 def _lacks_cluster_default(inside: Netlink, owners: Owners, family: int) -> bool:
     """Return whether the pod never had, or was stripped of, the cluster's default route in this family.
 
-    Only then is a lease's router the last resort, and not when the workload has deleted the default route.
+    Only then is the router of a DHCP lease used as a last resort. If the workload itself has deleted the default route,
+    that router is not used.
     """
     addresses = filter(subnets.is_routable, inside.addresses(owners.cluster)) if owners.cluster else ()
     has_family = any(address["family"] == family for address in addresses)

@@ -1,8 +1,12 @@
 """Maintains a link's own routing table in its pod, and the rules of ``sourceRouting`` that lead there.
 
-The kernel cannot restrict a lookup to one link by the source address, so the table has copies of the link's *given*
-routes, which are those that the workload did not add (``owners``). A link that has such copies and no source routing is
-*pinned*: only detours lead to its table (``pins``).
+With source routing, packets from a link's addresses must leave through that link. The kernel cannot restrict a lookup
+to one link by the source address, so rules send such packets to a table that has only *copies* of the link's routes.
+Copied are the *given* routes: those that the *workload*, which is whatever runs in the pod, did not add (``owners``).
+Copies and their rules are marked with the routing protocol ``DERIVED``.
+
+A link that has such copies and no source routing is *pinned*: only *detours*, which are rules for single destinations,
+lead to its table (``pins``). ``inside`` is a netlink handle in the pod, and ``index`` is the link's index there.
 """
 
 from __future__ import annotations
@@ -18,7 +22,10 @@ from dragoman_kit.pod._routing.routes import add_route
 
 
 def enable(inside: Netlink, link: LinkInfo) -> None:
-    """Turn source routing on, also for sockets that are bound to the link. Call ``update`` next. Raises ``OSError``."""
+    """Turn source routing on, also for sockets that are bound to the link. Raises ``OSError``.
+
+    This adds only the rules for bound sockets. Call ``changes.update`` next for the copies and the addresses' rules.
+    """
     for family in numbers.FAMILIES:
         entries.add_rule_entry(inside, _rule(link.index, family, oifname=link.name))
 
@@ -26,12 +33,13 @@ def enable(inside: Netlink, link: LinkInfo) -> None:
 def enable_after_main(inside: Netlink, link: LinkInfo) -> None:
     """Send the sockets that are bound to a link to its table, but only if the main table has no route for them.
 
-    This is for ``keepClusterRoutes`` without source routing. Call ``update`` next. Raises ``OSError``.
+    This is for ``keepClusterRoutes`` without source routing. Call ``changes.update`` next. Raises ``OSError``.
     """
     served = _families_with_default(entries.routes_of(inside, link.index), link.index)
     for family in numbers.FAMILIES:
         rule = _rule(link.index, family, oifname=link.name, priority=numbers.AFTER_MAIN)
         # The copy of a default route must not serve bound sockets once the workload has replaced the original.
+        # So the rule ignores the table's default route (suppress_prefixlen 0) if the link has one of its own.
         entries.add_rule_entry(inside, rule | {"suppress_prefixlen": 0} if family in served else rule)
 
 
@@ -90,7 +98,10 @@ def guessed_defaults(routes: Sequence[Entry], index: int) -> Iterator[Entry]:
 
 
 def hidden_subnets(routes: Sequence[Entry], index: int, table: int) -> Iterator[Entry]:
-    """Yield the link's subnet routes for a table in which a wider route would send neighbours to the gateway."""
+    """Yield copies of the link's subnet routes for ``table``, where a wider route there covers the subnet.
+
+    Without the copy, that wider route would send packets for the link's neighbours to its gateway.
+    """
     written = [entries.destination(route) for route in _original(routes, table)]
     for route in _original(routes, MAIN_TABLE, table_of(index)):
         subnet = entries.destination(route)
@@ -115,7 +126,7 @@ def set_copies(inside: Netlink, index: int, present: Iterable[Entry], wanted: Se
     existing = set(map(_key, derived))
     for route in _configure.in_order(wanted):
         if _key(route) not in existing:
-            with contextlib.suppress(FileExistsError):  # a written route has its place
+            with contextlib.suppress(FileExistsError):  # A route from the claim's parameters is there instead.
                 add_route(inside, index, route)
 
 
@@ -123,6 +134,7 @@ def set_sources(inside: Netlink, index: int, addresses: Iterable[Entry]) -> None
     """Send all packets from these addresses, and from no others, to a link's table. Raises ``OSError``."""
     hosts = map(subnets.host, filter(subnets.is_routable, addresses))
     wanted = {str(host.network_address): host for host in hosts}
+    # Delete the rules of other addresses. An address that has its rule leaves ``wanted``, so only new ones remain.
     for rule in rules(inside, index):
         if "src" in rule and wanted.pop(rule["src"], None) is None:
             inside.delete_rule(rule)
@@ -144,6 +156,7 @@ def prune(inside: Netlink) -> None:
 
 
 def _original(routes: Iterable[Entry], *tables: int) -> list[Entry]:
+    """Return the routes in these tables that are not copies."""
     return [route for route in routes if route["table"] in tables and route["proto"] != DERIVED]
 
 
