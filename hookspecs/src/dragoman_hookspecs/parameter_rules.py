@@ -2,6 +2,9 @@
 
 The agent runs these checks when it prepares a claim, and ``dragoman config check`` runs them on files. Each value is
 checked by itself first, and only valid values are checked against each other.
+
+A check of one value, here and in ``rules``, returns an error message, or None if the value is valid. A ``Fault`` is
+such a message with the path of its parameter.
 """
 
 from __future__ import annotations
@@ -148,6 +151,7 @@ def _routing_values(parameters: Parameters) -> _Findings:
 def _rate_values(limit: RateLimit) -> _Findings:
     directions = (("ingress", limit.ingress, limit.ingress_burst), ("egress", limit.egress, limit.egress_burst))
     for key, rate, burst in directions:
+        # ``_between`` returns a message if the rate is out of range. That is replaced by one that names the unit.
         if _between(rate, MIN_RATE, MAX_RATE):
             yield f"rateLimit.{key}", f"must be bits per second from 8k to 1P, such as 100M, not {rate}"
         yield f"rateLimit.{key}Burst", _between(burst, 1, _U32)
@@ -206,6 +210,7 @@ def _requests(parameters: Parameters, *, complete: bool) -> _Findings:
 
 def _combinations(parameters: Parameters) -> _Findings:
     """Check for values that contradict each other, except among the routes."""
+    # DHCP adds one address.
     count = len(set(parameters.addresses)) + parameters.dhcp
     if count > MAX_ADDRESSES:
         yield "addresses", f"a link has at most {MAX_ADDRESSES} addresses (the limit of a claim's status), not {count}"
@@ -254,6 +259,7 @@ def _sysctl_conflicts(parameters: Parameters) -> _Findings:
         yield "interfaceSysctlIPv6.mtu", _between(int(ipv6["mtu"]), rules.MTU_MIN_IPV6, parameters.mtu or rules.MTU_MAX)
 
     for family, sysctls in (("IPv4", parameters.interface_sysctl_ipv4), ("IPv6", ipv6)):
+        # They contradict each other if the parameter is true and the sysctl is 0, or false and the sysctl is not 0.
         if "forwarding" in sysctls and parameters.forwarding == (sysctls["forwarding"].strip() == "0"):
             yield "forwarding", f"contradicts interfaceSysctl{family}.forwarding"
 
@@ -287,6 +293,7 @@ def _route_conflicts(parameters: Parameters, *, complete: bool) -> Iterator[Faul
 
         if not subnets_known or route.gateway is None:
             continue
+        # A link-local IPv6 gateway (fe80::/10) is reachable on every link.
         gateway = ip_address(route.gateway)
         if not any(gateway in net for net in (*on_link, ip_network("fe80::/10"))):
             advice = f"add a route to {ip_network(gateway)} without a gateway"
@@ -295,6 +302,7 @@ def _route_conflicts(parameters: Parameters, *, complete: bool) -> Iterator[Faul
 
 
 def _route_error(route: Route, gateway: str | None, parameters: Parameters) -> str | None:
+    """Return what is wrong with one route as it was written, or None. ``gateway`` is its normalised gateway."""
     if len(_versions((route.destination, route.gateway, route.source))) > 1:
         return "mixes IPv4 and IPv6"
     if gateway and route.scope in ("link", "host"):

@@ -1,8 +1,9 @@
 """Common causes of a missing or unhealthy device, and the causes that a node reports to the cluster.
 
-Each problem and cause has a sentence for people, and may have ``facts`` for programs. Readers decide by the facts
-alone, through ``NodeCauses``. A plugin or an older agent may send none, and an older CRD prunes them; the sentence is
-then shown as it is. Releases up to 0.1.2 still parse the sentences about unhealthy and missing devices.
+Each node's agent reports its problems in a Kubernetes object, the NodeReport. Each problem and cause there has a
+sentence for people, and may have ``facts`` for programs. Readers decide by the facts alone, through ``NodeCauses``.
+A plugin or an older agent may send no facts, and an older CRD prunes them; the sentence is then shown as it is.
+Releases up to 0.1.2 still parse the sentences about unhealthy and missing devices.
 """
 
 from __future__ import annotations
@@ -135,6 +136,7 @@ def _by_name(groups: object, key: str) -> dict[str, Problem]:
 
 
 def _with_facts(message: str, facts: object) -> Problem:
+    """Return a cause with its facts, or with only its message if the facts are missing or invalid."""
     text_only = Problem(reason=_UNKNOWN, message=message)
     if not isinstance(facts, dict):
         return text_only
@@ -152,6 +154,7 @@ def _with_facts(message: str, facts: object) -> Problem:
 
 
 def _absent(problems: object) -> dict[tuple[str, str], Problem]:
+    """Return ``NodeCauses.absent`` from the report's problems about empty pools and missing managers."""
     causes: dict[tuple[str, str], Problem] = {}
     for problem in list_at(problems):
         match problem:

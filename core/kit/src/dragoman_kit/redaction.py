@@ -25,7 +25,6 @@ _SECRET_KEY: Final = re.compile(
     r"|(?:^[nt]?|[-_.])(?:pass|pwd|auth|sig)$|(?<!settings)[-_]key$)"
     r"|(?<!settings)(?<!capacity)Key$|[a-z](?:Pass|Pwd|Auth)$"
 )
-
 """Matches the name of a key that holds a secret. ``settingsKey`` and ``capacityKey`` are known to be harmless."""
 _KEY_WORDS: Final = ("pass", "secret", "token", "credential", "auth", "cookie", "psk", "key", "pwd", "sig", "input_")
 _SHAPE_WORDS: Final = ("-----", "@", "bearer ", "basic ", "eyj", "alias ", "!")

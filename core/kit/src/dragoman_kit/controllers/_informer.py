@@ -1,4 +1,4 @@
-"""A cache of one collection, kept current by ``Cluster.watch``."""
+"""A cache of one collection of Kubernetes objects, such as all pods, kept current by ``Cluster.watch``."""
 
 from __future__ import annotations
 
@@ -76,7 +76,10 @@ class Informer(Generic[T]):
         self._stopped.set()
 
     def wait(self, timeout: float) -> bool:
-        """Return whether the first list is in, or is optional and refused, within ``timeout`` s. Raises ``error``."""
+        """Wait up to ``timeout`` seconds for the first complete list, and return whether it has arrived.
+
+        For an ``optional`` informer, a tolerated refusal counts as that. Raises ``error`` if the informer has failed.
+        """
         ready = self._ready.wait(timeout)
         if self.error:
             raise self.error
@@ -115,6 +118,7 @@ class Informer(Generic[T]):
             self._ready.set()
 
     def _apply(self, type_: str, body: JsonObject) -> None:
+        """Handle one event of the watch. The objects of the first list come as events too, and then ``SYNCED``."""
         if type_ == "SYNCED":
             self._replace()
             return

@@ -133,7 +133,7 @@ class RepairLimiter:
             # A write that changes nothing keeps the resourceVersion. It causes no watch event and so cannot loop, and
             # is not recorded.
             if metadata["resourceVersion"] not in (history.version, body["metadata"].get("resourceVersion")):
-                # The object was recreated with other content, so its deletion was no repair and does not count.
+                # If the object was recreated with other content, its deletion was no repair and does not count.
                 if verb == "create" and verb in history.backoffs and not history.backoffs[verb].repeats(content):
                     history.backoffs.pop("delete", None)
                 history = self._record(verb, path, content)

@@ -1,4 +1,8 @@
-"""Decides which key of a work queue runs next. It has no clock and does not wait, so threads and asyncio share it."""
+"""Decides which key of a work queue runs next. It has no clock and does not wait, so threads and asyncio share it.
+
+A *key* names a piece of work, such as an object to reconcile. An attempt is a *retry* if the key's last attempt has
+failed, and otherwise a *first attempt*. Retries run one at a time, so failing keys cannot crowd out the others.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +17,7 @@ K = TypeVar("K", bound=Hashable)
 RETRY_PAUSE: Final = 1.0
 """Seconds after a failed retry before any key is retried, which limits the load on a server that is in trouble."""
 _MAX_DOUBLINGS: Final = 32
+"""Limits the exponent of the backoff, which would overflow a float after very many failures."""
 
 
 class Schedule(Generic[K]):
@@ -30,11 +35,13 @@ class Schedule(Generic[K]):
         self._heap: list[tuple[float, int, K]] = []
         """First attempts by due time. An entry that no longer matches ``_due`` is dropped when it reaches the top."""
         self._order = itertools.count()
+        """Breaks ties in the heap, so that keys are never compared."""
         self._failures: dict[K, int] = {}
         self._running: set[K] = set()
         self._discarded: set[K] = set()
         """Running keys whose outcome is ignored."""
         self._retrying: set[K] = set()
+        """The key whose retry is running, if any."""
         self._next_retry = -math.inf
 
     def __bool__(self) -> bool:
@@ -81,7 +88,7 @@ class Schedule(Generic[K]):
         return keys
 
     def delay(self, now: float) -> float | None:
-        """Return the seconds after which to call ``start_due`` again, or None if only another call can change that."""
+        """Return the seconds after which to call ``start_due`` again. None: not until another method was called."""
         due = self._next_first_attempt()
         if self._failures and not self._retrying:
             due = min(due, self._next_retry if self._next_retry > now else min(map(self.due, self._failures)))
@@ -124,6 +131,7 @@ class Schedule(Generic[K]):
         counts = key not in self._discarded
         for keys in (self._running, self._retrying, self._discarded):
             keys.discard(key)
-        if key in self._due:  # It was added during the attempt.
+        # The key was added during the attempt. Its heap entry may have been dropped since, so add it again.
+        if key in self._due:
             self.add(key, self._due[key])
         return counts

@@ -39,7 +39,10 @@ class Positions:
         self._data = data
 
     def find(self, document: int, path: str) -> tuple[int, int] | None:
-        """Return the line and column, from 1, of as much of a ``Fault.location`` as exists. Documents count from 0."""
+        """Return the line and column of the value at ``path``, or else of the deepest part of that path that exists.
+
+        Lines and columns count from 1, and documents from 0. The result is None if the document cannot be parsed.
+        """
         if document >= len(self._documents):
             return None
         offset = _find(self._text, self._documents[document], path)
@@ -47,6 +50,7 @@ class Positions:
 
     @cached_property
     def _text(self) -> str:
+        """The input with only line feeds as line ends, and without byte order marks at the start of lines."""
         return decode(self._data).replace("\n\ufeff", "\n").replace("\r\n", "\n").replace("\r", "\n")
 
     @cached_property
@@ -99,7 +103,10 @@ def _children(node: Any, path: str) -> Iterator[tuple[Any, Any, str]]:
 
 @lru_cache(maxsize=1)
 def _embedded(text: str) -> Any:
-    """Return the node of the JSON in a string, or None. The loader in C would overflow its stack on deep nesting."""
+    """Return the node of the JSON in a string, or None.
+
+    The loader in Python is used, because the one in C would overflow its stack on deep nesting.
+    """
     try:
         is_json = text.lstrip().startswith(("{", "["))
         return yaml.compose(text.replace("\t", " "), Loader=yaml.BaseLoader) if is_json else None
@@ -112,11 +119,12 @@ def _in_scalar(text: str, node: Any, offset: int) -> int:
 
     Indentation and folding change only blanks. So the nth non-blank character of the value is the nth of its source.
     """
-    wanted = sum(char not in _BLANK for char in node.value[:offset])
+    non_blanks_before = sum(char not in _BLANK for char in node.value[:offset])
+    # For an offset that points at a blank, the result is the end of the last non-blank character before it.
     is_gap = node.value[offset : offset + 1] in _BLANK
     position: int = node.start_mark.index
     for count, character in enumerate(_visible(text, node)):
-        if count == wanted:
+        if count == non_blanks_before:
             return position if is_gap and count else character.start()
         position = character.end()
     return position
@@ -127,6 +135,7 @@ def _visible(text: str, node: Any) -> Iterator[re.Match[str]]:
     properties = _PROPERTIES.match(text, node.start_mark.index)
     start = properties.end() if properties else node.start_mark.index
     end = node.end_mark.index
+    # Skip the header line of a block scalar, or the quotes of a quoted one.
     if node.style in ("|", ">"):
         start = text.find("\n", start, end) + 1 or end
     elif node.style:
@@ -134,6 +143,7 @@ def _visible(text: str, node: Any) -> Iterator[re.Match[str]]:
 
     for character in _CHARACTER.get(node.style, _ANY).finditer(text, start, end):
         source = character[0]
+        # A numeric escape, such as \x20, may stand for a blank too.
         if source.startswith("\\") and len(source) > 2:
             source = chr(int(source[2:], 16))
         if source not in _BLANK and source[1:] not in _BLANK_ESCAPES:

@@ -118,8 +118,8 @@ class _Builder:
             if kind is ScalarEvent:
                 if event.tag is not None:
                     value = _scalars.tagged(event.tag, event.value)
-                    # A scalar with a style is quoted or a block, and so is always text. The schema types a plain one.
                 else:
+                    # A scalar with a style is quoted or a block, and so is always text. The schema types a plain one.
                     value = event.value if event.style else self._resolve(event.value)
             elif kind is AliasEvent:
                 return self._alias(anchor, depth)

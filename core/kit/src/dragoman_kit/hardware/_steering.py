@@ -1,5 +1,9 @@
 """How a NIC spreads received packets over its queues: RSS, flow hash fields and ntuple rules (``ethtool -X``, ``-N``).
 
+RSS (receive-side scaling) hashes some *fields* of a packet's header with a *key*, and looks the queue up in an
+*indirection table*. An *ntuple rule* sends certain flows to one queue; its *location* is its slot in the NIC.
+``link.ethtool`` takes a command and the 32-bit words of its structure, and returns them as the kernel has filled them.
+
 Each ``read`` returns JSON, and each ``write`` takes it and changes only what differs. All raise ``OSError``.
 """
 
@@ -58,6 +62,7 @@ def reset_rss_table(link: Ioctl, wanted: JsonObject) -> None:
     """
     present = read_rss(link)
     if present["table"] != wanted["table"]:
+        # A table size of 0 asks for the default table.
         link.ethtool(_SRSSH, *to_words(_RSS_HEADER.pack(0, 0, 0, 0, present["transformation"])))
 
 
@@ -77,6 +82,7 @@ def read_hash_fields(link: Ioctl) -> dict[str, int]:
         try:
             fields[str(flow)] = struct.unpack("=Q", to_bytes(link.ethtool(_GRXFH, flow, *[0] * _WORDS)[_DATA]))[0]
         except OSError as error:
+            # Skip a flow type that the driver lacks. If it lacks even the first, TCP over IPv4, it has no such setting.
             if error.errno not in (errno.EINVAL, errno.EOPNOTSUPP) or not fields:
                 raise
     return fields
@@ -94,6 +100,7 @@ def read_rules(link: Ioctl) -> dict[str, str]:
     count = link.ethtool(_RULE_COUNT, *[0] * _WORDS)[_COUNT]
     if not count:
         return {}
+    # The reply has the number of rules at ``_COUNT``, and then their locations.
     listed = link.ethtool(_RULE_LIST, *[0] * _COUNT, count, *[0] * (count + 1))
     return {
         str(location): to_bytes(link.ethtool(_RULE_GET, *_at(location))[_RULE : _COUNT + 1]).hex()
@@ -123,4 +130,5 @@ def write_rules(link: Ioctl, wanted: Mapping[str, str]) -> None:
 
 
 def _at(location: int) -> Sequence[int]:
+    """Return the words of a request for the rule at this location."""
     return [location if position == _LOCATION else 0 for position in range(_WORDS)]

@@ -98,6 +98,7 @@ def address_of_link(sysfs: Path, name: str) -> str | None:
         device = Path(os.path.realpath(sysfs / "class/net" / name / "device", strict=True))
     except OSError:  # Also if it is renamed meanwhile.
         return None
+    # A virtio device is a child of its PCI device.
     if device.name.startswith("virtio"):
         device = device.parent
     return device.name if is_address(device.name) else None
@@ -107,7 +108,8 @@ def link_names(sysfs: Path, address: str) -> list[str]:
     """Return the sorted names of a function's links. Sysfs hides those in other network namespaces."""
     path = _folder(sysfs, address)
     names = _link_names(path)
-    # A listing can miss a link that is being renamed, or show it twice.
+    # A listing can miss a link that is being renamed, or show it twice. So any result but the usual single link is read
+    # again, until two listings agree.
     while len(names) != 1 and names != (again := _link_names(path)):
         names = again
     return names

@@ -30,6 +30,7 @@ __all__ = [
 VFIO_PCI = "vfio-pci"
 VFIO_CONTAINER = "/dev/vfio/vfio"
 _BRIDGE_CLASS = "0x06"
+"""The start of the PCI class of bridges, which may be in a function's IOMMU group without harm."""
 _VF_DRIVERS = {"igb": "igbvf", "ixgbe": "ixgbevf", "i40e": "iavf", "ice": "iavf", "cxgb4": "cxgb4vf"} | {
     driver: driver for driver in ("mlx5_core", "bnxt_en", "be2net", "qede", "sfc", "ionic")
 }
@@ -130,6 +131,7 @@ def _driver_without_autoprobe(sysfs: Path, address: str) -> str | None:
     if not switch.exists() or switch.read_text().strip() != "0":
         return None
 
+    # Take the driver that is known to go with the PF's, or else the one that another VF of this PF is bound to.
     known = _VF_DRIVERS.get(pci.driver(sysfs, pf.readlink().name) or "")
     of_siblings = (pci.driver(sysfs, link.readlink().name) for link in sorted(pf.glob("virtfn*")))
     if driver := known or next((name for name in of_siblings if name and not _is_passthrough(name)), None):
@@ -146,6 +148,7 @@ def _is_passthrough(driver: str) -> bool:
 
 
 def _probe(sysfs: Path, address: str, driver: str | None, write: _Write) -> None:
+    """Let the kernel bind an unbound function to ``driver``, or with None to its default. The override stays set."""
     what = f"bind {address} to {driver or 'its default driver'}"
     _set_override(sysfs, address, driver, write)
     with step(what):

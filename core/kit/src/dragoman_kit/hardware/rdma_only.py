@@ -1,4 +1,9 @@
-"""RDMA devices that have no link, such as EFA and InfiniBand without IPoIB: their facts and their life cycle."""
+"""RDMA devices that have no link, such as AWS's EFA and InfiniBand without IPoIB: their facts and their life cycle.
+
+The node's RDMA namespace mode is *shared* if every network namespace sees every device, and *exclusive* if a device
+must move into its pod. A device's ``parent`` is its PCI address, and its ``nodes`` are its character devices. A
+*record* is what the ledger has stored about one prepared device.
+"""
 
 from __future__ import annotations
 
@@ -96,6 +101,7 @@ class RdmaOnly:
                 raise DeviceError(f"RDMA device {device.name} of {address} is in another network namespace")
 
         state = rdma.to_state(instances) | {"guid": Facts.read(self._sys, instances[0].name).guid}
+        # Without a target, the agent does not attach the device. That is right in shared mode.
         return Prepared(state=state, target=InPlace() if rdma.is_exclusive(self._sys) else None)
 
     def current(self, record: Record, known: Sequence[Instance] | None = None) -> list[Instance]:
@@ -140,6 +146,7 @@ class RdmaOnly:
         if problem := self._mover.problem(before, now, attached=attached is not None):
             return Verified(lost=problem)
 
+        # The device has a target if it was prepared in exclusive mode.
         if rdma.is_exclusive(self._sys) != (prepared.target is not None):
             return Verified(lost="the node's RDMA namespace mode has changed")
         if now == before:

@@ -2,6 +2,9 @@
 
 A *snapshot* is the record of a link's state on the host. It is taken before the link moves into a pod, because the
 kernel deletes the link's routes then, and it is restored when the link returns.
+
+Routes, addresses and rules are dictionaries with the kernel's netlink fields; ``priority`` is a route's metric. A *hop*
+is one of the ways of a multipath route. A *nexthop object* is a hop that exists on its own, and that routes name by ID.
 """
 
 from __future__ import annotations
@@ -31,6 +34,7 @@ def record(
     snapshot: LinkSnapshot, netlink: Netlink, link: LinkInfo, master: LinkInfo | None, addresses: Sequence[Entry]
 ) -> None:
     """Fill in ``routes`` and ``rules`` of a new snapshot, and ``nexthops``, ``dead_hops`` and ``order`` if needed."""
+    # A link that Dragoman created (it has a tag) and that is down has no routing on the host.
     if not link.up and identity.tag_of(link) is not None:
         return
 
@@ -51,6 +55,7 @@ def record(
 
 
 def _as_recorded(route: Entry) -> Entry:
+    """Return a listed route in the form for a snapshot. The ID of its nexthop object is kept under ``nexthop``."""
     request = multipath.with_weights(_configure.as_request(route))
     return request | {"nexthop": route["nh_id"]} if "nh_id" in route else request
 
@@ -71,19 +76,24 @@ def _is_automatic(route: Entry, addresses: Sequence[Entry], table: int) -> bool:
 
     The route's protocol does not prove that, because NetworkManager adds routes with ``proto kernel`` too.
     """
+    # Cached routes, and those from ICMP redirects.
     if route["flags"] & _FLAG_CLONED or route["proto"] == _PROTO_REDIRECT:
         return True
     if route["proto"] not in (_PROTO_KERNEL, _PROTO_RA):
         return False
+    # The local and broadcast routes of the link's addresses.
     if route["type"] != _TYPE_UNICAST or route["table"] == _LOCAL_TABLE:
         return True
 
+    # The route to an address's subnet, if it has the table and the metric that the kernel would give it.
     owners = [address for address in addresses if _configure.is_subnet_route(route, address)]
     for address in owners:
         place = (table, address.get("rt_priority") or _SUBNET_METRIC[address["family"]])
         if not address["flags"] & _IFA_F_NOPREFIXROUTE and (route["table"], route.get("priority", 0)) == place:
             return True
 
+    # A route from a router advertisement returns with the next one. But if an address of its subnet has the flag
+    # NOPREFIXROUTE, a daemon has added the route, and not the kernel.
     advertised = route["proto"] == _PROTO_RA or "expires" in _configure.as_request(route)
     return advertised and not any(address["flags"] & _IFA_F_NOPREFIXROUTE for address in owners)
 
@@ -125,6 +135,8 @@ def restore(netlink: Netlink, index: int, snapshot: LinkSnapshot, failures: list
     objects: set[int] = set()
     with noting(failures, "restore its nexthop objects"):
         objects = _nexthop_objects.restore(netlink, index, snapshot.get("nexthops", ()))
+    # A route whose nexthop object could not be restored is added with its hops spelled out, unless the host has that
+    # route again over another object.
     for entry in _configure.in_order(entry for entry in snapshot["routes"] if entry not in direct):
         with noting(failures, f"add route {_configure.describe_route(entry)}"):
             if entry.get("nexthop") in objects:
@@ -140,6 +152,7 @@ def restore(netlink: Netlink, index: int, snapshot: LinkSnapshot, failures: list
 
 
 def _add(netlink: Netlink, index: int, former_index: int, entry: Entry) -> None:
+    """Add a recorded route, or merge its hops into the host's. ``former_index`` is the link's index in the snapshot."""
     if "multipath" in entry:
         multipath.rejoin(netlink, index, former_index, entry)
         return

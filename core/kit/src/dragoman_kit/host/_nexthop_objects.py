@@ -1,7 +1,9 @@
 """Record and restore the nexthop objects of a host link (ip-nexthop(8)).
 
-The kernel deletes them when the link goes down, takes them out of their groups, and deletes empty groups with their
-routes. Other members keep working, so nothing has to be withdrawn before a move.
+A *nexthop object* is a gateway on a link that exists on its own, and that routes name by its ID. A *group* is an object
+that lists several of them. The kernel deletes a link's objects when the link goes down, takes them out of their groups,
+and deletes empty groups with their routes. A group's other members keep working, so nothing has to be done before the
+link moves into a pod.
 """
 
 from __future__ import annotations
@@ -62,11 +64,12 @@ def restore(netlink: Netlink, index: int, recorded: Sequence[Entry]) -> set[int]
     with _lock:
         present = _objects(netlink)
         for entry in recorded:
-            other = present.get(entry["id"])
+            existing = present.get(entry["id"])
             if "group" in entry:
-                usable = _join(netlink, entry, other, restored)
-            elif other:
-                usable = (other.get("oif"), other.get("gateway")) == (index, entry.get("gateway"))
+                usable = _join(netlink, entry, existing, restored)
+            elif existing:
+                # The ID is in use. That is fine only if it is the same nexthop, as after an earlier attempt.
+                usable = (existing.get("oif"), existing.get("gateway")) == (index, entry.get("gateway"))
             else:
                 usable = True
                 _write(netlink, entry | {"oif": index}, _rtnl.NLM_F_EXCL)
@@ -101,7 +104,7 @@ def add_route(netlink: Netlink, entry: Entry) -> None:
 
 
 def is_routed(netlink: Netlink, entry: Entry) -> bool:
-    """Return whether the host has a route that was recorded with a nexthop object, now over any nexthop object."""
+    """Return whether a route that was recorded with a nexthop object is on the host again, with any such object."""
     if "nexthop" not in entry:
         return False
     likely = netlink.table(entry["table"], family=entry["family"], where=_prefilters.may_share_destination(entry))
@@ -120,6 +123,7 @@ def _members(entry: Entry) -> dict[int, bytes]:
 
 
 def _write(netlink: Netlink, entry: Entry, flags: int) -> None:
+    """Create or replace an object. A recorded one has its binary attributes as hex digits, because it is JSON."""
     request = entry | {key: bytes.fromhex(entry[key]) for key in ("group", "gateway", "encap") if key in entry}
     request |= {"scope": 0, "flags": entry["flags"] & _ONLINK}
     if "res_group" in entry:

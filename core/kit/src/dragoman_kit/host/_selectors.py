@@ -16,7 +16,10 @@ from dragoman_kit.host import identity, tags
 from dragoman_kit.netlink import LinkInfo
 
 _REPRESENTOR = re.compile(r"(c\d+)?pf\d+([vs]f\d+)?")
-"""``phys_port_name`` of a switchdev representor (Documentation/networking/representors.rst)."""
+"""Matches the ``phys_port_name`` of a *representor*: a link that stands for a PF or VF on the card's own switch.
+
+See Documentation/networking/representors.rst in the kernel.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,7 +70,10 @@ class Selector:
         )
 
     def asks_for_virtual(self, link: LinkInfo) -> bool:
-        """Return whether a virtual link is meant. A wildcard alone would also catch the CNI's links to other pods."""
+        """Return whether the selector is specific enough to match this virtual link.
+
+        A wildcard in ``ifNames`` alone is not, because it would also catch the CNI plugin's links to other pods.
+        """
         return self.default_route or bool(self.if_names and self.drivers) or self.names_exactly(link, None)
 
     def names_exactly(self, link: LinkInfo, function: pci.PciDevice | None) -> bool:
@@ -124,6 +130,7 @@ def select(
         for selector in selectors
         if selector.matches_name(link) and (not selector.default_route or link.index in default_route)
     ]
+    # A link that Dragoman created has a tag in its alias, or a temporary staging name until it gets one.
     if not candidates or identity.tag_of(link) is not None or tags.is_staging_name(link.name):
         return None
 

@@ -161,7 +161,7 @@ def _kernel_agrees(netlink: Netlink, defaults: Sequence[Entry]) -> bool:
     """Check the cached default routes: return whether the kernel's lookups lead over the links that they predict."""
     for address in _UNROUTED:
         known = [route for route in defaults if route["family"] == _family(address)]
-        # The kernel has no route, so the cache must have no default route in the main table either.
+        # If the kernel has no route, the cache must have no default route in the main table either.
         if not (chosen := route_to(netlink, address)):
             if _best(known):
                 return False

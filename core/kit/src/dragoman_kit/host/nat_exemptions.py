@@ -1,7 +1,8 @@
 """Keeps the node's NAT rules away from traffic on links that Dragoman created, without changing the node's chains.
 
-Some cluster networks masquerade everything that is not for the node or its pods. A connection gets only one source
-translation, so an earlier chain of ours translates the source to itself.
+Some cluster networks masquerade (rewrite the source of) everything that is not for the node or its pods. The kernel
+gives a connection only one source translation, the first that matches. So a chain of ours runs earlier and translates
+the source to itself, which leaves it unchanged.
 """
 
 # ruff: noqa: SLF001  # an exemption's fields are private to this module
@@ -58,7 +59,8 @@ def from_node(link: str) -> Exemption:
 def through_gateway_port(bridge: str, mac: str) -> Exemption:
     """Do not track packets while they are bridged to or from the node's own link with this MAC.
 
-    They pass the node's chains again when they are routed, and only the first pass that is tracked gets NAT.
+    Such packets pass the node's chains a second time when they are routed. Only the first pass that is tracked gets
+    NAT, and that must be the routed one.
     """
     ends = (_nft_rules.has_mac(mac, as_source=as_source) for as_source in (True, False))
     rules = tuple(_nft_rules.enters_by(bridge) + end + _nft_rules.skip_tracking() for end in ends)
@@ -68,14 +70,17 @@ def through_gateway_port(bridge: str, mac: str) -> Exemption:
 def _keep_source(subject: str, match: bytes) -> Exemption:
     # In this hook, a routed packet has an input link. A bridged one has none, and neither has one from the node.
     match += _nft_rules.has_no_input_link()
-    # Services need their masquerade, as for a pod that reaches itself.
+    # Leave out connections whose destination was translated. These go to a Service, and may need their masquerade, as
+    # when a pod reaches itself through one.
     match += _nft_rules.has_original_destination()
     rules = tuple(match + _nft_rules.keep_source(version) for version in (4, 6))
     return Exemption(subject, _BEFORE_SOURCE_NAT, rules)
 
 
 class NatExemptions:
-    """One nftables table for each exemption of an owner. No method raises, because most nodes work without them.
+    """Maintains one nftables table for each exemption of an owner, such as a manager.
+
+    No method raises, because most nodes work without the exemptions.
 
     A NAT rule turns on connection tracking, so tables are added only while ``is_needed``. By default, that is while the
     node already tracks connections.

@@ -4,6 +4,9 @@ Deleting a VLAN link deletes the links on it, and those inside pods cannot be se
 only when all its users are known: this object created it, or has been given all records of its manager. Even then a
 pod's record may have been lost, so the pods are searched first. The kernel does not mix macvlan and ipvlan on one link,
 so each VLAN belongs to one manager, which its tag names.
+
+A *tag* is a text in a link's alias that says whose link it is. A new link has a temporary *staging name* until it has
+its tag. A *record* is what the ledger has stored about one prepared device.
 """
 
 from __future__ import annotations
@@ -45,6 +48,7 @@ class OnDemandVlans:
         self._sys = sys
         self._lock = threading.Lock()
         self._users: dict[str, VlanKey] = {}
+        """The VLAN of each user, by the user's tag."""
         self._recorded: set[str] = set()
         """The users that ``recover`` got from records. The others may be too new to have a record."""
         self._created: set[str] = set()
@@ -57,6 +61,7 @@ class OnDemandVlans:
         with self._lock:
             self._users[user] = key
             link = find_vlan(host_links(netlink), parent, key.id)
+            # A link that still has its staging name was left unfinished by a crash.
             if link is None or link.name == tags.staging_name(self._tag(key)):
                 link = self._create(netlink, parent, key)
 
@@ -78,6 +83,7 @@ class OnDemandVlans:
             self._users.pop(user, None)
             self._recorded.discard(user)
             if key not in self._users.values():
+                # Keep a link that another user knows under a different name of the parent.
                 for tag in self._tags({key}) - self._tags(set(self._users.values())):
                     if (self._all_known or tag in self._created) and tag not in self._under_pods():
                         created_links.remove(tag)
@@ -90,6 +96,7 @@ class OnDemandVlans:
             self._users.update(users)
             self._recorded.update(users)
             if complete:
+                # Forget the users that had a record earlier and have none now.
                 for dropped in self._recorded - users.keys():
                     del self._users[dropped]
                 self._recorded = set(users)

@@ -1,7 +1,7 @@
 """List, detach and restore the tcx and XDP programs of a link. They stay attached when it changes namespace.
 
-XDP and tcx are the two places at which an eBPF program can be attached to a network link to see its packets.
-A *BPF link* is something else than a network link: a kernel object through which a process holds such an attachment.
+XDP and tcx are places at which an eBPF program can be attached to a network link to see its packets.
+A *BPF link* is not a network link: it is a kernel object through which a process holds such an attachment.
 
 Classic tc filters need nothing: the kernel drops them with the link's queueing disciplines. In all functions here, the
 calling thread must be in the link's namespace.

@@ -1,6 +1,8 @@
-"""Encodes and decodes the expressions of nftables rules (nf_tables.h). Pure.
+"""Encodes and decodes the expressions of nftables rules (nf_tables.h). It makes no system calls.
 
-A rule is the concatenation of its parts. The docstring of a part is that part as ``nft`` writes it.
+In the kernel, a rule is a list of *expressions*: one loads a value into a register, the next compares that register,
+and the rule ends if the comparison fails. Most public functions here return the bytes of one part of a rule, and a rule
+is the concatenation of its parts. The docstring of such a function is that part as the program ``nft`` writes it.
 """
 
 from __future__ import annotations
@@ -79,8 +81,9 @@ def has_no_input_link() -> bytes:
 
 def has_link_header() -> bytes:
     """``@ll,96,8 != 0``"""
-    # This is the first byte of the frame's type. Without such a header, reading it fails, which ends the rule.
-    # nft would save a whole field by its name, and on loading that add a test of the input link.
+    # This reads the first byte of the frame's type. If the packet has no link header, that fails, which ends the rule.
+    # Only one byte is read, because nft would save the whole field by its name, and would add a test of the input link
+    # when it loads the saved rule.
     return _expression("payload", _REGISTER, _LINK_HEADER, _ETHER_TYPE_OFFSET, 1) + _compare(_NOT_EQUAL, b"\0")
 
 

@@ -1,7 +1,7 @@
 """Follows the state of links in pods, through one netlink socket on the host.
 
 A socket inside a pod would keep its namespace, and the hardware in it, alive. So a namespace is entered only to read a
-link, and the kernel's events supply the rest.
+link, and the kernel's events supply the rest. A *record* is what the ledger has stored about one prepared device.
 """
 
 from __future__ import annotations
@@ -53,6 +53,7 @@ class LinkWatcher:
     def __init__(self) -> None:
         self._events: Subscription | None = None
         self._places: dict[str, _Place] = {}
+        """The place of each link that is being followed, by the caller's key. A link without one is read again."""
 
     def poll(self, records: Mapping[str, Record], *, reread: Collection[str] = ()) -> dict[str, LinkChanges]:
         """Return what has happened to the links of these attached records, by the caller's keys. Does not wait.
@@ -73,7 +74,8 @@ class LinkWatcher:
         states = {key: self._read(key, record) for key, record in records.items() if key not in self._places}
         from_events = self._drain()
         if from_events is None:
-            self.close()  # the next poll starts over
+            # Events were lost. Read all links now, and let the next poll subscribe again.
+            self.close()
             return {key: LinkChanges(states=self._read(key, record), complete=False) for key, record in records.items()}
         # If a link was read above and also has events, only the events are reported. The reading may be newer than
         # the last event, but then the kernel sends a further event, which the next poll reports.
@@ -110,7 +112,8 @@ class LinkWatcher:
             if event is None:
                 return None
             key = keys.get(_Place(event.namespace, link_index(event.message)))
-            if key is None or event.message[_FAMILY] != socket.AF_UNSPEC:  # a bridge reports its ports in its own way
+            # A bridge sends messages of its own about its ports, with another family. They are no link states.
+            if key is None or event.message[_FAMILY] != socket.AF_UNSPEC:
                 continue
             if event.type == DELLINK:
                 states[key] = ()

@@ -1,7 +1,8 @@
 """Limit the bandwidth of a link in a pod with tc: a token bucket filter for each direction.
 
-tc only queues outgoing packets, so incoming ones are redirected through an ifb link beside the pod's link. The kernel
-drops a link's queueing disciplines when it changes namespace, so they are added after the move and need no removal.
+tc only queues outgoing packets. So incoming ones are redirected to an *ifb* link, a helper in the pod that sends them
+straight back, and are limited as they leave it. The kernel drops a link's queueing disciplines when it changes
+namespace, so they are added after the move and need no removal. ``inside`` is a netlink handle in the pod.
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ from dragoman_kit.host import tags
 from dragoman_kit.netlink import LinkInfo, Netlink, _rtnl, nested, step, wire
 
 _BURST_SECONDS, _QUEUE_SECONDS = 0.01, 0.05
+"""How many seconds of traffic at the full rate make the default burst, and how many the queue holds."""
 _MIN_QUEUE_BYTES = 128 * 1024  # Two GSO packets.
 _U32 = 0xFFFFFFFF
 
@@ -54,7 +56,7 @@ def undo(inside: Netlink, key: str) -> None:
 
 
 def capped(rates: RateLimit | None, bits_per_second: int) -> RateLimit:
-    """Return limits that stay within a reserved bandwidth. That includes the bursts, which pass at any rate."""
+    """Return limits that stay within a reserved bandwidth. Bursts are limited too, because they pass at any rate."""
     rates, burst = rates or RateLimit(), _default_burst(bits_per_second)
     return RateLimit(
         ingress=min(rates.ingress or bits_per_second, bits_per_second),

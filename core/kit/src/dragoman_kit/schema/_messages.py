@@ -1,4 +1,7 @@
-"""Turns pydantic's errors into messages with paths."""
+"""Turns pydantic's validation errors into ``Fault`` objects: a message for users, with the path of the value.
+
+``hint`` is the type that the data was validated against. A path is a sequence of keys and list indexes.
+"""
 
 from __future__ import annotations
 
@@ -27,6 +30,7 @@ _EXPECTED = {
     "dataclass_exact_type": "an object",
     "none_required": "null",
 }
+"""What a value must be, by the type of pydantic's error."""
 MISSING_KEY = "is missing"
 """The message of the fault for a required key that is absent."""
 _ADVICE: Mapping[str, Callable[[object], str]] = {
@@ -78,8 +82,9 @@ def shown(value: object, path: Sequence[Segment] = ()) -> str:
 
 
 def _real_path(data: Any, error: Mapping[str, Any]) -> tuple[Segment, ...]:
-    """Drop the steps that are not in the data: pydantic puts names of union members and key marks into locations."""
+    """Return an error's path in the data. pydantic's location has further steps, such as the names of union members."""
     path: list[Segment] = []
+    # A step that is not in the data is dropped, except for the last one of these errors, which names the key at fault.
     absent = error["type"] in {"missing", "unexpected_keyword_argument"}
     for position, step in enumerate(error["loc"], start=1):
         if _holds(data, step):

@@ -4,6 +4,9 @@ Callers use it to ask the kernel for the routes of only those links, which stays
 
 The index names too many links rather than too few, and the routes themselves always come from the kernel. So it need
 not notice removals, which the kernel does not always report, and it keeps only the first bits of a destination.
+
+The base class ``Part`` calls ``_load`` to fill the index and ``_apply`` for each event from the kernel. Its block
+``_current`` brings the index up to date. While ``_follows`` is false no events are followed, so every link may match.
 """
 
 from __future__ import annotations
@@ -31,6 +34,7 @@ _WANTED = nlattr.Selector({_DST, _OIF, _GATEWAY, _MULTIPATH, _VIA, _NH_ID}, _ATT
 _KEPT_BITS = {4: 16, 16: 32}
 """How many leading bits of a destination are kept, by the size of the address in bytes: IPv4 and IPv6."""
 _MAX_NEW_HOPS = 1024
+"""After this many new next hops from events, the index is loaded again."""
 
 Hops = tuple[bytes | None, ...]
 """The raw attributes that describe a route's next hops, as ``destination_and_hops`` returns them."""
@@ -40,8 +44,9 @@ class RouteIndex(Part):
     """The destinations and routers of the unicast routes of all tables, by link."""
 
     _destinations: dict[int, set[int]]
+    """The destinations of each link's routes, as numbers from ``_key``, by the link's index."""
     _routers: dict[int, dict[Hops, bytes]]
-    """One route for each distinct next hop."""
+    """By the link's index, the message of one sample route for each distinct next hop."""
     _new_hops = 0
 
     def links_to(self, netlink: Netlink, routes: Iterable[Entry]) -> set[int]:
@@ -123,4 +128,5 @@ def _key(destination: bytes, length: int) -> int:
     """Return one number for the family and the first bits of a destination. It is negative for IPv6."""
     bits = min(length, _KEPT_BITS[len(destination)])
     prefix = int.from_bytes(destination) >> (8 * len(destination) - bits)
+    # The leading 1 bit keeps prefixes of different lengths apart.
     return (1 << bits | prefix) * (1 if len(destination) == 4 else -1)

@@ -33,7 +33,9 @@ class Leases:
         self._wait = wait
         self._lock = threading.Lock()
         self._renewals: dict[Path, Renewal] = {}
+        """The running clients, by the path of their lease's file. That path is derived from the link's identity."""
         self._pending: dict[Path, Renewal] = {}
+        """Those of the clients for which ``acquire`` has not yet returned successfully."""
         # Limits how many callers wait for a lease, so that a dead DHCP server cannot occupy every hook thread.
         self._waiting = threading.Semaphore(_MAX_WAITING)
 

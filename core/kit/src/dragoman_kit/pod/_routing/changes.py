@@ -2,6 +2,10 @@
 
 ``inside`` is a netlink handle in the pod, and ``index`` is that of the link. *Written* routes come from the claim's
 parameters. The package's docstring lists the tables and rules.
+
+The *workload* is whatever runs in the pod, and *given* addresses and routes are those that it did not add. A link's own
+table holds *copies* of its routes. A *detour* is a rule that sends one destination to such a table. A link's *peers*
+are the pod's other links in the same subnet.
 """
 
 from __future__ import annotations
@@ -66,7 +70,11 @@ def _wants_default(rules: Iterable[Entry]) -> bool:
 
 
 def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_ip: str | None) -> None:
-    """Update a link's own table, the rules that lead there, and its subnet routes in the tables of ``routes``."""
+    """Update a link's own table, the rules that lead there, and its subnet routes in the tables of ``routes``.
+
+    ``lease_ip`` is set for a call from the DHCP client. The pod is running then, so what the workload has added to the
+    link is left out.
+    """
     tables = {route["table"] for route in routes} - {numbers.MAIN_TABLE, numbers.table_of(index)}
     rules = link_tables.rules(inside, index)
     peers = subnets.peers(inside, index)
@@ -84,6 +92,7 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
     if confinement.is_confined(inside, index):
         confinement.take_routes(inside, index, addresses, routes)
 
+    # Collect all copies that the link should have, and replace the present ones with them.
     present = link_tables.given_routes(inside, index) if lease_ip else entries.routes_of(inside, index)
     wanted: list[Entry] = []
     for table in tables:

@@ -3,6 +3,9 @@
 ``keepClusterRoutes`` narrows the default route of the cluster's link to the cluster's networks. ``removeDefaultRoute``
 moves that route to a table to which no rule leads. There it carries nothing, whether or not the agent runs, and
 still shows the cluster's gateway to a link that is attached later.
+
+``inside`` is a netlink handle in the pod. A route is *demoted* by adding ``DEMOTION`` to its metric, so that another
+link's route comes first. The *workload* is whatever runs in the pod.
 """
 
 from __future__ import annotations
@@ -55,6 +58,7 @@ def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
     if cluster is None or cluster.index == index:
         return
     with entries.LOCK:
+        # The best default route of the cluster's link in each family. It supplies the gateway for the new routes.
         removed = _defaults(inside, cluster.index, REMOVED_TABLE)
         best_first = [*removed, *Owners(inside).given(_defaults(inside, cluster.index, MAIN_TABLE))]
         by_family = {route["family"]: route for route in reversed(best_first)}
@@ -63,6 +67,7 @@ def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
 
         # This high metric loses against any other route to the network. It also encodes a link's index: ``prune``
         # deletes the route once that link has left the pod.
+        # If the default route was removed, the index is that of the cluster's link, so that the route stays for good.
         metric = FALLBACK_METRIC + (cluster.index if removed else index)
         for network in all_networks(inside, networks):
             if default := by_family.get(entries.family_of(network)):
@@ -108,7 +113,7 @@ def remove_defaults(inside: Netlink, index: int) -> None:
 
 
 def prune(inside: Netlink) -> None:
-    """Undo ``keep`` for the links that have left the pod, if a default route takes over. Raises ``OSError``."""
+    """Undo ``keep`` for links that have left the pod, unless the cluster's link has no default route to use instead."""
     cluster = inside.link(CLUSTER_LINK)
     if cluster is None or inside.table(REMOVED_TABLE) or not _defaults(inside, cluster.index, MAIN_TABLE):
         return

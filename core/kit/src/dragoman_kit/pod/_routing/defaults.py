@@ -2,6 +2,12 @@
 
 Equal metrics would not do: IPv6 balances between such routes, and IPv4 switches whenever a neighbour turns stale.
 Only *given* routes are ranked: those from the container runtime or from Dragoman, and not the workload's (``owners``).
+The *workload* is whatever runs in the pod.
+
+The lowest metric wins. Demoting adds ``DEMOTION`` to a metric, and ``promote`` takes it off again. Routes at or above
+``FALLBACK_METRIC`` are a last resort and are not ranked. The *cluster's link* is ``eth0``, and a link's *peers* are the
+pod's other links in the same subnet. ``inside`` is a netlink handle in the pod, and ``index`` that of the new route's
+link.
 """
 
 from __future__ import annotations
@@ -20,6 +26,7 @@ from dragoman_kit.pod._routing.owners import Owners
 from dragoman_kit.pod._routing.withholding import Precedence
 
 _HIGH_PREFERENCE = 1
+"""The kernel's value for the router preference "high" of an IPv6 route."""
 
 _log = logging.getLogger(__name__)
 
@@ -38,6 +45,7 @@ def make_room(inside: Netlink, index: int, entry: Entry, former: Precedence | No
     given = owners.given(present)
     others = [route for route in given if entries.link_of(route) != index]
 
+    # Choose the metric. A link that shares its subnet with the link of the best route goes behind that route.
     follows_peer = False
     if others:
         leading_link = entries.link_of(others[0])
@@ -49,10 +57,12 @@ def make_room(inside: Netlink, index: int, entry: Entry, former: Precedence | No
     elif others and entry["family"] == socket.AF_INET6:
         ranked = _with_ipv6_metric(entry, others, present)
 
+    # The workload's own default route may keep this one out of the main table.
     if table == MAIN_TABLE and withholding.must_withhold(inside, owners, ranked, former):
         _log.info("a pod has a default route of its own, so it does not get %s", _configure.describe_route(entry))
         return entry | {"table": numbers.table_of(index), "priority": FALLBACK_METRIC}
 
+    # If another link's route has this metric, demote it and all routes behind it, the worst first.
     if not follows_peer and metric(ranked) in map(metric, others):
         for other in reversed(given if entry["family"] == socket.AF_INET6 else others):
             if metric(other) >= metric(ranked):
@@ -77,6 +87,8 @@ def _with_ipv6_metric(entry: Entry, others: Sequence[Entry], present: Sequence[E
     The usual metric is preferred, because ``ip route replace default`` replaces only a route that has it.
     """
     if metric(entry):
+        # A route with a metric of its own is demoted too, if it would otherwise overtake a demoted route that had a
+        # lower metric.
         is_behind_demoted = any(0 < metric(other) - DEMOTION < metric(entry) for other in others)
         return entry | {"priority": metric(entry) + DEMOTION} if is_behind_demoted else entry
 
@@ -85,6 +97,7 @@ def _with_ipv6_metric(entry: Entry, others: Sequence[Entry], present: Sequence[E
     is_reserved = may_advertise or any(route["proto"] == numbers.ADVERTISED for route in present)
     if metric(others[0]) == IPV6_METRIC and not is_reserved:
         return entry | {"priority": IPV6_METRIC, "pref": _HIGH_PREFERENCE}
+    # Go just ahead of the best route. The kernel would turn a metric of 0 into the usual one.
     return entry | {"priority": max(1, min(IPV6_METRIC, metric(others[0]) - 1))}
 
 
@@ -106,6 +119,7 @@ def promote(inside: Netlink) -> None:
     """Give demoted routes their metrics back if no other route comes before them. Raises ``OSError``."""
     with entries.LOCK:
         for routes in _listed(inside).values():
+            # What all demotions have added to the best route. Given routes move up by that, until one of the workload.
             amount = metric(routes[0]) // DEMOTION * DEMOTION
             given = Owners(inside).given(routes) if amount else []
             for route in itertools.takewhile(given.__contains__, routes):

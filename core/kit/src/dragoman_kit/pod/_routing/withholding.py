@@ -1,5 +1,7 @@
 """Decides whether a link's default route enters the main table beside default routes of the workload.
 
+The *workload* is whatever runs in the pod, such as a VPN client. A *tunnel* is any link that it has created.
+
 A route that must not enter is *withheld*: it goes into the link's own table. In the main table, even behind the
 workload's route, it would carry the sockets that are bound to its link, and all traffic once a tunnel fails. A *given*
 link or route is one from the container runtime or from Dragoman (``owners``). ::
@@ -54,10 +56,13 @@ def must_withhold(inside: Netlink, owners: Owners, entry: Entry, former: Precede
     ``former`` is what was recorded when the link's previous lease ended, if anything.
     """
     given, of_workload = _main_defaults(inside, owners, entry["family"])
+    # The metrics of the workload's routes that the link's route came before until its lease ended. It may pass them
+    # again, unless a tunnel has disappeared since: that looks like a VPN that is down.
     passable: Sequence[int] = ()
     if former and _tunnels(inside, owners).issuperset(former.tunnels):
         passable = former.metrics
 
+    # This is the table of the module's docstring.
     for route in of_workload:
         # Behind a demoted route of eth0, a route is neither a backup nor a kill switch.
         if metric(route) >= DEMOTION and (given or route["type"] == entries.UNICAST):
