@@ -60,6 +60,7 @@ def _structural(schema: JsonObject) -> JsonObject:
     if "items" in schema:
         return result | {"items": _structural(schema["items"])}
     if "properties" in schema:
+        # A ``HOST_ONLY`` setting is allowed only in a node's own files or environment.
         allowed = {key: child for key, child in schema["properties"].items() if HOST_ONLY not in child}
         properties = {key: _structural(child) | {"nullable": True} for key, child in allowed.items()}
         return result | _KEEP_UNKNOWN | {"properties": properties}
@@ -69,7 +70,10 @@ def _structural(schema: JsonObject) -> JsonObject:
 
 
 def _scalar(schema: JsonObject) -> JsonObject:
-    """Return the keywords for an entry's spellings. They refuse nothing that an earlier release has stored."""
+    """Return the keywords for the spellings of a setting's value, such as ``60`` and ``1m``.
+
+    Texts get no pattern, because the CRD must not refuse what an earlier release has stored.
+    """
     keywords = spellings(schema)
     if schema.get("type") == "string" and "enum" not in schema:
         keywords = {"type": keywords["type"]}
@@ -131,6 +135,7 @@ def _definition(kind: str, short: str, content: JsonObject) -> str:
 
 
 def _typed(type_: str, names: str) -> JsonObject:
+    """Return properties that all have this type. ``names`` are separated by spaces."""
     return {name: {"type": type_} for name in names.split()}
 
 

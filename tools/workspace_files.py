@@ -93,6 +93,7 @@ def _versions() -> Iterator[tuple[Path, str, str]]:
 
 def _lists() -> Iterator[tuple[Path, str, str]]:
     """Yield a file, a pattern and its replacement for each place that lists the distributions."""
+    # Each pattern matches the whole old list, which the replacement renews.
     sources = "".join(f"{member.name} = {{ workspace = true }}\n" for member in distributions.members())
     yield WORKSPACE / "pyproject.toml", r"^(dragoman\S* = \{ workspace = true \}\n)+", sources
 
@@ -156,6 +157,7 @@ def _descriptors() -> list[Descriptor]:
 
 
 def _command_folders() -> Iterator[str]:
+    """Yield the source text of each item of ``COMMAND_FOLDERS`` in the generated module."""
     for entry, owner in _entry_points():
         folders = [f"./{owner.folder}{owner.all_extras}"]
         folders += [f"./{member.folder}" for member in distributions.needed_by(owner)]

@@ -37,6 +37,7 @@ def devices(slices: Iterable[Slice], claims: Sequence[Claim], driver: str) -> di
             if not result.admin_access:
                 holders[DeviceId(result.pool, result.device)].append((claim.ref.path, result))
 
+    # The rows by DRA pool, generation and device name. A DRA pool is named after its node.
     generations: dict[str, dict[int, dict[str, DeviceView]]] = defaultdict(dict)
     # Most free devices look the same on all nodes, so they share one row.
     distinct: dict[bytes, DeviceView] = {}
@@ -44,6 +45,7 @@ def devices(slices: Iterable[Slice], claims: Sequence[Claim], driver: str) -> di
         pool = resource_slice.spec.pool
         views = generations[pool.name].setdefault(pool.generation, {})
         for device in resource_slice.spec.devices or ():
+            # Version v1beta1 of the API has a device's fields below ``basic``.
             view = _device(
                 device.name, device.basic or device, holders.get(DeviceId(pool.name, device.name), ()), driver
             )
@@ -96,6 +98,7 @@ def _allocation(
     claim: Claim, result: AllocationResult, entry: StatusEntry | None, device: DeviceView | None
 ) -> AllocationView:
     """Build an allocation's row. ``entry`` is what the node has reported in the claim's status, if anything."""
+    # ``data`` is the driver's own part of the entry. Where it is missing, the claim and the slice fill the row.
     data = StatusData.decode(entry and entry.data) or StatusData()
     pods = [(pod.name, pod.uid) for pod in claim.reserved_for]
     if data.attachment:

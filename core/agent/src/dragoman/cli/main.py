@@ -87,6 +87,7 @@ class Program(LazyGroup):
         except (click.ClickException, click.exceptions.Exit, click.Abort, BrokenPipeError):
             raise
         except Exception as error:
+            # An error in writing the output has no file name. It is passed on for ``complete`` in ``main`` to report.
             if ctx.params["debug"] or (isinstance(error, OSError) and error.errno in FULL and not error.filename):
                 raise
             if isinstance(error, MemoryError):

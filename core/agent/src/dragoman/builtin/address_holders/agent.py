@@ -26,7 +26,7 @@ _KEY: Final = "dragoman.dev/address-holders"
 _BY_BROADCAST: Final = "dragoman.dev/resolve-by-broadcast"
 """The further label of a probe that tests broadcasts."""
 _CILIUM: Final = "dragoman.dev/cilium-links"
-"""The event's annotation with the result of ``kernel.cilium_links``."""
+"""The event's annotation with the result of ``kernel.cilium_links``, which looks for Cilium's eBPF programs."""
 
 
 @hookimpl
@@ -45,6 +45,7 @@ class _AddressHolders:
 
     @hookimpl
     def claim_reconciled(self, uid: str) -> None:
+        """Start a report for each new link of this claim in a labelled pod, and cancel those of stopped pods."""
         context = self._agent.current.engine.context
         running = context.sandboxes.running
         for key in [key for key in self._tasks if key[0] not in running]:

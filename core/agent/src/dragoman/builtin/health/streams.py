@@ -20,7 +20,9 @@ from dragoman_hookspecs import Health, HealthReport
 MESSAGE_BYTES: Final = 1024
 """The API's limit of a message."""
 TIMEOUT_LIMIT: Final = 2**31 - 1
+"""The largest timeout that is sent, in seconds."""
 RETRY_SECONDS: Final = 5.0
+"""The pause before a source that has ended or failed is started again."""
 
 _STATES: Final = {
     Health.HEALTHY: health_v1_pb2.HEALTHY,
@@ -50,6 +52,7 @@ class _HealthStreams:
     def __init__(self, messages: Any, source: HealthSource, pool: str, clock: Clock, stopping: asyncio.Event) -> None:
         self._messages = messages
         self._encoded: tuple[list[HealthReport], bytes] = ([], b"")
+        """The last reports and their serialized response without timestamps, as a cache."""
         self._source = source
         self._pool = pool
         self._clock = clock

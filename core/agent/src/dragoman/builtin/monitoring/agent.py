@@ -29,7 +29,7 @@ def extend_agent(agent: Components) -> object:
 
 
 class Monitoring:
-    """Opens and closes the listeners as the agent's role and settings change."""
+    """Opens and closes the listeners as the settings change, and as the agent takes the node or hands it over."""
 
     def __init__(self, agent: Components) -> None:
         self._agent = agent

@@ -1,7 +1,8 @@
 """Opens the sockets on which the agent serves its metrics and probes.
 
-The TCP port belongs to the active agent, and moves to the new one in a handover. A Unix socket always answers the
-probes of this agent's own pod (see ``probe``).
+During an upgrade a node has two agents. The TCP port belongs to the *active* one, which serves the node, and is
+released when that one hands the node over and turns *passive*. A Unix socket always answers the probes of this
+agent's own pod (see ``probe``).
 """
 
 from __future__ import annotations

@@ -2,6 +2,9 @@
 
 It lists the node's links, its unhealthy devices, and the *entries* (named items in a manager's settings) that have no
 published device. Each list is bounded, and a note says what did not fit.
+
+A ``Decision`` says whether a device is published, or has the ``refusal`` if not. An ``Explanation`` is a message with
+*facts*, which are its details for programs.
 """
 
 from __future__ import annotations
@@ -71,6 +74,8 @@ def device_causes(
 
 def _own_links(links: Sequence[str], decisions: Sequence[Decision], warnings: Sequence[Explanation]) -> tuple[str, ...]:
     """Return the names of the node's own links, without those that were created for pods."""
+    # Leave out the links of devices and those with a pod's hash. A host link that a device moves into its pod is added
+    # back, because it belongs to the node even while it is away.
     created = {decision.device.attributes.get("kernelIfName") for decision in decisions}
     names = {name for name in links if name not in created and not _OF_A_POD.fullmatch(name)}
     names |= {link for decision in decisions if (link := moved_link(decision.device))}
@@ -87,6 +92,7 @@ def _withheld_entries(
 ) -> dict[str, Explanation]:
     """Return a cause for each entry that has no published device."""
     causes, offered = {}, set()
+    # A manager's warning overrides a device's refusal, and ``left_out`` overrides both.
     for decision in decisions:
         entry = str(decision.device.attributes.get(ATTRIBUTE, ""))
         if decision.refusal:

@@ -91,6 +91,8 @@ def _spec_folders(config: Mapping[str, Any]) -> list[str]:
 
 async def _config(socket: Path) -> Mapping[str, Any]:
     """Read the runtime's configuration with the CRI call ``Status``. Raises ``AioRpcError`` or ``ValueError``."""
+    # The first option gives the request a valid host name, which a socket's path is not. The second stops gRPC
+    # from sharing the connection with other channels of this process.
     options = [("grpc.default_authority", "localhost"), ("grpc.use_local_subchannel_pool", 1)]
     async with grpc.aio.insecure_channel(f"unix:{socket}", options=options) as channel:
         status = channel.unary_unary(

@@ -31,6 +31,7 @@ _RIGHTS = (
     ("get", "", "nodes"),
     ("list", "", "pods"),
 )
+"""The permissions that the agent needs: verb, API group and resource."""
 
 
 class _Verdict(msgspec.Struct):
@@ -60,6 +61,7 @@ def capability_problems(status: str) -> Iterator[Problem]:
 def host_problems(settings: Settings) -> Iterator[Problem]:
     """Check the folders that the agent writes to, the host's procfs, and that a kubelet uses the root folder."""
     paths, root = settings.paths, settings.paths.kubelet_root
+    # A kubelet shows by its own socket, or by the old agent's socket below the same root folder.
     if not is_listening(root / "pod-resources" / "kubelet.sock") and not has_live_agent(root, settings.driver_name):
         yield Problem(
             reason="NotRegistered",

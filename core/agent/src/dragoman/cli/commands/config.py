@@ -77,6 +77,7 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
             raise
         raise DragomanError(f"{error} (config show --in-force shows what the running agent uses)") from error
 
+    # ``losses`` are the values of one layer that a later layer overrides.
     for warning in (*loaded.warnings, *map(str, loaded.losses)):
         click.echo(f"Warning: {printable(warning)}", err=True)
     if drop_ins:
@@ -144,6 +145,7 @@ def _print_table(leaves: _Leaves) -> None:
 
 def _print_settings_file(leaves: _Leaves) -> None:
     """Print the settings as YAML, with the layer of each value as a comment."""
+    # Each key is printed once, for the first setting below it. ``opened`` has the paths that were printed.
     opened: set[Path] = set()
     for path, (origin, value) in leaves.items():
         for depth, key in enumerate(path):

@@ -50,7 +50,7 @@ def not_stored(given: Any, stored: Any, path: _Path = ()) -> Iterator[_Path]:
     elif isinstance(given, list) and isinstance(stored, list) and len(given) == len(stored):
         for index, item in enumerate(given):
             yield from not_stored(item, stored[index], (*path, index))
-    elif "resources" in path:
+    elif "resources" in path:  # a container's requests and limits, whose quantities the API server may respell
         if _amount(given) != _amount(stored):
             yield path
     elif given is not None and given != stored and (given or stored):  # the API server leaves out zero values
@@ -83,6 +83,7 @@ def _differences(before: Any, after: Any, path: _Path = ()) -> Iterator[Field]:
 def _content(body: JsonObject) -> JsonObject:
     """Return the parts of an object that are compared: its labels, annotations and normalized spec."""
     spec = object_at(body, "spec")
+    # An object of DRA is brought into the normal form in which the API server stores it, with its defaults.
     with contextlib.suppress(InvalidInput):  # only DRA's kinds can be read
         text = json.dumps({"apiVersion": body["apiVersion"], "kind": body["kind"], "spec": spec})
         spec = _plain(normal.internal(reading.read(text.encode(), _FEATURES))["spec"])
@@ -106,6 +107,7 @@ def _plain(value: Any) -> Any:
 
 
 def _amount(value: Any) -> object:
+    """Return a value for comparison: parsed if it is a quantity, and None if it is zero or empty."""
     with contextlib.suppress(quantity.InvalidQuantity):
         if isinstance(value, str | int | float):
             return quantity.parse(value) or None

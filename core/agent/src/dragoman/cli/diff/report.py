@@ -1,4 +1,7 @@
-"""The result of ``dragoman config diff``: its records, which are also the JSON output, and its text for people."""
+"""The result of ``dragoman config diff``: its records, which are also the JSON output, and its text for people.
+
+A *layer* is one source of settings, such as a file or the NodeConfig. An *entry* is an item in a manager's settings.
+"""
 
 from __future__ import annotations
 
@@ -60,6 +63,7 @@ class Group(_Record):
     undecided_classes: list[str] = field(default_factory=list)
     """Classes that may be left without a device."""
     may_add_devices: bool = False
+    """Whether the nodes may publish devices that they do not publish now."""
 
 
 class EmptiedClass(_Record):
@@ -68,7 +72,9 @@ class EmptiedClass(_Record):
     name: str
     nodes: list[str]
     other_nodes: int
+    """The number of other nodes on which it has devices."""
     may_get_others: bool
+    """Whether the new settings may give it other devices on these nodes."""
 
 
 class Report(_Record):
@@ -85,6 +91,7 @@ class Report(_Record):
     groups: list[Group] = field(default_factory=list)
     classes: list[EmptiedClass] = field(default_factory=list)
     consequences: list[str] = field(default_factory=list)
+    """Further effects of the change, as sentences."""
     pods: list[str] = field(default_factory=list)
     """The pods that keep their devices, but could not get them again."""
     notes: list[str] = field(default_factory=list)
