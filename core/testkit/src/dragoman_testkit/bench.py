@@ -55,7 +55,9 @@ _PENDING_SECONDS = 0.1
 """The pause before an attach that is pending is tried again."""
 
 SHARES = ("5a0c1d52-0000-4000-8000-000000000001", "5a0c1d52-0000-4000-8000-000000000002")
+"""The share IDs of the two claims that ``allocate`` knows."""
 CLAIMS = ("c1a10000-0000-4000-8000-000000000001", "c1a10000-0000-4000-8000-000000000002")
+"""The UIDs of those claims."""
 
 
 class Blocked(AssertionError):
@@ -101,6 +103,7 @@ class Bench:
         """
         arguments_before = repr(arguments)
         method = getattr(self.manager, hook)
+        # A hook may leave out its parameter `request`, and is then called without arguments.
         result = within(self.limit, hook, method, *(arguments if inspect.signature(method).parameters else ()))
         assert repr(arguments) == arguments_before, f"{hook} modified its arguments"
         return result
@@ -210,6 +213,7 @@ def context(folder: Path, host: HostPaths | None = None) -> Context:
 def allocate(device: Device, parameters: Parameters, number: int = 0) -> Allocation:
     """Return an allocation of the device, or of one share if it is shareable. ``number``, 0 or 1, selects the claim."""
     shared = device.allow_multiple_allocations
+    # A share consumes the default amount of each capacity, or all of a capacity that has no default.
     amounts = {name: (value.policy and value.policy.default) or value.value for name, value in device.capacity.items()}
     return Allocation(
         claim_uid=CLAIMS[number],
@@ -302,4 +306,5 @@ def within(limit: float, what: str, function: Callable[..., T], *arguments: obje
 
 
 def _namespace() -> int:
+    """Return the inode number that identifies the calling thread's network namespace."""
     return Path("/proc/thread-self/ns/net").stat().st_ino

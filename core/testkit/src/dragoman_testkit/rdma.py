@@ -17,6 +17,7 @@ from dragoman_kit.hardware import rdma
 from dragoman_kit.netlink import Netlink
 
 _PORT_STATES = {"DOWN": 1, "INIT": 2, "ARMED": 3, "ACTIVE": 4}
+"""The kernel's number for each state, which sysfs shows before its name."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -27,6 +28,7 @@ class _Device:
     """The sysfs folder of its PCI function."""
     link_layer: str
     link: str | None
+    """The name that its port's Ethernet link has on the host, if there is such a link."""
     guid: str
     state: str = "ACTIVE"
     uverbs: int = 0
@@ -34,7 +36,9 @@ class _Device:
     pod: Netns | None = None
     """The namespace that it is in. None for the host's."""
     link_mac: str | None = None
+    """The MAC by which that link is found in a pod. None if the link exists only in the fake sysfs."""
     link_in_pod: str | None = None
+    """The link's name while it is in a pod."""
 
 
 class SimulatedRdma(rdma.RdmaMover):
@@ -49,7 +53,7 @@ class SimulatedRdma(rdma.RdmaMover):
         super().__init__(sys)
         self._devices: dict[str, _Device] = {}
         self.set_mode(exclusive=exclusive)
-        _write(sys / "class/misc/rdma_cm/dev", "10:58")
+        _write(sys / "class/misc/rdma_cm/dev", "10:58")  # the major and minor number of /dev/infiniband/rdma_cm
 
     def set_mode(self, *, exclusive: bool) -> None:
         """Choose the RDMA namespace mode."""
@@ -110,7 +114,7 @@ class SimulatedRdma(rdma.RdmaMover):
 
     def move_in(self, name: str, netns: Netns) -> None:
         """Move a device into a pod, in exclusive mode."""
-        if not namespaces.same(netns):
+        if not namespaces.same(netns):  # The path no longer leads to that namespace.
             raise DeviceError(f"cannot move RDMA device {name} into the pod: its namespace is gone")
         if name not in self._devices or self.pod_of(name) not in (None, netns):
             raise DeviceError(f"RDMA device {name} is not on the host")
@@ -134,13 +138,14 @@ class SimulatedRdma(rdma.RdmaMover):
         device = self._unregister(name)
         device.pod = netns
         if (tos := self._sys / "kernel/config/rdma_cm" / name / "ports/1/default_roce_tos").exists():
-            _write(tos, "0")  # rdma_cm treats it as a new device
+            _write(tos, "0")  # rdma_cm treats a moved device as a new one, so its type of service is reset.
         self._register(name, device)
 
     def _follow_link(self, name: str, name_in_pod: str | None) -> None:
         """Update sysfs after the device's link has entered a pod or, without ``name_in_pod``, has returned."""
         device = self._devices[name]
         device.link_in_pod = name_in_pod
+        # The link's folder is moved out of `net` while the link is in a pod, and moved back afterwards.
         listed, hidden = device.function / f"net/{device.link}", device.function / f".{device.link}"
         source, destination = (listed, hidden) if name_in_pod else (hidden, listed)
         if source.exists():
@@ -153,6 +158,7 @@ class SimulatedRdma(rdma.RdmaMover):
             _write(folder / "ports/1/gid_attrs/ndevs/0", device.link_in_pod or device.link)
 
     def _register(self, name: str, device: _Device) -> None:
+        """Give the device the lowest free ``uverbs`` number, and show it in sysfs."""
         used = {other.uverbs for other in self._devices.values()}
         device.uverbs = next(number for number in itertools.count() if number not in used)
         self._show(name, device)
@@ -180,6 +186,7 @@ class SimulatedRdma(rdma.RdmaMover):
         return device
 
     def _folders(self, name: str, device: _Device) -> tuple[Path, Path]:
+        """Return the sysfs folders of the device's character device and of the RDMA device itself."""
         return self._sys / f"class/infiniband_verbs/uverbs{device.uverbs}", self._sys / "class/infiniband" / name
 
 

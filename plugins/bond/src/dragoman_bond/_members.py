@@ -1,6 +1,9 @@
 """Checks which devices can be members of a bond, and warns of what makes a bond less redundant than it looks.
 
 A plugin cannot import another, so members are known by their attributes and by the names of their parameters.
+
+In most modes a bond gives its own MAC to its members (``sets_macs``), which not every kind of device allows. A member's
+*uplink* is the PF or parent that it depends on. A ``Port`` is a member's allocation together with its link in the pod.
 """
 
 from __future__ import annotations
@@ -14,6 +17,7 @@ from dragoman_kit.managers import Port
 from dragoman_kit.netlink import LinkInfo
 
 _KEEP_MACS = "use bondMode: active-backup with failOverMac: active"
+"""The advice for members whose MAC must not change."""
 
 
 def faults(bond: Allocation, members: Sequence[Allocation]) -> Iterator[Fault]:
@@ -127,6 +131,7 @@ def _sharing(members: Sequence[Allocation]) -> Iterator[tuple[str, str]]:
 
 
 def _is_kind(member: Allocation, manager: str) -> bool:
+    """Return whether that manager created the member's link. The identity of such a device names its manager."""
     return member.device.identity.startswith(f"tag:{manager}/")
 
 

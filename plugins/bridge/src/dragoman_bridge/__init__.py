@@ -14,11 +14,12 @@ plugin = DeviceManager(
     settings_key="bridge",
     settings=BridgeSettings,
     create=Bridge,
-    applies=LINK_PARAMETERS | {"vlan"},
+    applies=LINK_PARAMETERS | {"vlan"},  # The common parameters that a claim may set for these devices.
     parameters=BridgeParameters,
     check_parameters=check_parameters,
-    own_mac=lambda _: True,
+    own_mac=lambda _: True,  # Every veth has a MAC of its own, which an address provider may therefore choose.
     concurrent=16,  # An attach may wait for DHCP.
+    # All attributes that a device can have. "entry" is the name of the item in the settings that the device comes from.
     attributes=frozenset({"ifName", "parentIfName", "hasUplink", "defaultMtu", "entry"}),
-    reach="node",
+    reach="node",  # A bridge may have no uplink, so a pod's traffic is only sure to get as far as the node.
 )

@@ -6,6 +6,7 @@ so the kernel always shows what is in use.
 
 An *exemption* is a set of nftables rules that keeps the node from masquerading the packets that cross one of our
 bridges. A *tag* marks a link as ours, and says what it was created for.
+*Our* bridges are those that this manager created. All others are *the node's*, and are never deleted.
 """
 
 from __future__ import annotations
@@ -113,6 +114,7 @@ class Bridges:
         if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
             yield f"bridge {bridge.name} is not promiscuous"
 
+        # Compare the pod's port, and also the port of the VLAN's gateway link if we created that link.
         specs = [wanted.port]
         if wanted.gateway_vlan and gateway and self.is_ours(gateway):
             specs.append(self._gateway_port(wanted.bridge, wanted.gateway_vlan))
@@ -129,6 +131,7 @@ class Bridges:
             if (port := netlink.link(wanted.port.name)) is None:
                 return
 
+            # The bridge. Both checks come before it is created, so that a refusal leaves nothing behind.
             existing = self.find(netlink, wanted)
             _gateways.refuse_takeover(netlink, netlink.link(_gateway_name(wanted)), wanted.gateways)
             bridge = existing or self._create(netlink, wanted.bridge, max(port.mtu, rules.MTU_MIN_IPV6))
@@ -141,6 +144,7 @@ class Bridges:
             if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
                 netlink.set_link(bridge.index, flags=PROMISCUOUS, change=PROMISCUOUS)
 
+            # The gateway and the exemptions. They are ready before the pod's port joins the bridge.
             gateway = self._vlan_gateway(netlink, wanted, bridge) if wanted.gateway_vlan else bridge
             for exemption in self._needed_exemptions(bridge, gateway):
                 self._exemptions.ensure(exemption)
@@ -151,7 +155,8 @@ class Bridges:
     def release(self, wanted: Connection) -> None:
         """Delete what no port needs any more, after the veth pair of ``wanted`` was deleted."""
         with self._lock, step(f"clean up bridge {wanted.bridge}"), Netlink() as netlink:
-            # A link is created under a temporary name, and then tagged. After a crash between, only that name shows it.
+            # A link is created under a temporary name and tagged afterwards. A crash between the two steps leaves a
+            # link without a tag, which can be found only by that name.
             for tag in (self._tag(wanted.bridge), self._tag(wanted.bridge, wanted.gateway_vlan)):
                 if link := netlink.link(tags.staging_name(tag)):
                     netlink.delete_link(link.index)
@@ -169,7 +174,7 @@ class Bridges:
         return f"{self._owner}/{bridge}/{vlan}"
 
     def _created(self, netlink: Netlink) -> Iterator[tuple[str, int, LinkInfo]]:
-        """Yield our links with the arguments of their tag: bridges have VLAN 0, gateway links their own."""
+        """Yield the bridge's name, the VLAN and the link for each link that we created. A bridge itself has VLAN 0."""
         for link in filter(self.is_ours, host_links(netlink)):
             _, bridge, vlan = (identity.tag_of(link) or "").split("/")
             yield bridge, int(vlan), link
@@ -211,6 +216,7 @@ class Bridges:
     def _remove_unused(self, netlink: Netlink, name: str) -> None:
         """Delete the gateways of VLANs without pods. Without any pod, also release the bridge."""
         bridge, gateways = netlink.link(name), self._vlan_gateways(netlink, name)
+        # A gateway's own port must not count as a use of the bridge or of its VLAN.
         ports = _ports_of(netlink, bridge) if bridge else {}
         for vlan in gateways:
             ports.pop(self._gateway_port(name, vlan).name, None)
@@ -230,6 +236,7 @@ class Bridges:
         if self.is_ours(bridge) and not has_other_ports and not _has_other_use(netlink, bridge):
             netlink.delete_link(bridge.index)
             return
+        # Gateway addresses are on the bridge itself, or on a VLAN's link, which is named like "br0.100".
         for link in host_links(netlink):
             if link.index == bridge.index or link.name.startswith(f"{name}."):
                 _gateways.remove(netlink, link)

@@ -23,6 +23,7 @@ from dragoman_kit.netlink import Entry, LinkInfo, Netlink, address_entry, sysctl
 _PROTOCOL = 215
 """The ``IFA_PROTO`` that marks our addresses. Kernels before 5.18 drop it, so there they count as the node's."""
 _IFA_F_NODAD = 0x02
+"""Skips IPv6's duplicate address detection, so that the address is usable at once."""
 _SCOPE_LINK = 253
 _NO_MAC = "00:00:00:00:00:00"
 
@@ -39,6 +40,7 @@ def refuse_takeover(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[st
     for address in map(ip_interface, missing(netlink, link, wanted)):
         use = subnet_use(netlink, address)
         overlaps = _overlaps(netlink, index, address, use.addresses)
+        # The first reason, if there is any, is raised.
         for reason in chain(overlaps, _node_routes.conflicts(netlink, index, address, use.routes)):
             advice = "use another subnet, or remove gatewayAddresses (isGateway) if that network has a router"
             raise DeviceError(f"gateway address {address} {reason}; {advice}")
@@ -48,12 +50,13 @@ def _overlaps(
     netlink: Netlink, index: int | None, address: IPv4Interface | IPv6Interface, entries: Sequence[Entry]
 ) -> Iterator[str]:
     """Yield how the address overlaps those of the node, each as the end of a sentence about it."""
-    primary = set(map(ip_address, node_endpoints().addresses))
+    node_ips = set(map(ip_address, node_endpoints().addresses))
     for entry in entries:
         other = _interface(entry)
-        # A single address, like kube-proxy's for each Service, brings no route. Every link has a link-local one.
+        # Two kinds of address claim no subnet: a single address, like kube-proxy's for each Service, which brings no
+        # route, and an IPv6 link-local address, which every link has. They matter only as the node's primary IP.
         no_subnet = other.network.num_addresses == 1 or (other.version == 6 and other.is_link_local)
-        is_harmless = (no_subnet and other.ip not in primary) or (entry["index"] == index and _is_ours(entry))
+        is_harmless = (no_subnet and other.ip not in node_ips) or (entry["index"] == index and _is_ours(entry))
         if not is_harmless and _overlap(address, other):
             where = f" on {holder.name}" if (holder := netlink.link_at(entry["index"])) else ""
             yield f"overlaps the node's address {other}{where}"
@@ -67,10 +70,12 @@ def add(netlink: Netlink, proc: Path, link: LinkInfo, wanted: Sequence[str]) -> 
             netlink.set_link(link.index, address=stable_mac(str(uuid4())) if link.mac == _NO_MAC else link.mac)
 
         is_ipv6 = entry["family"] == socket.AF_INET6
-        # Writing IPv6's sysctl forwarding would delete the default routes that the node has from router advertisements.
+        # For IPv6, use the sysctl `force_forwarding`. Writing the sysctl `forwarding` would delete the default routes
+        # that the node has from router advertisements.
         family, leaf = ("ipv6", "force_forwarding") if is_ipv6 else ("ipv4", "forwarding")
         sysctl.write_existing(proc, family, link.name, {leaf: "1"})
 
+        # The multiplication sets the flag for IPv6, and no flag for IPv4.
         with contextlib.suppress(FileExistsError):
             netlink.add_address(entry | {"index": link.index, "proto": _PROTOCOL, "flags": _IFA_F_NODAD * is_ipv6})
 
@@ -80,7 +85,8 @@ def remove(netlink: Netlink, link: LinkInfo) -> None:
     kept = list(of_the_node(netlink, link))
     for entry in filter(_is_ours, netlink.addresses(link.index)):
         if not any(_overlap(_interface(entry), other) for other in kept):
-            with contextlib.suppress(OSError):  # The kernel has deleted it together with its primary address.
+            # It may be gone: the kernel deletes the other addresses of a subnet together with the first one.
+            with contextlib.suppress(OSError):
                 netlink.delete_address(entry)
 
 

@@ -16,17 +16,22 @@ from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink, nested, nlattr, wire
 
 PROMISCUOUS = 0x100
+"""The link flag ``IFF_PROMISC``."""
 PVID, UNTAGGED = 0x2, 0x4
 """Flags of a port's VLAN: untagged frames that arrive belong to it, and its frames leave without a tag."""
 _RANGE_BEGIN, _RANGE_END = 0x8, 0x10
+"""Flags that mark the first and the last VLAN of a range, which the kernel sends in place of all its VLANs."""
 
 _RTM_NEWLINK, _RTM_DELLINK, _RTM_GETLINK, _RTM_SETLINK = 16, 17, 18, 19
 _VLANS_AS_RANGES = 0x4
+"""``RTEXT_FILTER_BRVLAN_COMPRESSED``, which asks for each port's VLANs, as ranges."""
 _HEADER = struct.Struct("=16x4xiI4x")
 """Of a link message: the link's index and flags, after the netlink header."""
 _IFF_UP = 0x1
 _IFNAME, _MASTER, _PROTINFO, _LINKINFO, _AF_SPEC = 3, 10, 12, 18, 26
+"""The ``IFLA_*`` attributes of a link. A port's options are in ``_PROTINFO``, and its VLANs in ``_AF_SPEC``."""
 _BRPORT_MODE, _BRPORT_ISOLATED = 4, 33
+"""The ``IFLA_BRPORT_*`` options of a port, of one byte each. The "mode" is hairpin mode."""
 
 
 class Vlan(NamedTuple):
@@ -45,7 +50,9 @@ class Port:
     """The index of the bridge."""
     up: bool
     hairpin: bool
+    """Whether a frame may leave by the port on which it arrived."""
     isolated: bool
+    """Whether the port is cut off from other isolated ports."""
     vlans: frozenset[Vlan]
 
 
@@ -64,7 +71,8 @@ def ports(netlink: Netlink) -> dict[str, Port]:
     by_name = {}
     for message in netlink.dump(wire.LINK, _RTM_GETLINK, {"family": socket.AF_BRIDGE, "ext_mask": _VLANS_AS_RANGES}):
         (index, flags), attributes = _HEADER.unpack_from(message), dict(nlattr.split(message, _HEADER.size))
-        if _PROTINFO in attributes and _MASTER in attributes:  # Bridges and NICs with a switch are listed too.
+        # The dump also lists bridges and NICs with a switch. Only a port has both of these attributes.
+        if _PROTINFO in attributes and _MASTER in attributes:
             options = dict(nlattr.split(attributes[_PROTINFO]))
             by_name[os.fsdecode(attributes[_IFNAME].rstrip(b"\0"))] = Port(
                 index=index,
@@ -83,6 +91,7 @@ def _decode_vlans(data: bytes) -> frozenset[Vlan]:
     spec = wire.decode_attribute(wire.LINK, _AF_SPEC, data, family=socket.AF_BRIDGE) if data else None
     for info in spec.get_attrs("IFLA_BRIDGE_VLAN_INFO") if spec else ():
         id_, flags = info["vid"], info["flags"]
+        # The end of a range stands for all VLANs after the range's beginning, which was the previous item.
         first = vlans[-1].id + 1 if flags & _RANGE_END else id_
         vlans += (Vlan(number, flags & (PVID | UNTAGGED)) for number in range(first, id_ + 1))
     return frozenset(vlans)
@@ -99,6 +108,7 @@ def set_vlans(netlink: Netlink, port: Port, wanted: frozenset[Vlan]) -> None:
     """Make a port a member of exactly these VLANs."""
     ids = {vlan.id for vlan in wanted}
     unwanted = [Vlan(vlan.id) for vlan in port.vlans if vlan.id not in ids]
+    # For the family AF_BRIDGE, these two requests remove and add a port's VLANs. They do not delete the link.
     for type_, vlans in ((_RTM_DELLINK, unwanted), (_RTM_SETLINK, wanted - port.vlans)):
         if vlans:
             spec = {"attrs": [["IFLA_BRIDGE_VLAN_INFO", {"vid": id_, "flags": flags}] for id_, flags in _ranges(vlans)]}

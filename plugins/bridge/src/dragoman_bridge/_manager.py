@@ -2,6 +2,11 @@
 
 Each entry of the settings is one shared device. This module has the devices and the hooks; ``_bridges`` does the work
 on the bridges and ports.
+
+A bridge is either *ours*, which means that Dragoman created it for a claim, or *the node's*. The node's bridges are
+remembered in files (``_node_bridges``), so that a missing one is awaited and not replaced by an empty bridge of ours.
+An *uplink* is a port that leads off the node, such as a NIC. A *tag* is the text that marks an allocation's link.
+*Drift* is a difference between the kernel's state and a claim's parameters.
 """
 
 from __future__ import annotations
@@ -64,6 +69,7 @@ class Bridge(NetdevManager[BridgeSettings]):
     def __init__(self, context: Context, settings: BridgeSettings) -> None:
         super().__init__(context, settings)
         self._of_the_node = NodeBridges(context)
+        # Exemptions are nftables rules that keep the node from masquerading the packets that cross our bridges.
         self._exemptions = NatExemptions(
             self._owner, context.host.proc, context.logger, lambda: bool(filtered_versions(context.host.proc))
         )
@@ -72,16 +78,17 @@ class Bridge(NetdevManager[BridgeSettings]):
         self._in_use: dict[str, str] = {}
         """The bridge of each allocation, by its tag."""
         self._kernel_has_bridges = self._kernel_can_filter = False
+        """What ``_kernel_problem`` has found to work: creating bridges, and filtering VLANs on them."""
 
     def inventory(self) -> Inventory:
         """Return a device for each entry whose bridge exists, may be created, or is awaited by claims."""
         devices, causes = [], []
         with step("look for bridges"), Netlink() as netlink:
             links = host_links(netlink) if self.settings.bridges else []
-            named, in_use = created_links.by_name(links), set(self._in_use.values())
+            links_by_name, in_use = created_links.by_name(links), set(self._in_use.values())
 
             for entry in (candidate for candidate in self.settings.bridges if candidate.count):
-                link = named.get(entry.bridge)
+                link = links_by_name.get(entry.bridge)
                 device = _device(entry, has_uplink=bool(link and _uplinks.of(link, links)))
                 if link and link.kind != "bridge":
                     causes.append(_not_offered(entry, "NotABridge", f"link {entry.bridge} is not a bridge"))
@@ -93,8 +100,10 @@ class Bridge(NetdevManager[BridgeSettings]):
                     problem = self._bridges.vlan_problem(netlink, link) if entry.vlans else ""
                     devices.append(replace(device, unhealthy=problem or device.unhealthy))
                 elif (entry.create or entry.bridge in in_use) and self._of_the_node.get(entry.bridge):
+                    # The node had this bridge and has lost it. Offer the device as unhealthy until the bridge is back.
                     devices.append(replace(device, unhealthy=self._of_the_node.missing(entry.bridge)))
                 elif entry.create:
+                    # The first claim will create the bridge.
                     devices.append(replace(device, unhealthy=self._kernel_problem(entry)))
                 elif not entry.optional:
                     missing = f"bridge {entry.bridge} does not exist; add it to the node, or set create: true"
@@ -115,6 +124,7 @@ class Bridge(NetdevManager[BridgeSettings]):
             attributes = {**device.attributes, "defaultMtu": bridge.mtu}
             return replace(device, attributes=attributes, depends_on=needed).with_cause(problem)
 
+        # The bridge has no uplink now. That is a failure if it had some, and none of those links exists any more.
         if known.uplinks and created_links.by_name(links).keys().isdisjoint(known.uplinks):
             advice = f"restore it, or delete {self._of_the_node.path(name)} if the bridge needs none"
             lost = f"bridge {name} has lost its uplink {', '.join(known.uplinks)}; {advice}"
@@ -162,6 +172,7 @@ class Bridge(NetdevManager[BridgeSettings]):
             return error
 
         faults, offered = list(check_parameters(parameters)), device.private.get("vlans", ())
+        # A refusal names only the lowest of the VLANs that are not offered. VLAN 0 stands for none.
         for key, wanted in (("vlan", [parameters.vlan or 0]), ("vlanTrunk", own(parameters).vlan_trunk)):
             if refused := set(vlan_ids(wanted)).difference(vlan_ids(offered)):
                 has = f"VLANs {', '.join(map(str, offered))}" if offered else "no VLANs"
@@ -187,6 +198,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         if not own(request.record.allocation.parameters).leave_down:
             return super().attach_device(request)
 
+        # The base class brings the link up to configure it, so for `leaveDown` it is set down again afterwards.
         with step(f"leave the link of port {wanted.port.name} down"), _without_carrier(wanted.port.name):
             attached = super().attach_device(request)
             with netns.opened(request.netns) as handle, Netlink.inside(handle) as inside:
@@ -212,12 +224,13 @@ class Bridge(NetdevManager[BridgeSettings]):
                 try:
                     self._bridges.connect(self._connection(record))
                 except DeviceError as error:
-                    # A pod keeps its link, and the difference is reported until it can be repaired.
+                    # A link that is in a pod stays there, and the difference is reported until it can be repaired.
+                    # Only a link that has not begun to move into a pod (no snapshot, not attached) counts as lost.
                     self.context.logger.warning("device %s is not repaired: %s", record.allocation.device.name, error)
                     if record.snapshot is None and record.attached is None:
                         outcomes[index] = Recovered(outcome=Recovery.LOST, message=str(error))
 
-        if request.complete:
+        if request.complete:  # Only with all records is it known what no claim needs.
             self._bridges.remove_unused(entry.bridge for entry in self.settings.bridges)
         return outcomes
 
@@ -242,6 +255,7 @@ class Bridge(NetdevManager[BridgeSettings]):
             return [tuple(self._bridges.differences(host, self._connection(record))) for record in records]
 
     def _connection(self, record: Record) -> Connection:
+        """Return what an allocation needs on the host: its bridge, its gateway addresses and its port's settings."""
         allocation, tag = record.allocation, tags.tag(self._owner, record.allocation)
         device, ours = allocation.device, own(allocation.parameters)
         return Connection(

@@ -22,7 +22,9 @@ from dragoman_kit.netlink import Netlink, Rtnl, nfnetlink
 _CPU_SHARE = 0.005
 """The share of a CPU that reading may take. A busy node has many connections and rules, so it is read less often."""
 _FORGET_SECONDS = 60
+"""How long a link stays in the readings after the last question about it."""
 _FAMILIES = {4: ("inet", "ip"), 6: ("inet", "ip6")}
+"""The nftables families whose chains see the packets of each IP version."""
 
 
 class PodLink(NamedTuple):
@@ -39,6 +41,7 @@ class NodeFirewall:
         self._proc = proc
         self._exemptions = exemptions
         self._found: Mapping[PodLink, tuple[Problem, ...]] = {}
+        """The result of the last reading."""
         self._asked: Mapping[PodLink, float] = {}
         """When each link was last asked about."""
         self._next_reading = 0.0
@@ -58,6 +61,7 @@ class NodeFirewall:
         return [self._found.get(link, ()) for link in links]
 
     def _read(self, links: Collection[PodLink]) -> dict[PodLink, tuple[Problem, ...]]:
+        """Check the firewall for the IP versions whose bridged packets br_netfilter passes to the node's rules."""
         problems: dict[PodLink, tuple[Problem, ...]] = dict.fromkeys(links, ())
         if versions := filtered_versions(self._proc):
             for check in (self._masqueraded, _filtered):
@@ -74,6 +78,7 @@ class NodeFirewall:
         Every node has masquerade rules, so only its connections show whether one applies to a bridge.
         """
         with Netlink() as netlink:
+            # A bridge is exposed unless it has Dragoman's rules that exempt it from the node's masquerade.
             bridges = filter(None, map(netlink.link, {link.bridge for link in links}))
             exposed = {
                 bridge.name: bridge
@@ -95,6 +100,7 @@ class NodeFirewall:
 
 
 def _is_with_neighbour(flow: _conntrack.Flow, address: IPv4Interface | IPv6Interface) -> bool:
+    """Return whether a connection, a pair of addresses, is between this address and another in its subnet."""
     return address.ip in flow and all(end in address.network for end in flow)
 
 

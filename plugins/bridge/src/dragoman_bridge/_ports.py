@@ -26,8 +26,11 @@ class PortSpec:
     tag: str
     """The tag of the link at the other end."""
     vlan: int = 0
+    """The VLAN of the port's untagged frames. 0 stands for the bridge's default VLAN."""
     trunk: tuple[int | str, ...] = ()
+    """The VLANs that pass with their tags: IDs, or ranges such as "10-20"."""
     keep_default_vlan: bool = False
+    """Whether the port stays a member of the bridge's default VLAN although it has a ``vlan``."""
     hairpin: bool = False
     isolated: bool = False
     only_mac: str = ""

@@ -1,7 +1,7 @@
 """The controller that writes a NodeConfig for each node that a ClusterConfig selects, and the ClusterConfigs' status.
 
-It watches nodes and both kinds of config. Each change leads to a new plan for the whole cluster, and what differs from
-the plan is queued for writing.
+It watches nodes and both kinds of config. Each change leads to a new *plan* for the whole cluster, which says for each
+node which ClusterConfig its NodeConfig is to come from. What differs from the plan is queued for writing.
 """
 
 from __future__ import annotations
@@ -57,12 +57,14 @@ class _Write:
     """A pending write: turn ``current`` into a NodeConfig with this source and spec. No source means delete it."""
 
     current: NodeConfig | None
+    """The node's NodeConfig as it is now, or None if it has none."""
     source: str | None = None
+    """The name of the ClusterConfig that the spec comes from."""
     spec: JsonObject | None = None
 
 
 class Reconciler:
-    """One run of the controller. If a watch fails, ``run`` raises and the host starts a new one."""
+    """One run of the controller. If a watch fails, ``run`` raises, and the controller process starts a new run."""
 
     def __init__(self, request: RunController, logger: logging.Logger) -> None:
         self._cluster = controllers.RepairLimiter(request.cluster)
@@ -105,6 +107,7 @@ class Reconciler:
         controllers.run(self._stopped, (self._configs, self._node_configs, self._nodes), queues)
 
     def _custom_resource(self, path: str, transform: Callable[[JsonObject], _T]) -> Informer[_T]:
+        """Return an informer that tolerates a missing CRD or permission, and records it as its ``refusal``."""
         return Informer(
             self._cluster,
             path,
@@ -117,11 +120,12 @@ class Reconciler:
         )
 
     def _unready(self) -> str:
+        """Return why the controller is not ready, or ""."""
         # A cluster that does not use ClusterConfigs must not keep the other controllers from being ready.
         return "" if self._nodes.synced or self._is_idle() else "nodes and configs are being listed"
 
     def _is_idle(self) -> bool:
-        """Return whether the controller cannot read the configs, for lack of their CRDs or of the right to."""
+        """Return whether the controller cannot read the configs, because their CRDs or its permissions are missing."""
         return bool(self._configs.refusal or self._node_configs.refusal)
 
     def _replan(self, *_: object) -> None:
@@ -143,11 +147,13 @@ class Reconciler:
             writes[node] = _Write(current, config.name, config.settings) if config else _Write(current)
         self._writes = writes
 
-        # Until its event arrives, an object that was written looks as before. It must not be written twice.
+        # Queue only the writes that the previous plan did not have. An object that was just written looks unchanged in
+        # the cache until its event arrives, and must not be written twice.
         for node in [node for node, write in self._writes.items() if write != previous.get(node)]:
             self._node_queue.add(_Key("NodeConfig", node))
         if self._writes and not previous:
             self._logger.info("updating %d NodeConfigs", len(self._writes))
+        # Forget the refusals of writes that are no longer needed.
         for node in self._refused.copy().keys() - self._writes.keys():
             del self._refused[node]
 
@@ -172,6 +178,7 @@ class Reconciler:
         self._reasons = set(problems)
 
     def _queue_statuses(self, statuses: Sequence[JsonObject]) -> None:
+        """Queue the statuses that differ from the stored ones. They come in the order of ``_state.configs``."""
         previous, pairs = self._statuses, zip(self._state.configs.values(), statuses, strict=True)
         self._statuses = {
             config.name: (config, status) for config, status in pairs if status != config.raw.get("status")
@@ -215,6 +222,7 @@ class Reconciler:
         config, status = pending
 
         kind, applied = {"apiVersion": API_VERSION, "kind": "ClusterConfig"}, status["conditions"][0]
+        # A failure is announced once for each reason and generation. The stored status shows what was announced.
         old_conditions = (config.raw.get("status") or {}).get("conditions", ())
         announced = {(condition["reason"], condition.get("observedGeneration")) for condition in old_conditions}
         is_new = (applied["reason"], applied["observedGeneration"]) not in announced

@@ -3,6 +3,10 @@
 Whoever can write an EndpointSlice can point an ingress or another client at any address (CVE-2021-25740). So nothing
 here trusts what a tenant can write. It reads only the claim's status, which includes the scheduler's copy of the
 class's parameters.
+
+A *static* address is one from the parameter ``addresses``, which a tenant may have written. It is published only if the
+class sets it, or has a *rule* for addresses under ``allowed``. Addresses from a provider, from DHCP or from the host's
+link are not the tenant's choice, and are published.
 """
 
 from __future__ import annotations
@@ -67,7 +71,7 @@ def _vetted(device: ReportedDevice) -> tuple[tuple[Address, ...], tuple[Address,
     present = [address for address in _hosts(device.ips) if _is_routable(address)]
     static = set(_hosts(device.parameters.get("addresses")))
     trusted = _allowed_by_class(device.class_parameters, static)
-    if device.status.addresses:
+    if device.status.addresses:  # what an address provider has assigned
         trusted.update(_hosts(device.status.addresses.addresses))
     dynamic_versions = _dynamic_ip_versions(device)
 
@@ -113,4 +117,5 @@ def _hosts(addresses: Iterable[str] | None) -> list[Address]:
 def _is_routable(address: Address) -> bool:
     """Return whether an endpoint may have the address. The API server refuses a whole slice for one that may not."""
     mapped = isinstance(address, ipaddress.IPv6Address) and address.ipv4_mapped
+    # `not int(address)` is true for the unspecified addresses 0.0.0.0 and ::.
     return not (mapped or address.is_loopback or address.is_link_local or address.is_multicast or not int(address))

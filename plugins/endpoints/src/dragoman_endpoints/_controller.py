@@ -28,7 +28,7 @@ _BATCH_SECONDS = 0.1
 
 
 def run(request: RunController, context: Context) -> None:
-    """Run until stopped. Without the right to read Services it waits, and does not affect readiness."""
+    """Run until stopped. Without the permission to read Services it waits, and does not affect readiness."""
     while not request.stopped.is_set():
         _Reconciler(request.cluster, context).wait_for_work(request)
         if not request.stopped.is_set():
@@ -44,6 +44,7 @@ class _Reconciler:
         self._queue = WorkQueue(self._reconcile, logger, workers=4)
         self._notices = controllers.Notices[str](self._cluster)
 
+        # The informers' objects by namespace. `read_service` drops the Services that ask for no extra network.
         self._services = Index[str, Service](_namespace)
         self._slices = Index[str, JsonObject](_namespace)
         self._pods = Index[str, Pod](_namespace)
@@ -100,6 +101,7 @@ class _Reconciler:
         """Write and delete the slices of the Service ``namespace/name``, and report what is wrong with it."""
         namespace, _, name = key.partition("/")
         existing = {body["metadata"]["name"]: body for body in self._slices.get(namespace) if _service_of(body) == name}
+        # A Service that is gone, or no longer asks for an extra network, gets the empty plan: its slices are deleted.
         wanted = Plan({})
         if service := self._service_informer.get(key):
             links = (link for claim in self._claims.get(namespace) for link in claim)
@@ -134,7 +136,7 @@ class _Reconciler:
         self._cluster.update(api_path(collection, body["metadata"]["name"]), body)
 
     def _warn(self, key: str, service: Service | None, notices: list[ServiceNotice]) -> None:
-        """Report the notices as events of the Service."""
+        """Report the notices as events of the Service, and queue it again if they have to be reported again later."""
         events = []
         if service:
             subject = ("v1", "Service", service.namespace, service.name, service.uid)

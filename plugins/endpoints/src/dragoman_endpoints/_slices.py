@@ -1,4 +1,8 @@
-"""Computes the EndpointSlices that a Service should have, from its pods' addresses on an extra network. No I/O."""
+"""Computes the EndpointSlices that a Service should have, from its pods' addresses on an extra network. No I/O.
+
+Kubernetes lists only the pods' cluster addresses for a Service. A Service names the extra network in an annotation. A
+``Link`` here is one device of a pod with its addresses, as the pod's claim reports it.
+"""
 
 from __future__ import annotations
 
@@ -53,6 +57,7 @@ def read_slice(body: JsonObject) -> JsonObject:
 def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing: Mapping[str, JsonObject]) -> Plan:
     """Plan from the pods and links of the Service's namespace. An endpoint stays in its ``existing`` slice."""
     if service.selector is None:
+        # Only a Service with an error has no selector here.
         return Plan({}, (ServiceNotice("InvalidService", f"no endpoints are published: {service.error}"),))
 
     selected = {pod.uid: pod for pod in pods if service.selector.matches(pod.labels)}
@@ -71,6 +76,7 @@ def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing:
 
     slices: dict[str, JsonObject] = {}
     for (family, ports), endpoints in groups.items():
+        # The slices of one group share the start of their names, by which a later plan finds them again.
         digest = hashlib.sha256(f"{service.uid} {family} {ports}".encode()).hexdigest()
         prefix = f"{service.name}-{digest[:8]}-"
         for name, addresses in _distribute(prefix, endpoints, existing).items():
@@ -139,6 +145,7 @@ def _notices(
     if not members:
         other_networks = sorted({link.definition or link.device_class for pod, link in present if pod.ready})
         if other_networks:
+            # The annotation's value and the list are cut short, to keep the event's message small.
             problem = (
                 f"no selected pod has a device of {service.network[:253]!r}; they have {', '.join(other_networks[:5])}"
             )

@@ -67,9 +67,11 @@ def _documents(content: bytes, where: str) -> Iterator[Mapping[str, Any]]:
 
     decoder, position = json.JSONDecoder(), 0
     while text[position:].strip():
+        # raw_decode does not skip the whitespace before a document.
         position += len(text[position:]) - len(text[position:].lstrip())
         try:
             document, position = decoder.raw_decode(text, position)
+            # Only an escape like \ud800 can bring in a surrogate, so most files need no search for them.
             document = _without_surrogates(document) if "\\u" in text else document
         except (ValueError, RecursionError) as error:
             raise MalformedMetadata(f"{where} is not JSON: {error}") from None
@@ -153,7 +155,10 @@ def _metadata(document: Mapping[str, Any], where: str) -> DeviceMetadata:
 
 
 class _Reader:
-    """Reads members with their type; null counts as absent, unknown members are ignored."""
+    """Reads the members of JSON objects, and raises ``MalformedMetadata`` for one of the wrong type.
+
+    Null counts as absent, and unknown members are ignored.
+    """
 
     def __init__(self, where: str) -> None:
         self._where = where

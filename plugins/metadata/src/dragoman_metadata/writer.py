@@ -1,4 +1,9 @@
-"""The agent's plugin that writes device metadata: one file for each request of a claim, mounted read-only by CDI."""
+"""The agent's plugin that writes device metadata: one file for each request of a claim, mounted read-only by CDI.
+
+The files tell a workload which devices it got, with their attributes and addresses, in the format of KEP-5304. Each is
+a *stream*: JSON documents with the same content, one for each API version. *Edits* are CDI's changes to a container,
+here the mounts of the files.
+"""
 
 from __future__ import annotations
 
@@ -119,6 +124,7 @@ class MetadataWriter:
     @hookimpl
     def prune_metadata(self, request: PruneMetadata) -> None:
         """Remove the specs and files of all other claims."""
+        # A claim can have a folder, a CDI spec or both. A spec's file name has the claim's UID after "-metadata_".
         uids = {path.name for path in self._claims.glob("*")}
         uids |= {path.stem.partition("-metadata_")[2] for path in self._context.cdi_dir.glob(self._spec("*").name)}
         for uid in uids - request.keep:
@@ -157,6 +163,7 @@ def _cdi_device(uid: str, request: str) -> str:
 
 
 def _folder(claim: MetadataClaim, request: str) -> str:
+    """Return a request's folder in the container. A claim from a template goes by its name in the pod."""
     try:
         if claim.pod_claim_name is not None:
             return relative_path(pod_claim=claim.pod_claim_name, request=request)
@@ -174,6 +181,7 @@ def _by_request(devices: Sequence[MetadataDevice]) -> Mapping[str, list[Metadata
 
 
 def _metadata(claim: MetadataClaim, devices: Sequence[MetadataDevice]) -> DeviceMetadata:
+    """Return the content of one top-level request's file, which lists each of its subrequests that has devices."""
     names = dict.fromkeys(device.request for device in devices)
     return DeviceMetadata(
         name=claim.name,

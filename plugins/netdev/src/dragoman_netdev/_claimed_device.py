@@ -1,7 +1,7 @@
 """Decides the health of one claimed device from the states of its link and its RDMA port.
 
-``_health`` reads those states and passes them in. What the pod does to its link, such as setting it down or changing
-its MTU, must not count as an outage, so the health is unknown then.
+The sibling module ``_health`` reads those states and passes them in. What the pod does to its link, such as setting it
+down or changing its MTU, must not count as an outage, so the health is unknown then.
 """
 
 from __future__ import annotations
@@ -45,6 +45,8 @@ class ClaimedDevice:
         target = record.prepared.target if record.prepared else None
         self._target = target if isinstance(target, Link) else None
         self.has_link = self._target is not None
+        # A link's companions are the RDMA devices that move with it. A device that has no link and is not used through
+        # vfio can only be an RDMA device, because this manager knows no fourth kind.
         self.has_rdma = bool(self._target.companions) if self._target else not uses_vfio(record.allocation)
 
         self._link: LinkInfo | None = None
@@ -64,6 +66,7 @@ class ClaimedDevice:
                 continue
             if _is_restarted(before, link):
                 self._started_at = now
+            # If states were missed (not `complete`), the pod may have caused the losses by a change that was not seen.
             elif changes.complete and self._counts_losses(link, now):
                 self._losses += max(link.carrier_losses - before.carrier_losses, 0)
 
@@ -73,7 +76,8 @@ class ClaimedDevice:
         if report.health is Health.HEALTHY:
             self._started_at = -math.inf
 
-        # Count the outages that no report has shown. If this report turns unhealthy, it shows one of the losses itself.
+        # Count the outages that no report has shown. If this report turns unhealthy, it shows one of the losses itself,
+        # so subtract one (`shows_loss` counts as 1 or 0).
         shows_loss = _is_unhealthy(report) and not _is_unhealthy(before)
         missed = max(self._losses - shows_loss, 0)
         self._last, self._losses = report, 0
@@ -132,7 +136,8 @@ class ClaimedDevice:
     def _counts_losses(self, link: LinkInfo, now: float) -> bool:
         """Return whether the link's losses of carrier count as outages.
 
-        The agent counts those of a VF at its PF, and a tap loses its carrier whenever a program closes it.
+        They do not count while the link negotiates. Nor do they for a VF (a device with ``depends_on``), because the
+        agent counts them at its PF, or for a tap (kind ``tun``), which loses its carrier whenever a program closes it.
         """
         return not (self._is_negotiating(now) or self._device.depends_on or link.kind == "tun")
 

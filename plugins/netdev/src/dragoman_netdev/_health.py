@@ -20,7 +20,9 @@ from dragoman_kit.pod import LinkWatcher
 from dragoman_netdev._claimed_device import ClaimedDevice, RdmaPorts
 
 _TICK_SECONDS = 0.5
+"""How often the loop looks for added devices and for the events of links."""
 _PORT_SECONDS = 2.0
+"""How often RDMA ports are polled."""
 _RENEW_SECONDS = 30.0
 
 
@@ -78,7 +80,7 @@ class HealthWatch:
 
     def run(self, request: WatchHealth) -> None:
         """Report changes, and renew all reports from a new reading, until stopped."""
-        before: dict[str, ClaimedDevice] = {}
+        before: dict[str, ClaimedDevice] = {}  # the devices of the previous round
         renewal = _Interval(_RENEW_SECONDS)
         port_poll = _Interval(_PORT_SECONDS)
         with contextlib.closing(LinkWatcher()) as links:

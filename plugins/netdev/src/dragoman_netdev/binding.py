@@ -1,6 +1,8 @@
 """Binds a NIC to vfio-pci or to its kernel driver for a claim, and back.
 
 Both directions compare with the kernel before every change, so they complete whatever an interrupted call left.
+Unbinding a kernel driver deletes the NIC's link with its configuration. So the *plan*, which the ledger stores before
+anything changes, has a snapshot of the link, and a NIC whose link the host or a pod uses is not unbound.
 """
 
 from __future__ import annotations
@@ -28,6 +30,7 @@ Write = Callable[[Path, str], object]
 """Writes a file in sysfs."""
 
 _LINK_SECONDS = 10.0
+"""How long to wait for a NIC's link after its driver was bound."""
 _TRAFFIC_CLASSES = "traffic_classes"
 """The key under which the link's snapshot has the traffic classes of the NIC's RDMA device. Unbinding deletes them."""
 
@@ -164,8 +167,9 @@ class Nic:
         With ``only_essential``, a use by the host counts only if the node depends on it, as on its default route.
         """
         what = f"cannot unbind NIC {self._address}"
-        if (self._folder / "virtfn0").is_symlink():
+        if (self._folder / "virtfn0").is_symlink():  # sysfs has this symlink to the first VF of a PF with VFs.
             raise DeviceError(f"{what}: that would delete its VFs; remove them first")
+        # The link of a virtio NIC belongs to a virtio device below the PCI function.
         devices = [self._folder, *self._folder.glob("virtio*")]
         if any(hardware.has_link_elsewhere(self._sys, str(folder.relative_to(self._sys))) for folder in devices):
             raise DeviceError(f"{what}: its link is in another network namespace")
@@ -196,6 +200,7 @@ class Nic:
         return own[0]
 
     def _restore_link(self, snapshot: LinkSnapshot, permanent_mac: str | None) -> None:
+        """Give the NIC's new link the name and configuration that the link had before the claim."""
         link = self._wait_for_link()
         with step(f"read link {link.name}"), Netlink() as netlink:
             use = host_use(netlink, netlink.links()).get(link.name)
@@ -204,6 +209,7 @@ class Nic:
             self._context.logger.warning("NIC %s keeps its present configuration: %s", self._address, use.reason)
             return
 
+        # The new link has the permanent MAC by itself, so only a MAC that differed from it has to be set.
         mac = None if snapshot["mac"] == permanent_mac else snapshot["mac"]
         snapshot = snapshot | {"identity": identity.identify(link), "mac": mac}
         try:

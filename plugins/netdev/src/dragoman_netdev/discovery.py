@@ -2,6 +2,9 @@
 
 A device needs a name and an identity that survive its stay in a pod. Hardware is known by its PCI address where that
 has one link, and otherwise by its MAC. ``functions`` finds the devices that have no link.
+
+A *selector* is an item of the settings that matches links. Selectors with the same name form an *entry*, which a device
+shows in its attribute ``entry``.
 """
 
 from __future__ import annotations
@@ -21,6 +24,7 @@ from dragoman_netdev import functions
 from dragoman_netdev.settings import NamedSelector, by_entry, fitting, with_entry
 
 _IMMOVABLE = frozenset({"bond", "bridge", "openvswitch", "team", "vrf"})
+"""The kinds of link that the kernel does not move to another network namespace."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,6 +80,7 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
         try:
             matches = {entry: match for entry, group in groups.items() if (match := _select(sys, group, link))}
             if matches:
+                # If several entries match the link, the first one gets it.
                 entry, selected = next(iter(matches.items()))
                 multiport = selected.device is not None and hardware.link_count(sys, selected.device) > 1
                 twins = [other for other in by_mac[_mac(link)] if other is not link]
@@ -92,6 +97,8 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
 
 def _select(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> Selected | None:
     """Match a link against selectors, including their ``standalone``, ``rdma`` and ``linkLayer``."""
+    # The kit's `select` does not know those three fields. They depend on the link's PCI function, which the first match
+    # finds. If they rule out some selectors, match again with the others.
     selected = select(sys, selectors, link)
     if selected and len(narrowed := fitting(sys, selectors, selected.function)) < len(selectors):
         return select(sys, narrowed, link)
@@ -125,13 +132,14 @@ def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:
         if select(sys, selectors, netvsc):
             return False
         raise DeviceError(f"it is the VF of {netvsc.name} and follows that link everywhere; select {netvsc.name}")
+    # A master that sysfs cannot follow is in another network namespace.
     master = sys / "class/net" / link.name / "master"
     if link.master and master.is_symlink() and not master.exists():
         return False  # Before Linux 6.12 a VF stays behind, as a port of the netvsc link in the pod.
 
     if not nic.identity.startswith("mac:"):
         return True
-    if not (link.mac or "").strip("0:"):
+    if not (link.mac or "").strip("0:"):  # no MAC, or one of only zeros
         raise DeviceError("it has neither a PCI address nor a MAC address to be recognised by")
     # A link that is known by its MAC must be the only one with that MAC. There are two exceptions. Hardware is still
     # recognised by its permanent MAC when a VLAN on top of it inherits the address. And a master takes its port's MAC,

@@ -79,8 +79,10 @@ def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> 
     devices, problems = [], []
 
     def add(address: str, describe: Callable[[Path, Sequence[Selector], pci.PciDevice], Device | None]) -> None:
+        """Add the device that ``describe`` makes of the function, or the reason why it cannot be offered."""
         try:
             if device := describe(sys, selecting, function := pci.read(sys, address)):
+                # The entry is the name of the first selectors in the settings that match.
                 entry = next(name for name, group in by_entry(selecting).items() if _is_selected(sys, group, function))
                 devices.append(with_entry(device, entry))
         except (OSError, DeviceError) as error:
@@ -101,12 +103,14 @@ def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> 
 
 
 def _rdma_without_link(sys: Path) -> list[str]:
+    """Return the PCI addresses of the functions that have an RDMA device but no link."""
     addresses = {device.parent for device in rdma.devices(sys) if pci.is_address(device.parent) and not device.links}
     # The count includes a link that is in a pod.
     return sorted(address for address in addresses if not hardware.link_count(sys, f"bus/pci/devices/{address}"))
 
 
 def _rdma_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> Device | None:
+    """Return the device for an RDMA function without a link, or None if it is not to be offered."""
     if not _is_selected(sys, selecting, function):
         return None
     if not (names := rdma.names_of(sys, function.address)):
@@ -119,7 +123,8 @@ def _rdma_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevi
 
 
 def _vfio_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> Device | None:
-    # Where the PF is visible, the sriov manager binds VFs to vfio and back at any time.
+    """Return the device for a NIC on vfio, or None if it is not to be offered. Raises ``DeviceError`` if unusable."""
+    # A VF whose PF is visible here is left out, because the sriov manager binds it to vfio and back at any time.
     if function.physical_function or not _is_selected(sys, selecting, function):
         return None
     if not (pci.device_path(sys, function.address) / "class").read_text().startswith(_NETWORK_CLASS):

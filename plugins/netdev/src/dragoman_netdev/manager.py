@@ -5,6 +5,9 @@ through vfio; or as an RDMA device without a link.
 
 A NIC *rests on vfio* if the host keeps it bound to vfio-pci between claims. A device's *plan* records its driver and
 link before the claim. The plan is empty unless the claim wants vfio, or the NIC rests on vfio.
+
+A *function* is a PCI function. The module ``functions`` finds those that have no link on the host, that is, NICs that
+rest on vfio and RDMA devices without a link.
 """
 
 from __future__ import annotations
@@ -177,6 +180,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         self._held.update((record.allocation.device.name, record) for record in request.records)
         self._health.restore(request.records)
 
+        # The base class recovers the plain links. Its outcomes are merged with the others in the order of the records.
         nics = tuple(filter(_is_host_link, request.records))
         of_nics = iter(super().recover_devices(replace(request, records=nics)))
         return [
@@ -214,8 +218,8 @@ class Netdev(NetdevManager[NetdevSettings]):
         """Return the vfio or RDMA device nodes, and for a PCI function the ``PCIDEVICE_…`` variables."""
         record, ours = request.record, parameters.own(request.record.allocation.parameters)
         if function := self._function(record):
-            claim = (other for other in self._records() if other.allocation.claim_uid == record.allocation.claim_uid)
-            return vfio.container_edits(self.context, function, filter(None, map(self._function, claim)))
+            of_claim = (held for held in self._records() if held.allocation.claim_uid == record.allocation.claim_uid)
+            return vfio.container_edits(self.context, function, filter(None, map(self._function, of_claim)))
         extra = vfio.vhost_nodes() if ours.need_vhost_net else ()
         return ContainerEdits(device_nodes=(*self._rdma.device_nodes(self._rdma.current(record)), *extra))
 
@@ -226,10 +230,13 @@ class Netdev(NetdevManager[NetdevSettings]):
         return self._held.copy().values()
 
     def _without_link(self) -> tuple[list[Device], list[str]]:
+        """Return the selected devices that have no link on the host, and the warnings of that scan."""
+        # A claim with a plan may have changed its NIC's driver, so the scan is told the PCI addresses of those NICs.
         held = {functions.address_of(record.allocation.device) or "" for record in self._records() if record.plan}
         return functions.discover(self.context.host.sys, self.settings.selectors, held)
 
     def _set_up_device(self, record: Record) -> Prepared:
+        """Prepare the device in the way that its claim uses it. Also note it as held, and follow its health."""
         allocation, device = record.allocation, record.allocation.device
         nic = self._nic(device)
         self._held[device.name] = record  # From now on a scan must not take the NIC for one that rests on vfio.
@@ -253,6 +260,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         return prepared
 
     def _recover_function(self, record: Record) -> Recovered:
+        """Recover a device that is not a plain host link, by setting it up again."""
         if record.attached or record.snapshot or record.netns:
             return Recovered(outcome=Recovery.INTACT)  # It may be in a pod, and is verified there.
 
@@ -307,6 +315,7 @@ def _is_host_link(record: Record) -> bool:
 
 
 def _vfio_metadata(allocation: Allocation, mac: str | None) -> Metadata:
+    """Describe a NIC under vfio. Its published link and RDMA device no longer exist, so their names are blanked."""
     common = allocation.parameters
     current: dict[str, AttributeValue]
     current = {"ifName": "", "mac": mac or "", "rdmaDevice": "", "rdma": False, "driver": VFIO_PCI}

@@ -3,6 +3,9 @@
 The node reaches all its pods on that parent through the node link, which has no address but a route to each pod. Each
 route's metric identifies the pod link that needs the route, so all state is in the kernel, and none in the plugin.
 Methods raise ``OSError`` or ``DeviceError``.
+
+An *exemption* is a set of nftables rules that keeps the node from masquerading its connections over a node link. A
+*tag* is the text that marks a link as this plugin's, and names its parent.
 """
 
 from __future__ import annotations
@@ -18,6 +21,7 @@ from dragoman_node_access import _neighbours, _routes
 from dragoman_node_access._routes import NodeRoute
 
 _PREFIX = "drgnode"
+"""How the names of node links begin."""
 _NOARP, _MULTICAST = 0x80, 0x1000  # the link flags IFF_NOARP and IFF_MULTICAST
 _MTU_WITHOUT_IPV6 = 68
 """The least MTU of Ethernet. The kernel does not start IPv6 on a link whose MTU is below 1280."""
@@ -112,7 +116,7 @@ class NodeLinks:
             _neighbours.remove(netlink, link.index, address)
 
     def parents(self, netlink: Netlink) -> set[int]:
-        """Return the parents that have a node link, also an unfinished one."""
+        """Return the parents that have a node link, also one whose creation was interrupted before it got its tag."""
         return {
             link.lower
             for link in host_links(netlink)

@@ -15,7 +15,7 @@ from dragoman_kit.netlink import Entry, LinkInfo, Netlink
 from dragoman_node_access import _routes
 from dragoman_node_access._routes import Ip, NodeRoute
 
-# if_addr.h
+# Flags of an address (if_addr.h).
 _TEMPORARY, _DEPRECATED, _TENTATIVE = 0x01, 0x20, 0x40
 _SCOPE_LINK = 253
 _STRICT = 1  # a value of rp_filter
@@ -71,6 +71,7 @@ class Parent:
 
         wanted, is_served = set[NodeRoute](), False
         for address in addresses:
+            # The route that the node would use for the address in each table, were it not for the node link.
             best = _routes.best((route for route in routes if route.link != over or over is None), address)
             # If the administrator's own link leads to the pod, add no route. A second way to the pod would make
             # rp_filter drop what arrives on that link.
@@ -80,6 +81,7 @@ class Parent:
                 continue
             wanted.update(self._host_routes(address, best, over=over, metric=metric))
 
+        # No check is needed if the administrator's link serves the pod, and the plugin adds no route.
         versions = {route.destination.version for route in wanted}
         if wanted or not is_served:
             problem = self._problem(addresses, versions)
@@ -121,11 +123,13 @@ class Parent:
         return ""
 
     def _rp_filter(self) -> int:
+        """Return the parent's effective ``rp_filter``: the kernel uses the higher of its own and that of "all"."""
         folder = self._proc / "sys/net/ipv4/conf"
         return max(int((folder / name / "rp_filter").read_text()) for name in ("all", self.link.name))
 
 
 def _is_usable(address: Entry) -> bool:
+    """Return whether an address can be the source of the node's packets: a lasting one, with global or site scope."""
     # Only IPv6 addresses can be temporary or tentative. For IPv4, the bit of "temporary" means "secondary".
     unusable = _TEMPORARY | _TENTATIVE if ":" in address["address"] else 0
     return bool(address["scope"] < _SCOPE_LINK and not address["flags"] & unusable)

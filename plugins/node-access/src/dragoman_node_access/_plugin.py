@@ -1,8 +1,12 @@
 """The hooks of the link plugin that lets a node and its own macvlan or ipvlan pods reach each other.
 
-The node gets a link of the same kind on the pod's parent: the "node link". The node sends to a pod through that link,
-and the pod sends to that link's MAC. Both use permanent neighbour entries. The metric of each route is derived from the
-pod's link, which is how a later hook recognises the route.
+The kernel passes no packets between a parent and the macvlan or ipvlan links on it, but it does between two such links.
+So the node gets a link of the same kind on the pod's parent: the "node link". The node sends to a pod through that
+link, and the pod sends to that link's MAC. Both use permanent neighbour entries. The metric of each route is derived
+from the pod's link, which is how a later hook recognises the route.
+
+An ``Access`` is what one pod link needs: the node's routes to it, and the node's addresses that the pod must find.
+A link whose plan is empty has node access turned off.
 """
 
 from __future__ import annotations
@@ -62,6 +66,7 @@ class _Host:
     """The MAC of each permanent neighbour of the node link."""
 
     def access(self, link: Attachment) -> Access:
+        """Return what a pod's link on this parent needs."""
         over = self.node_link.index if self.node_link else None
         return self.parent.access(_addresses(link), self.routes, over=over, metric=_metric(link))
 
@@ -148,6 +153,7 @@ class NodeAccess:
 
             access = _guarded(host.access(link))
             if access.routes:
+                # The node's neighbour entries for the pod, the pod's for the node, and last the routes that use them.
                 node_link = self._node_links.ensure(netlink, host.parent.link, link.manager)
                 for address in host.receivers(access):
                     _neighbours.add(netlink, node_link.index, address, pod_link.mac)
@@ -156,10 +162,12 @@ class NodeAccess:
                 for route in access.routes:
                     _node_links.add_route(netlink, node_link.index, route)
 
+            # Remove what earlier addresses needed.
             for address in self._outdated(link, host, access, _neighbours.read(pod, pod_link.index)):
                 _neighbours.remove(pod, pod_link.index, address)
             self._release(netlink, link, keep=access)
 
+        # Raised only now, so that old routes are removed even if the link can have no new ones.
         if access.problem:
             raise DeviceError(access.problem)
 
@@ -206,6 +214,7 @@ class NodeAccess:
     def _release(self, netlink: Netlink, link: Attachment, *, keep: Access) -> None:
         """Remove the node's routes to a link, except those in ``keep``."""
         metric, kept = _metric(link), {(route.destination, route.table) for route in keep.routes}
+        # The function says which routes stay: those to other links, which have another metric, and the kept ones.
         self._node_links.prune(
             netlink,
             link.plan["parent"],
@@ -213,7 +222,7 @@ class NodeAccess:
         )
 
     def _outdated(self, link: Attachment, host: _Host, access: Access, neighbours: Mapping[Ip, str]) -> set[Ip]:
-        """Return the addresses of the pod's neighbour entries for the node link that the node no longer has.
+        """Return the addresses that the node no longer has, but for which the pod still has a neighbour entry.
 
         Entries that the user has set with the parameter ``neighbours`` are not included.
         """
@@ -234,6 +243,7 @@ class NodeAccess:
     def _differences(
         self, link: Attachment, host: _Host, pod_link: LinkInfo, in_pod: Mapping[Ip, str]
     ) -> Iterator[str]:
+        """Yield how the node and the pod differ from what the link needs. ``in_pod`` has the pod's neighbours."""
         access, metric, parent = host.access(link), _metric(link), host.parent.link
         mac = self._node_links.mac(parent, link.manager)
         if access.problem:
@@ -255,7 +265,7 @@ class NodeAccess:
 
 
 def _guarded(access: Access) -> Access:
-    """Refuse an address whose route would cut the node off."""
+    """Return ``access``, or one with a problem and no routes if a route to the pod would cut the node off."""
     vital = set(map(ip_address, host_addresses()))
     vital.update(ip_address(server) for server, _ in node_endpoints().api_servers)
     if taken := vital.intersection(route.destination[0] for route in access.routes):

@@ -1,7 +1,11 @@
 """Runs a device plugin for each resource in the settings, and keeps its tokens on the NUMA node of its devices.
 
-Tokens are the placeholder devices by which the kubelet aligns a pod's CPUs. A thread reads the real devices from the
-node's ResourceSlices, starts and stops the device plugins, and replaces one to which the kubelet does not connect.
+The kubelet aligns a pod's CPUs with the devices of device plugins, but not with those of DRA. So for each *resource*,
+an extended resource name by which pods ask for Dragoman's devices, a device plugin offers *tokens*: placeholder devices
+on the same NUMA node. A device plugin here is a server of the kubelet's device plugin API, not a Dragoman plugin.
+
+A thread reads the real devices from the node's ResourceSlices, starts and stops the device plugins, and replaces one to
+which the kubelet does not connect.
 """
 
 from __future__ import annotations
@@ -35,7 +39,9 @@ class Offers:
         self._settings = settings
         self._state_file = state_file
         self._stored = _read_resources(state_file)
+        """The resources that the state file has."""
         self._registry = context.kubelet_root / "plugins_registry"
+        # The hash of the driver's name tells our sockets from those of another installation on the node.
         self._socket_prefix = f"numa-{hashlib.sha256(context.driver_name.encode()).hexdigest()[:8]}-"
         self._plugins: dict[str, DevicePlugin] = {}
         self._errors: dict[str, str] = {}
@@ -101,6 +107,7 @@ class Offers:
         return listed | {resource for resource in removed if numa_token(resource) in in_use}
 
     def _reconcile(self, wanted: set[str]) -> None:
+        """Run a device plugin for each of the ``wanted`` resources and for no other, and report the problems."""
         if self._slices.error:
             self._context.logger.warning("cannot watch the node's ResourceSlices: %s", self._slices.error)
             self._slices = self._slice_informer()
@@ -145,6 +152,7 @@ class Offers:
             self._plugins[resource] = plugin
 
     def _numa_nodes(self, resource: str) -> set[int | None]:
+        """Return the NUMA nodes of a resource's devices. None stands for a device whose NUMA node is unknown."""
         devices = (device for slice_devices in self._slices.snapshot().values() for device in slice_devices)
         return {device.numa_node for device in devices if device.belongs_to(resource)}
 

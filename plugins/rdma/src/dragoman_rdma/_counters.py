@@ -20,11 +20,13 @@ from dragoman_kit.hardware import list_folder, rdma, read_attribute
 from dragoman_rdma import _sysfs
 
 _LABELS = ("namespace", "pod", "device", "port")
+"""The labels of all metrics."""
 _TOTALS = {
     "transmit_bytes": "Bytes that an RDMA port has sent.",
     "receive_bytes": "Bytes that an RDMA port has received.",
     "retransmissions": "Timeouts and sequence errors after which an RDMA port has sent packets again.",
 }
+"""The name and help text of each total."""
 _BYTES = {
     "transmit_bytes": (["port_xmit_data"], ["tx_bytes"], ["sent_bytes"], ["ip4OutOctets", "ip6OutOctets"]),
     "receive_bytes": (["port_rcv_data"], ["rx_bytes"], ["rcvd_bytes"], ["ip4InOctets", "ip6InOctets"]),
@@ -42,6 +44,7 @@ _RETRANSMISSIONS = (
     *("RetransSegs", "tcpRetransSegs"),  # irdma has one of the two, depending on its version
     "completer_retry_err",  # rxe
 )
+"""The counters that add up to the total "retransmissions", each with the driver that has it."""
 
 
 class _Owner(NamedTuple):
@@ -103,7 +106,8 @@ class Scrape:
 
 def _counters(port: Path) -> dict[str, int]:
     files = (*list_folder(port / "counters"), *list_folder(port / "hw_counters"))
-    texts = {file.name: read_attribute(file) for file in files if file.name != "lifespan"}  # a setting of the cache
+    # The file lifespan is no counter: it says for how long the kernel caches the counters.
+    texts = {file.name: read_attribute(file) for file in files if file.name != "lifespan"}
     return {name: int(text) for name, text in texts.items() if text.isdecimal()}
 
 

@@ -2,6 +2,11 @@
 
 They set the traffic class of a link's RDMA device while the link is in a pod, and restore it afterwards. They also tell
 containers which RDMA devices they have, and export those devices' counters.
+
+The *traffic class* is the QoS marking of a device's RoCE packets. It has two settings, ``trafficClass`` and ``tos``.
+A link's *plan* has their values ``before`` the pod, and the ``obstacles`` to setting them. *Leftovers* are stored notes
+of those values, by which they are restored even if a link's detach could not do it. In *exclusive mode*, the kernel's
+RDMA devices belong to one network namespace each, and move into the pod with their link.
 """
 
 from __future__ import annotations
@@ -61,7 +66,7 @@ class Rdma:
 
     @hookimpl
     def describe_claim(self, request: DescribeClaim) -> Sequence[DeviceDescription]:
-        """Return the device lists and GID indexes."""
+        """Return what tells the containers their RDMA devices and GID indexes (which select a source address)."""
         for device in request.devices:
             prepared, name = device.record.prepared, device.record.allocation.device.name
             if device.parameters and device.parameters.classes and prepared and not isinstance(prepared.target, Link):
@@ -76,6 +81,7 @@ class Rdma:
         with step(f"read the traffic class of RDMA device {device}"):
             plan = _plan.create(self._classes, device, request.link.parameters)
             if device:
+                # Values that an earlier pod left on the device are not the host's, so prefer the noted originals.
                 plan = Plan(plan.before | self._leftovers.unrestored(request.link, device), plan.obstacles)
         stored: JsonObject = msgspec.json.decode(msgspec.json.encode(plan))
         return stored
@@ -94,7 +100,8 @@ class Rdma:
             self._links[link.id] = link
             self._report()
 
-    # Again after the move into the pod, which resets tos in exclusive mode. trafficClass is hidden by then.
+    # The same runs again after the move into the pod, because in exclusive mode the move resets tos. trafficClass
+    # cannot be reached from the host by then, so it has to be set before the move.
     after_attach = before_attach
 
     @hookimpl
@@ -130,7 +137,7 @@ class Rdma:
             self._leftovers.sweep(request.links)
 
     def _own_devices(self, links: Sequence[Attachment]) -> list[str | None]:
-        """Return the RDMA device that each link has to itself."""
+        """Return the name of each link's RDMA device, or None if the link has none or shares it with others."""
         accesses = rdma.access_of(self._sys, (link.record for link in links))
         return [None if access.shared else min(access.names, default=None) for access in accesses]
 
@@ -151,6 +158,7 @@ class Rdma:
         return ""
 
     def _report(self) -> None:
+        """Report the problems of all links in pods. The caller holds ``_links_lock``."""
         self._context.report_problems(list(_plan.problems(self._links.values())))
 
     def _metrics(self, devices: Sequence[HeldDevice]) -> str:

@@ -3,6 +3,9 @@
 Preparing a claim reserves a queue. Attaching *leases* it to the netkit interface that the pod already has: the kernel
 then shows the NIC's *physical* queue as a *virtual* queue of that interface. The manager keeps no state. The reserved
 queue's number is the result of ``plan_device``, which the ledger stores.
+
+Netkit is a kind of virtual link that a pod's network plugin can use instead of a veth. RSS (receive side scaling)
+spreads a NIC's ordinary traffic over its queues, and should leave out the reserved ones.
 """
 
 from __future__ import annotations
@@ -64,6 +67,7 @@ class RxQueues:
         self._ifaces = settings.ifaces
         self._resolver = parents.Resolver(self._sys, [iface.choice for iface in self._ifaces], physical=True)
         self._offered: Sequence[str] = ()
+        """The names of the NICs that the last scan chose."""
 
     @hookimpl
     def discover_devices(self) -> Inventory:
@@ -107,6 +111,7 @@ class RxQueues:
         if not allocation.share_id:
             return InvalidConfig.at("", "the allocation has no share ID; enable the feature gate DRAConsumableCapacity")
         consumed = allocation.consumed_capacity
+        # A capacity's name may or may not be qualified with the driver's name.
         amount = consumed.get(CAPACITY) or consumed.get(f"{self._context.driver_name}/{CAPACITY}", "0")
         if amount != "1":
             return InvalidConfig.at("", f"a request must consume exactly 1 of {CAPACITY}, not {amount}")
@@ -121,6 +126,7 @@ class RxQueues:
             for other in request.others
             if other.allocation.device.name == device.name or other.allocation.device.identity == device.identity
         }
+        # private["count"] is how many of the NIC's queues the settings reserve for pods.
         return {_PHYSICAL: Nic.of(device, self._sys).choose_queue(device.private["count"], taken)}
 
     @hookimpl
@@ -188,6 +194,7 @@ class RxQueues:
         return Metadata(attributes=_changed(request.record) | ({} if virtual is None else {"rxQueueID": virtual}))
 
     def _recover(self, record: Record) -> Recovered:
+        """Check that the reserved queue exists, and store the NIC's changed attributes in the prepared state."""
         try:
             nic = Nic.of(record.allocation.device, self._sys)
             changed = self._changes(nic, record)
@@ -202,6 +209,7 @@ class RxQueues:
         return Recovered(outcome=Recovery.RESTORED, prepared=replace(record.prepared, state=state))
 
     def _verify(self, record: Record, nics: dict[tuple[str, str], Nic], rss: RssCheck) -> Verified:
+        """Verify one record. ``nics`` is a cache that this method fills, so that each NIC is read only once."""
         device, queue = record.allocation.device, _queue(record)
         if (key := (device.name, device.identity)) not in nics:
             try:
@@ -217,6 +225,7 @@ class RxQueues:
         if lost:
             return Verified(lost=lost)
 
+        # Drift is an attribute whose present value differs from the one in the device's metadata.
         reported, now = {**device.attributes, **_changed(record)}, {**device.attributes, **self._changes(nic, record)}
         drift = tuple(f"{key} is {now[key]}, not {reported[key]}" for key in now if now[key] != reported[key])
         return Verified(drift=drift, problems=rss.problems(nic, queue, device.private["count"]))
@@ -225,13 +234,16 @@ class RxQueues:
         """Return the published attributes that have another value now."""
         device = record.allocation.device
         with step(f"read the attributes of {nic.link.name}"):
+            # Only a NIC that selectors chose (it has a stableName) is published under its link's present name.
             now = nic.attributes(self._sys) | ({"ifName": nic.link.name} if "stableName" in device.private else {})
         return {key: value for key, value in now.items() if device.attributes.get(key, value) != value}
 
 
 def _queue(record: Record) -> int:
+    """Return the number of the reserved physical queue."""
     return int((record.prepared.state if record.prepared else record.plan)[_PHYSICAL])
 
 
 def _changed(record: Record) -> JsonObject:
+    """Return the changed attributes that the last recovery has stored."""
     return dict(record.prepared.state.get(_CHANGED, {})) if record.prepared else {}

@@ -1,4 +1,9 @@
-"""``Nic``: reads the state of a NIC's RX queues, builds the device that is published for it, and chooses a queue."""
+"""``Nic``: reads the state of a NIC's RX queues, builds the device that is published for it, and chooses a queue.
+
+The settings *reserve* the NIC's ``count`` highest queues for pods, and at least one must remain for the host. The
+kernel *leases* a queue to a pod's interface, which then receives that queue's packets. A *stable name* is a name for a
+NIC that selectors chose, which does not change when its link is renamed.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +29,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_rxqueue.settings import Iface
 
 CAPACITY = "rxQueues"
+"""The name of the device's capacity, of which each claim consumes 1."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,7 +61,7 @@ class Nic:
         return self.link.name.encode(errors="replace").decode()
 
     def problem(self, count: int) -> Problem | None:
-        """Return why ``count`` queues cannot be reserved."""
+        """Return why ``count`` queues cannot be reserved, or None if they can."""
         name = self.printable_name
         active = len(self.rx_queues)
         if not self.can_lease:
@@ -84,7 +90,7 @@ class Nic:
         return None
 
     def missing_queue(self, queue: int) -> str:
-        """Return why a reserved queue no longer exists, or "". A link that is down shows none, but keeps them."""
+        """Return why a reserved queue no longer exists, or "". A link that is down lists no queues, but keeps them."""
         if not self.link.up or queue in self.rx_queues:
             return ""
         if problem := self.problem(count=0):
@@ -152,6 +158,7 @@ def _find(netlink: Netlink, device: Device, sys: Path) -> LinkInfo:
     try:
         return identity.require(netlink, device.private["identity"], name)
     except ForeignLink:
+        # A link with another identity has the name now. Since the settings chose the NIC by name, use that link.
         if replacement := netlink.link(name):
             return replacement
         raise

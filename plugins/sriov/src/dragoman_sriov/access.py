@@ -23,6 +23,7 @@ from dragoman_sriov.sysfs import Pf
 
 T = TypeVar("T")
 _APPEAR_SECONDS = 10.0
+"""How long to wait for a VF's interface or RDMA device after its driver was bound."""
 
 
 def list_vfs(kernel: SriovKernel, pf: Pf) -> Mapping[int, VfSettings] | None:
@@ -110,7 +111,10 @@ class VfAccess:
         return None
 
     def with_link(self, action: Callable[[LinkInfo], T]) -> T | None:
-        """Call a function that uses the interface's name, and again if that has changed. None without an interface."""
+        """Call ``action`` with the VF's interface and return its result, or None if the VF has no interface.
+
+        If the interface was renamed during the call, the result or error may be due to the old name, so call it again.
+        """
         while link := self.link():
             try:
                 result = action(link)
@@ -123,7 +127,7 @@ class VfAccess:
         return None
 
     def mac_origin(self) -> str:
-        """Return ``addr_assign_type`` of its interface; "" without one."""
+        """Return the interface's ``addr_assign_type``, which says where its MAC came from; "" without an interface."""
         by_link = pci.link_attributes(self.kernel.sys, self.address, "addr_assign_type")
         return by_link[min(by_link)][0] if by_link else ""
 

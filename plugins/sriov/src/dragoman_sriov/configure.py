@@ -5,6 +5,9 @@ driver reads a new MAC or GUID only when it is bound, so such a change needs a r
 
 The *plan* is the stored state of the VF before its claim. The *admin MAC* is a MAC that is set on the PF, unlike one
 that the VF chose itself. An *instance* identifies one life of a VF, and changes when the VF is recreated.
+*Live* settings are those that take effect without a rebind, such as the VLAN. An *address* here is the MAC or, on
+InfiniBand, the GUIDs, except that ``vf.address`` is the PCI address. *Traffic classes* are the QoS settings of the VF's
+RDMA device, which a rebind wipes.
 """
 
 from __future__ import annotations
@@ -28,12 +31,13 @@ from dragoman_sriov.state import State
 from dragoman_sriov.sysfs import Pf
 
 _NOTHING = VfSettings()
+"""As a change, it writes nothing. As the current settings in ``write``, it forces every given value to be written."""
 _PROVISIONAL_NAME = re.compile(r"(eth|ib|dev|dragoman)\d+")
 """The names that a link has before udev renames it, or while it is on its way back from a pod."""
 
 
 class VfConfigurator:
-    """Configures or restores one claimed VF. An instance serves one operation.
+    """Configures or restores one claimed VF. Create a new object for each operation.
 
     Creating it and all methods raise ``DeviceError``; ``LinkMissing`` if the VF is gone.
     ``recreated`` says that the VF is known to be a new one, for an older record that has no instance to compare.
@@ -48,14 +52,18 @@ class VfConfigurator:
         self._wanted = parameters.vf_settings(held.allocation)
         self._vf = held.plan.access(kernel)
         self._before = held.prepared
+        """What an earlier setup has prepared, if there was one."""
         self._mac = self._wanted.mac or held.state.mac
+        """The MAC to report for a VF under vfio. Setting an address updates it."""
         if held.plan.find(self._vf.pf()) is None:
             raise LinkMissing(f"VF {held.plan.address} no longer exists; check the VF count of PF {held.plan.pf}")
 
         # A VF that was recreated, as after a reboot, has another state to return to than the plan recorded.
         self._instance = sysfs.instance(kernel.sys, sysfs.boot_id(context.host.proc), held.plan.address)
         self._renewed = held.state.plan
+        """The plan that replaces the original one because the VF was recreated, now or earlier; otherwise None."""
         self._classes = held.state.traffic_classes or _traffic_classes.recorded(held.plan.link)
+        """The node's traffic classes, which are written again after each rebind."""
         if recreated or held.instance not in (None, self._instance):
             self._renewed = plan.renew(held.plan, kernel, context.host, held.allocation)
             if attaching:  # A traffic class that the VF has now may be the pod's, so it is not recorded as the node's.
@@ -69,6 +77,7 @@ class VfConfigurator:
         vf, vfio = self._vf, self.plan.vfio
         current, driver, live = vf.settings(), vf.driver(), addressing.live(self._wanted)
         address = self._address_to_set(current)
+        # Rebind if the VF has no driver or the wrong kind, or if its kernel driver has to read a new address.
         rebind = driver is None or is_vfio(driver) != vfio or (address != _NOTHING and not vfio)
         changed = rebind or bool(vf_settings.changes(current, live))
 
@@ -87,6 +96,8 @@ class VfConfigurator:
         """Write the settings that can change under a running workload, and return whether any had to."""
         current, live = self._vf.settings(), addressing.live(self._wanted)
         self._vf.write(current, live)
+        # Under vfio, the admin MAC may differ from the reported one although the claim asks for no MAC. If no process
+        # has the VF open, make sure that it has an admin MAC. Otherwise only report the MAC that it has now.
         if self.plan.vfio and not self._wanted.mac and current.mac != self._mac:
             if not self._vf.is_open():
                 self._set_address(VfSettings(mac=self._vfio_mac(current)))
@@ -115,6 +126,7 @@ class VfConfigurator:
             vf.write(_NOTHING, VfSettings(node_guid=addressing.RELEASED_GUID, port_guid=addressing.RELEASED_GUID))
 
         vf.bind(previous.binding)
+        # With an admin MAC, the link gets that MAC from the PF, so the snapshot's is not written, except on mlx5.
         self._restore_link(with_mac=not addressing.is_set(self._admin_mac()) or vf.pf().is_mlx5)
         self._restore_classes()
 
@@ -132,6 +144,7 @@ class VfConfigurator:
             group = pci_drivers.vfio_group_node(pf.sys, vf.address)
             return Prepared(state=replace(state, vfio_group=group, mac=self._mac).to_json())
 
+        # A VF that was prepared before stays the same kind of device: a link, or an RDMA device without one.
         has_link = isinstance(self._before.target, Link) if self._before else not self.plan.is_rdma_only(pf)
         link = vf.wait_for_link() if has_link else None
         devices = vf.wait_for_rdma() if self.plan.rdma or link is None else vf.rdma_devices()
@@ -168,8 +181,9 @@ class VfConfigurator:
         if mac := self._wanted.mac:
             return _NOTHING if current.mac == mac and (link is None or link.mac == mac) else VfSettings(mac=mac)
 
-        # mlx5 derives the node GUID from the admin MAC, and rdma_cm ignores a device whose GUID is zero. With spoof
-        # checking, only the admin MAC may send.
+        # The claim asks for no MAC, but an mlx5 VF may need an admin MAC, for two reasons. mlx5 derives the node GUID
+        # from the admin MAC, and rdma_cm ignores a device whose GUID is zero. And with spoof checking, only the admin
+        # MAC may send.
         needed = self.plan.rdma or self.plan.link is None or current.updated(self._wanted).spoof_check
         if needed and current.mac == NO_MAC and self._vf.pf().is_mlx5:
             return VfSettings(mac=(self.plan.link or {}).get("mac") or self._generated(6))
@@ -210,9 +224,13 @@ class VfConfigurator:
             self._mac = address.mac
 
     def _address_to_restore(self, current: VfSettings) -> VfSettings:
-        """Return the MAC or GUIDs to write. Writing a MAC that the VF chose would forbid the next pod to change it."""
+        """Return the MAC or GUIDs to write on the PF when the claim ends. It may also set the MAC of the VF's link.
+
+        A MAC that the VF chose itself is not written on the PF, because that would forbid the next pod to change it.
+        """
         previous = self.plan.settings
-        if current.node_guid is not None:
+        if current.node_guid is not None:  # InfiniBand
+            # The plan has GUIDs only if the claim asked for one. If we generated one, the VF had none before.
             if previous.node_guid is None and self._generated(8) in (current.node_guid, current.port_guid):
                 previous = VfSettings(node_guid=NO_GUID, port_guid=NO_GUID)
             guids = VfSettings(node_guid=previous.node_guid, port_guid=previous.port_guid)
@@ -222,11 +240,17 @@ class VfConfigurator:
         if admin is None or current.mac == admin:
             return _NOTHING
 
-        was_set = bool(self._wanted.mac or self.plan.vfio) and current.mac != previous.mac
-        if link and not was_set and addressing.is_own_mac(self._vf.pf(), current.mac, link.mac, self._vf.mac_origin()):
+        # The PF shows another MAC than before the claim. If the VF chose that MAC itself, the PF needs no change.
+        set_by_us = bool(self._wanted.mac or self.plan.vfio) and current.mac != previous.mac
+        if (
+            link
+            and not set_by_us
+            and addressing.is_own_mac(self._vf.pf(), current.mac, link.mac, self._vf.mac_origin())
+        ):
             if admin == NO_MAC:
                 return _NOTHING
-            # The VF had no interface before. Its driver was given no MAC, so what the PF showed then was no admin MAC.
+            # The VF had no interface before the claim, so the plan could not tell whose MAC the PF showed. The driver
+            # has since chosen its own MAC, which proves that it was no admin MAC. So restore it on the link only.
             if self.plan.link is None:
                 with step(f"restore the MAC of VF {self._vf.address}"), Netlink() as netlink:
                     netlink.set_link(link.index, address=admin)
@@ -234,6 +258,7 @@ class VfConfigurator:
         return VfSettings(mac=admin)
 
     def _admin_mac(self) -> str | None:
+        """Return the admin MAC that the VF had before the claim: ``NO_MAC`` if it had none."""
         return addressing.admin_mac(self._vf.pf(), self.plan.settings.mac, self.plan.link)
 
     def _generated(self, length: int) -> str:
@@ -250,6 +275,7 @@ class VfConfigurator:
             self._vf.bind(Binding(VFIO_PCI, override=VFIO_PCI) if self.plan.vfio else None)
 
     def _restore_link(self, *, with_mac: bool) -> None:
+        """Give the link that a bind has created the name and configuration from the plan, if the VF had a link."""
         if self.plan.link is None or self.plan.binding.driver is None or is_vfio(self.plan.binding.driver):
             return
         self._vf.wait_for_link()

@@ -1,6 +1,10 @@
 """Turns PFs and VFs into published devices: one per VF, or one shared device for a PF with ``bandwidth``.
 
 A claimed VF is published as it was before its claim, so that a claim's driver or a move into a pod changes no slice.
+
+A *dedicated* device is one VF. A *shared* device stands for all VFs of a PF, and a claim gets any free one. A *group*
+is an entry of the settings that offers some VFs under a name. A *holding* is the record of a claimed VF, and its *plan*
+has the VF's state before the claim.
 """
 
 from __future__ import annotations
@@ -26,7 +30,10 @@ from dragoman_sriov.sysfs import Pf, Vf
 
 
 class Scan:
-    """One reading of the node's PFs and VFs, taken when the object is created. ``warnings`` names what is left out."""
+    """One reading of the node's PFs and VFs, taken when the object is created. ``warnings`` names what is left out.
+
+    ``ifaces`` and ``groups`` are the entries of the settings that select each PF, by the PF's PCI address.
+    """
 
     def __init__(
         self,
@@ -44,6 +51,7 @@ class Scan:
         held_before = holdings.snapshot()
         self._pfs = {pf: pf.vfs(self.warnings.append) for pf in sysfs.physical_functions(sys)}
         self._rdma = {device.parent: device.name for device in rdma.devices(sys)}
+        """The names of the RDMA devices, by PCI address."""
         held_after = holdings.snapshot()
         # A VF that was set up or freed meanwhile may have been read in any state.
         self._held = held_before | held_after
@@ -155,6 +163,7 @@ class Scan:
         )
 
     def _shared(self, pf: Pf, vfs: Sequence[Vf], total: str, attributes: dict[str, AttributeValue]) -> Device:
+        # The shared device has the PF's PCI address, but the vendor, model and driver of the VFs, which a pod gets.
         function = replace(vfs[0].function, address=pf.address)
         return Device(
             name=f"{_device_name(pf.address)}-vfs",
@@ -189,6 +198,7 @@ def _vf_problem(vf: Vf) -> Problem | None:
 
 
 def _loss(held: Holding, vf: Vf | None) -> str:
+    """Return how a claim has lost its VF, or "". ``vf`` is the VF as it is now, or None if it is gone."""
     if vf is None:
         return f"VF {held.plan.address} no longer exists"
     if vf.function.driver is None or is_vfio(vf.function.driver) != held.plan.vfio:

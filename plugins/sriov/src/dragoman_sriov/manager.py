@@ -1,6 +1,11 @@
 """The hooks of the SR-IOV manager, which gives a pod a VF as a network interface, through vfio, or as an RDMA device.
 
 The hooks here choose, configure and restore the VF. The kit's base class moves its interface and RDMA device.
+
+A VF's *plan* records which VF a claim got, and its state before the claim. A *holding* is the in-memory copy of a
+claimed VF's allocation, plan and prepared state. A VF is *recreated* when its PF destroys it and creates a new one at
+the same address, as after a reboot; its *instance* then changes. *Drift* is a difference between a VF's settings and
+its claim's. A prepared VF's target is a ``Link``, ``InPlace`` for an RDMA device without a link, or None under vfio.
 """
 
 from __future__ import annotations
@@ -78,6 +83,7 @@ class Sriov(NetdevManager[SriovSettings]):
             context.host.sys, settings, self._holdings, self._kernel.write, bring_up=partial(_pf_link.bring_up, context)
         )
         self._rescan = threading.Event()
+        """Set to wake ``watch_devices``, which then runs the provisioner and asks for a new scan."""
         self._provisioning_problems: Sequence[Problem] = ()
         context.device_metrics(self._metrics)
 
@@ -102,8 +108,8 @@ class Sriov(NetdevManager[SriovSettings]):
         if self._is_idle():
             request.stopped.wait()
             return
-        routed = self._provisioner.resolver.default_route.is_used
-        for _ in events.changes(self._rescan, request.stopped, self._provisioner.is_due, default_route=routed):
+        follows_route = self._provisioner.resolver.default_route.is_used  # The settings select a PF by that route.
+        for _ in events.changes(self._rescan, request.stopped, self._provisioner.is_due, default_route=follows_route):
             self._provisioning_problems = self._provisioner.run()
             request.changed()
 
@@ -153,7 +159,8 @@ class Sriov(NetdevManager[SriovSettings]):
         try:
             return self._move_back(replace(request, record=record), held)
         except DeviceError:
-            # A VF refuses its former MAC once it has been given another on the PF.
+            # A VF refuses its former MAC once it has been given another on the PF. If that can be the cause, try again
+            # without restoring the MAC.
             if not record.snapshot or not vf.link() or not addressing.is_set(vf.settings().mac):
                 raise
             record = replace(record, snapshot=record.snapshot | {"mac": None})
@@ -165,6 +172,7 @@ class Sriov(NetdevManager[SriovSettings]):
         if not request.record.plan:
             return
         held = Holding.of(request.record)
+        # Without its prepared state, a scan does not report the VF as lost while its driver changes back.
         self._holdings.put(replace(held, prepared=None))
         if held.plan.find(held.plan.access(self._kernel).pf()):
             VfConfigurator(self.context, self._kernel, held).restore()
@@ -178,6 +186,7 @@ class Sriov(NetdevManager[SriovSettings]):
             super().recover_devices(RecoverDevices(records=()))  # resumes the leases
         inspection = self._inspect()
         outcomes = [self._recover_vf(record, inspection) for record in request.records]
+        # Once all records are known, the provisioner may change VF counts, which destroys VFs.
         self._provisioner.holdings_complete |= request.complete
         self._rescan.set()
         return outcomes
@@ -203,7 +212,10 @@ class Sriov(NetdevManager[SriovSettings]):
         return workload.container_edits(self.context, Holding.of(request.record), self._holdings.snapshot().values())
 
     def _apply(self, held: Holding, *, in_use: bool = False, attaching: bool = False) -> tuple[Prepared, bool]:
-        """Configure a VF, and return whether it had to change. One that is ``in_use`` is not rebound or reset."""
+        """Configure a VF and update its holding. Return its prepared state, and whether anything had to change.
+
+        A VF that is ``in_use`` is not rebound or reset. ``attaching`` is passed on to ``VfConfigurator``.
+        """
         self._holdings.put(held)
         recreated = self._inspect().is_recreated(held)
         vf = VfConfigurator(self.context, self._kernel, held, recreated=recreated, attaching=attaching)
@@ -224,10 +236,11 @@ class Sriov(NetdevManager[SriovSettings]):
             return False
 
     def _recover_vf(self, record: Record, inspection: Inspection) -> Recovered:
+        """Bring one VF back into the state that its claim wants, and return the outcome."""
         try:
             held = Holding.of(record)
             self._holdings.put(held)
-            if record.attached is not None or record.snapshot is not None:
+            if record.attached is not None or record.snapshot is not None:  # Its link is, or may be, in a pod.
                 return self._recover_attached(record, held, inspection)
 
             # Any number of containers may be using a device without a link, so an intact one must not be reset.
@@ -249,6 +262,7 @@ class Sriov(NetdevManager[SriovSettings]):
         return Recovered(outcome=Recovery.INTACT)
 
     def _move_back(self, request: DetachDevice, held: Holding) -> JsonObject:
+        """Move the link to the host. That another link has taken its name is no error, if the VF's link has arrived."""
         try:
             return super().detach_device(request)
         except ForeignLink:
@@ -269,6 +283,7 @@ class Sriov(NetdevManager[SriovSettings]):
 
 
 def _with_default_mtu(record: Record) -> Record:
+    """Return the record with the MTU of the VF's group in the settings, unless the claim sets an MTU."""
     common = record.allocation.parameters
     common = replace(common, mtu=common.mtu or _groups.defaults(record.allocation).get("mtu"))
     return replace(record, allocation=replace(record.allocation, parameters=common))

@@ -19,6 +19,7 @@ from dragoman_sriov.access import VfAccess
 from dragoman_sriov.sysfs import Pf, Vf
 
 _INSTANCE = "vf_instance"
+"""The key in the link's snapshot that identifies one life of the VF. Its value changes when the VF is recreated."""
 _GUIDS = ("node_guid", "port_guid")
 
 
@@ -34,13 +35,16 @@ class Plan:
     pf: str
     """The PCI address of the PF."""
     index: int
+    """The VF's number on its PF."""
     address: str
     """The PCI address of the VF."""
     model: str
     """Its vendor and device ID, which show whether another card is in the slot after a reboot."""
     vfio: bool
     settings: VfSettings
+    """What the PF showed for the VF before the claim, such as its VLAN and MAC."""
     binding: Binding
+    """The VF's driver and ``driver_override`` before the claim."""
     link: JsonObject | None
     """The kit's snapshot of the VF's interface, which is deleted whenever the driver is unbound."""
     rdma: bool
@@ -81,6 +85,7 @@ class Plan:
 
 def create(kernel: SriovKernel, host: HostPaths, allocation: Allocation, taken: Collection[str]) -> Plan:
     """Plan an allocation on a VF whose address is not ``taken``. Raises ``DeviceError`` or ``InvalidConfig``."""
+    # A device that is one VF has that VF's index. A shared device has none, and its share gets any free VF.
     pf, index = Pf.at(kernel.sys, allocation.device.private["pf"]), allocation.device.private.get("vf")
     if pf.problem:
         raise DeviceError(pf.problem)
@@ -89,7 +94,8 @@ def create(kernel: SriovKernel, host: HostPaths, allocation: Allocation, taken: 
         vf = _any_free(pf, taken) if index is None else _dedicated(pf, index, taken)
         access = VfAccess(kernel=kernel, pf_address=pf.address, index=vf.index, address=vf.function.address)
         access.require_unused()
-        # A share can be any VF, so what the pod gets must not depend on how that one happens to be bound.
+        # The claim chooses the driver, or else the VF's group in the settings does. Failing that, a device that is one
+        # VF keeps its driver. A share gets the kernel's, because it can be any VF, however that happens to be bound.
         driver = parameters.own(allocation.parameters).driver or _groups.defaults(allocation).get("driver")
         vfio = is_vfio(driver or (None if index is None else vf.function.driver))
         plan = _record(access, host, allocation, model=_model(vf), vfio=vfio)
@@ -110,11 +116,15 @@ def renew(plan: Plan, kernel: SriovKernel, host: HostPaths, allocation: Allocati
             access.wait_for_link()
     fresh = _record(access, host, allocation, model=plan.model, vfio=plan.vfio)
 
+    # Keep the old value of each setting that the claim sets, and that the new VF has already.
     wanted, now = asdict(parameters.vf_settings(allocation)), asdict(fresh.settings)
     kept = {key: value for key, value in asdict(plan.settings).items() if wanted[key] == now[key] is not None}
     previous_mac, link = addressing.admin_mac(pf, plan.settings.mac, plan.link), fresh.link
     binding_may_be_ours = driver is None or is_vfio(driver) == plan.vfio
     generated = addressing.generate(allocation, plan.address, 6)
+    # The MAC may be ours if it is the claim's, or the one generated for the claim. It may also be ours if the VF has
+    # no link that would show whose it is, and had no admin MAC (one set on the PF) before. Then keep the old admin MAC,
+    # and record no MAC for the link.
     if "mac" in kept or now["mac"] == generated or (binding_may_be_ours and link is None and previous_mac == NO_MAC):
         kept["mac"], link = previous_mac, link and link | {"mac": None}
 
@@ -186,7 +196,7 @@ def _check(pf: Pf, plan: Plan, allocation: Allocation) -> None:
     if common.mtu and limit and common.mtu > limit:
         raise DeviceError(f"mtu {common.mtu} exceeds the MTU of PF {pf.name}, {limit}; raise it with ifaces[].mtu")
     if plan.vfio:
-        pci_drivers.vfio_group_node(pf.sys, plan.address)
+        pci_drivers.vfio_group_node(pf.sys, plan.address)  # Called only for its error if there is no IOMMU group.
         if not is_vfio(plan.binding.driver):
             pci_drivers.require_driver(pf.sys, VFIO_PCI)
 

@@ -2,6 +2,9 @@
 
 Changing a PF's count destroys its VFs, so an existing count changes only with ``reconcileVfs``, and only while none of
 them is in use. A failed change is retried with a growing delay.
+
+The settings name PFs in two lists: ``ifaces``, and ``groups``, which offer a part of the VFs under a name. *Holdings*
+are the VFs that claims hold.
 """
 
 from __future__ import annotations
@@ -70,8 +73,11 @@ class Provisioner:
         self._clock = clock
         self._bring_up = bring_up
         self._provisioned: set[_Instance] = set()
+        """The PFs that have had VFs since their driver was bound, as far as this object has seen."""
         self._attempted: set[_Instance] = set()
+        """The PFs to which a VF count was written, with or without success."""
         self._failures: dict[tuple[_Instance, str], _Failure] = {}
+        """The last failure of each PF and setting, "mtu" or "vfCount"."""
         self._last_run = clock()
 
     def run(self) -> list[Problem]:
@@ -83,9 +89,10 @@ class Provisioner:
             return [Problem(reason="PfNotProvisioned", message=str(error))]
 
         problems = []
-        for entry, iface in enumerate(self._settings.ifaces):
-            if entry in selection.problems:
-                problems.append(selection.problems[entry])
+        # First the PFs that `ifaces` lists, then those that only groups select.
+        for position, iface in enumerate(self._settings.ifaces):
+            if position in selection.problems:
+                problems.append(selection.problems[position])
             for address in (address for address, owner in selection.ifaces.items() if owner is iface):
                 problems += self._provision(address, [iface, *selection.groups.get(address, ())])
         for address, groups in selection.groups.items():
@@ -104,6 +111,10 @@ class Provisioner:
         return any(self._last_run < failure.retry_at <= self._clock() for failure in self._failures.values())
 
     def _provision(self, address: str, entries: Sequence[Iface | Group]) -> Iterator[Problem]:
+        """Give the PF at ``address`` the highest MTU and VF count that its entries ask for, and yield what fails.
+
+        A group counts only if it names its PFs.
+        """
         pf, entries = Pf.at(self._sys, address), [entry for entry in entries if isinstance(entry, Iface) or entry.pfs]
         mtu = max((entry.mtu for entry in entries if entry.mtu is not None), default=None)
         count = max((entry.vf_count for entry in entries if entry.vf_count is not None), default=None)
@@ -126,6 +137,7 @@ class Provisioner:
                     netlink.set_link(link.index, mtu=wanted)
 
     def _provide_vfs(self, pf: Pf, wanted: int) -> None:
+        """Set the PF's VF count. Raises ``DeviceError`` with the reason if the count stays different."""
         instance, current = _instance(pf), len(pf.vf_indexes())
         if current:
             self._provisioned.add(instance)

@@ -1,6 +1,8 @@
 """Finds the PFs of this node that each entry of the settings ``ifaces`` and ``groups`` refers to.
 
 Selectors are applied to the PCI functions that support SR-IOV, so a VF, a representor or a virtual link cannot match.
+(A representor is a further link of a PF, which stands for a port of the card's switch.) An entry of ``ifaces``
+configures whole PFs, and names one or has selectors. A *group* offers some of the VFs of one or more PFs under a name.
 """
 
 from __future__ import annotations
@@ -63,6 +65,7 @@ class PfResolver:
 
     def resolve(self) -> Selection:
         """Read the node. Raises ``DeviceError`` if its links cannot be listed."""
+        # `owners` has the index of each PF's entry in `ifaces`, by PCI address. `problems` is by such an index.
         owners, problems = dict[str, int](), dict[int, Problem]()
         candidates = self._candidates() if self._groups or any(iface.selectors for iface in self._ifaces) else []
 
@@ -70,9 +73,10 @@ class PfResolver:
         for entry, iface in sorted(enumerate(self._ifaces), key=lambda item: bool(item[1].selectors)):
             try:
                 matches = self._matching(iface, candidates) if iface.selectors else [self._named(iface.if_name)]
-                owned = [owners.setdefault(address, entry) for address in matches]
-                if entry not in owned:
-                    raise DeviceError(f"it means PF {matches[0]}, which belongs to ifaces[{owned[0]}]")
+                # Take the matches that are still free. It is an error if other entries have taken all of them.
+                their_owners = [owners.setdefault(address, entry) for address in matches]
+                if entry not in their_owners:
+                    raise DeviceError(f"it means PF {matches[0]}, which belongs to ifaces[{their_owners[0]}]")
             except DeviceError as error:
                 headline = f"PF {parents.label(entry, iface.choice)}"
                 problems[entry] = not_offered("NoParent", headline, str(error), link=iface.if_name)
@@ -110,6 +114,10 @@ class PfResolver:
         return list(self._capable({link.name: link for link in links}, routed))
 
     def _capable(self, links: Mapping[str, LinkInfo], routed: Collection[int]) -> Iterator[_Candidate]:
+        """Yield the PFs that support SR-IOV and have a link, or are InfiniBand controllers with a kernel driver.
+
+        ``routed`` has the indexes of the links that count as having the node's default route.
+        """
         for file in sorted(self._sys.glob("bus/pci/devices/*/sriov_totalvfs")):
             try:
                 pf, function = Pf.at(self._sys, file.parent.name), pci.read(self._sys, file.parent.name)

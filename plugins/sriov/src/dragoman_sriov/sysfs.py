@@ -19,6 +19,7 @@ from dragoman_kit.netlink import Netlink
 _ETHERNET_CLASS = "0x0200"
 _INFINIBAND_CLASSES = ("0x0207", "0x0c06")
 _ARPHRD_INFINIBAND = 32
+"""The value of a link's ``type`` in sysfs for InfiniBand."""
 _REPRESENTOR = re.compile(r"(c\d+)?pf\d+([sv]f\d+)?|(vf)?\d+")
 """Matches the ``phys_port_name`` of a *representor*, such as ``pf0vf3``; early drivers used only the VF's number.
 
@@ -51,7 +52,8 @@ class Pf:
     def at(cls, sys: Path, address: str) -> Pf:
         """Return the PF at a PCI address, under its current name."""
         links = pci.link_attributes(sys, address, "phys_port_name", "ifindex", "iflink")
-        # Leave out links that are stacked on another, as the IPoIB interface of a partition is on the PF's own.
+        # Leave out links that are stacked on another, as the IPoIB interface of a partition is on the PF's own. For
+        # such a link, iflink is the index of the link below it, and not its own. `ports` has each link's port name.
         ports = {name: port for name, (port, index, lower) in links.items() if lower in (index, "") or len(links) == 1}
         names = [name for name, port in ports.items() if not _REPRESENTOR.fullmatch(port)]
         # Prefer links with a port name, because a representor has none while it is being registered.
@@ -86,7 +88,7 @@ class Pf:
 
     @cached_property
     def problem(self) -> str:
-        """Why its VFs cannot be handed out, or "". InfiniBand works without IPoIB."""
+        """Why its VFs cannot be handed out, or "". An InfiniBand PF may have no interface at all (no IPoIB)."""
         if self.name or (self.is_infiniband and not (self.path / "net").exists()):
             return ""
         return f"PF {self.address} does not have exactly one network interface on the host"
@@ -97,6 +99,7 @@ class Pf:
             return None
         if (text := read_optional(self.path / "net" / self.name / attribute)).isdecimal():
             return int(text)
+        # udev may have renamed the interface since this object was created. If so, read it under its new name.
         renamed = Pf.at(self.sys, self.address)
         return None if renamed.name == self.name else renamed.link_number(attribute)
 
@@ -121,6 +124,7 @@ class Pf:
         return Vf(index=index, function=function, link=link, unavailable=self._unavailable(function, link))
 
     def _unavailable(self, function: pci.PciDevice, link: str | None) -> str:
+        """Return why no claim can have a VF now, or "". ``link`` is the name of its interface on the host."""
         if link is not None:
             return ""
         if function.driver is None or pci_drivers.is_vfio(function.driver):
@@ -128,6 +132,7 @@ class Pf:
         if is_in_other_namespace(self.sys, function.address):
             return "its interface is in another network namespace"
         if self.is_infiniband and (pci.device_path(self.sys, function.address) / "infiniband").is_dir():
+            # The folder stays when its RDMA device moves to a pod, but is then empty on the host.
             here = any((pci.device_path(self.sys, function.address) / "infiniband").iterdir())
             return "" if here else "its RDMA device is in another network namespace"
         return f"its driver {function.driver} provides no network interface"

@@ -1,7 +1,8 @@
 """Compares claimed VFs with the kernel, and changes nothing.
 
 A VF is *lost* if it is gone, recreated or bound to another driver. It has *drifted* if only its settings differ. Its
-*instance* is a value that changes when the VF is recreated.
+*instance* is a value that changes when the VF is recreated. A *holding* (``held``) is what is known of a claimed VF:
+its ``plan`` has its state before the claim, and its ``state`` what was prepared.
 """
 
 from __future__ import annotations
@@ -46,6 +47,7 @@ class Inspection:
         """Return why the VF is no longer the one that was prepared, or "". Raises ``DeviceError``."""
         state, address, sys = held.state, held.plan.address, self._kernel.sys
         instance = self.instance(held)
+        # An unchanged instance proves that the VF still exists. Otherwise find out whether it is gone or new.
         if instance is None or instance != held.instance:
             if held.plan.find(self._pf(held)) is None:
                 return f"VF {address} no longer exists"
@@ -80,7 +82,7 @@ class Inspection:
     def drift(self, held: Holding, record: Record) -> tuple[str, ...]:
         """Return the settings that differ from the claim's."""
         if (current := self._listed(held).get(held.plan.index)) is None:
-            return ()
+            return ()  # The PF does not list the VF, as during a reset, so there is nothing to compare.
 
         wanted = parameters.vf_settings(held.allocation)
         wanted = replace(wanted, mac=wanted.mac or held.state.mac)
@@ -88,6 +90,7 @@ class Inspection:
         differences = []
         for field in fields(wanted):
             actual, value = getattr(current, field.name), getattr(wanted, field.name)
+            # None means that the driver does not report the setting, or that the claim leaves it open.
             if None in (actual, value) or actual == value:
                 continue
             if field.name == "mac" and self._is_workloads_mac(held, record, current):
@@ -99,6 +102,7 @@ class Inspection:
         """Return whether the workload has chosen the MAC. A trusted VF may do that, and most PFs then show it."""
         if not current.trust or not addressing.is_set(current.mac) or self._pf(held).is_mlx5:
             return False
+        # Under vfio, assume so while a process has the VF open. For a link, compare with its MAC in the pod.
         target = held.prepared and held.prepared.target
         if not isinstance(target, Link):
             return held.plan.access(self._kernel).is_open()
@@ -106,7 +110,10 @@ class Inspection:
         return bool(inside and inside[1].mac == current.mac)
 
     def _verify_rdma(self, held: Holding, record: Record) -> Verified | None:
-        """Verify the VF's RDMA devices, except those of a link in a pod, which the base class verifies."""
+        """Verify the VF's RDMA devices, or return None to let the result for the link stand.
+
+        Those of a link in a pod are left to the manager's base class.
+        """
         before, sys = held.state.rdma_devices, self._host.sys
         if not before or held.prepared is None:
             return None
@@ -130,6 +137,7 @@ class Inspection:
         return self._pfs[held.plan.pf]
 
     def _listed(self, held: Holding) -> Mapping[int, VfSettings]:
+        """Return the settings of all VFs of the holding's PF, by index. After a failure the PF is not asked again."""
         if (address := held.plan.pf) not in self._settings:
             self._settings[address] = {}
             with step(f"read the VF settings of PF {address}"):

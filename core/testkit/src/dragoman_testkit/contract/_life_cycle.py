@@ -2,6 +2,9 @@
 
 A device's *target* is what an attach acts on: a link that is moved (``Link``), an interface that the pod already has
 (``InPlace``), or nothing. *Drift* is a setting of a device that has changed behind the manager's back.
+
+A *record* is what the ledger stores about a device, and ``bench`` calls the manager's hooks as the agent does. A
+plugin's author overrides the ``simulate_*`` and ``observe_device`` methods, and a test that lacks one is skipped.
 """
 
 from __future__ import annotations
@@ -127,7 +130,7 @@ class LifeCycle(ContractBase):
         assert self.host_state() == before
 
         record, other = _run_pod(self, bench, bench.prepare(allocation))
-        assert replace(other, mac=first.mac) == first, "the next claim's pod"
+        assert replace(other, mac=first.mac) == first, "the next claim's pod"  # Each claim may get another MAC.
         bench.free(record)
         assert self.host_state() == before
 
@@ -137,8 +140,11 @@ class _PodView:
     """How a pod found its device, and whether it could change the MAC. A manager may choose a MAC for each claim."""
 
     link: tuple[object, ...]
+    """The link's values in ``host_links`` that follow its index, kind and MAC. Empty for a device without a link."""
     mac: object
+    """None if the device has no link, or if the link is created anew in each pod."""
     settings: object
+    """What the suite's ``observe_device`` has reported."""
     changed_mac: bool
 
 
@@ -207,6 +213,7 @@ def _end_pod(bench: Bench, record: Record, pod: Pod) -> Record:
 
 
 def _repair(bench: Bench, record: Record) -> Record:
+    """Recover the device, which must succeed, and return its record afterwards."""
     (answer,) = bench.recover(record)
     assert answer.outcome is not Recovery.LOST, f"recover_devices did not repair the device: {answer.message}"
     with recovered(bench, record, answer) as repaired:
@@ -219,6 +226,7 @@ def _verifies(bench: Bench) -> bool:
 
 
 def _verify(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> Verified:
+    """Return the result of ``verify_devices``, and assert that the hook has changed nothing."""
     if not _verifies(bench):
         return Verified()
     before = _state(suite, pod)
@@ -228,6 +236,7 @@ def _verify(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> Veri
 
 
 def _assert_clean(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> None:
+    """Assert that verification finds nothing. The manager may return the record's own ``attached`` with that."""
     assert _verify(suite, bench, record, pod) in (Verified(), Verified(attached=record.attached))
 
 

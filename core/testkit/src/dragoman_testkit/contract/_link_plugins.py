@@ -1,6 +1,11 @@
 """The contract suite for link plugins: pytest tests that a plugin's author inherits to check the plugin.
 
 Most tests record the state of the host and the pod, run some hooks, and compare the state again.
+
+A plugin's *steps* are its hooks ``before_attach`` and ``after_attach``, which the agent runs around the manager's move
+of a link into its pod. A *repair* runs them again on a link that is in its pod. The *plan* is the result of
+``plan_link``. A *sweep* removes what links that no longer exist have left on the host. ``LinkBench`` plays the agent:
+it calls the hooks and moves the links. Its ``verify`` returns a text for each link, which is "" if nothing differs.
 """
 
 from __future__ import annotations
@@ -43,6 +48,8 @@ _OTHER_HOOKS = {
 }
 _COMMON_HOOKS = {"start", "stop", "apply_settings", "register_commands"}
 _MAX_PLAN_BYTES = 1024
+# Constants of rtnetlink(7): the request that lists queueing disciplines, the table number that stands for all routing
+# tables, and the protocol of the routes that the kernel adds by itself.
 _RTM_GETQDISC = 38
 _ALL_TABLES, _PROTO_KERNEL = 0, 2
 
@@ -186,13 +193,14 @@ class LinkPluginContract:
     def test_a_detach_restores_link_host_and_pod(
         self, bench: LinkBench, link: Attachment, state: _State, last: str
     ) -> None:
+        # `last` is the last hook of the attach that runs before the detach.
         before = state(link)
         link = bench.attach(link) if last == "after_attach" else bench.plan(link)
         if last in ("before_attach", "attach_device"):
             bench.step("before_attach", link)
         if last == "attach_device":
             move_in(link)  # the result is dropped, as if the agent had crashed before storing it
-        for _ in range(2):
+        for _ in range(2):  # A detach must be repeatable.
             bench.detach(link)
             assert state(link) == before
 
@@ -222,7 +230,7 @@ class LinkPluginContract:
         _destroy(link)
         bench.verify(link)
         bench.detach(link)
-        self.create_link(1)
+        self.create_link(1)  # The state before the attach included the link on the host.
         assert state(link) == before
 
     def test_a_detach_works_after_the_pod_has_renamed_the_link(
@@ -304,6 +312,7 @@ class LinkPluginContract:
 
     def test_a_crash_in_a_step_is_undone(self, restart: _Restart, link: Attachment, state: _State) -> None:
         before = state(link)
+        # Crash after 0, 1, 2 and more changes, until the steps finish before the crash.
         for changes in itertools.count():
             bench = restart()
             stored = [bench.plan(link)]
@@ -330,7 +339,7 @@ _Restart = Callable[[], LinkBench]
 
 
 def _run_steps(bench: LinkBench, stored: list[Attachment]) -> None:
-    """Attach the last link of the list, and append what the ledger would store."""
+    """Attach the list's last link, and append what the ledger would store, so that the caller has it after a crash."""
     bench.step("before_attach", stored[-1])
     stored.append(move_in(stored[-1]))
     bench.step("after_attach", stored[-1])
@@ -358,6 +367,7 @@ def _namespace_state() -> dict[str, object]:
     return {
         **without_index(host_links()),
         "all routes": sorted(repr([route.get(key) for key in keys]) for route in routes),
+        # A link's default queueing discipline, which the kernel adds by itself, has the handle 0.
         "queueing disciplines": sorted(
             (names[qdisc["index"]], qdisc.get("kind")) for qdisc in qdiscs if qdisc["handle"]
         ),

@@ -62,7 +62,7 @@ class AgentProcess:
         self.python = sys.executable
         """The interpreter that runs the agent."""
         self.environ: dict[str, str] = {}
-        """Variables that the agent gets in addition to those of this process."""
+        """Variables that the agent gets in addition to those of this process, whose ``DRAGOMAN_*`` it does not get."""
         self._settings = settings
         self._control = control
         self._process: asyncio.subprocess.Process | None = None
@@ -80,7 +80,8 @@ class AgentProcess:
         await self.launch()
         status = await self.ready(limit)
 
-        # A node without slices publishes only after the registration that makes it ready.
+        # The agent is ready once it has registered with the kubelet. On a node without ResourceSlices it publishes only
+        # after that, so wait a little longer.
         with contextlib.suppress(TimeoutError, DragomanError):
             async with asyncio.timeout(_PUBLISH_SECONDS):
                 while _is_about_to_publish(status):

@@ -20,11 +20,13 @@ import yaml
 from dragoman_testkit.sandbox.cdi_schema import SPEC, InvalidSpec, check, least_version, read_version
 
 LATEST = "1.1.0"
+"""The newest version of the CDI specification that this reader knows."""
 NODE_NOT_GIVEN = "DeviceNodeNotGiven"
 """The reason of a pod's event about a device node that the sandbox cannot provide."""
 _KIND = re.compile(r"[A-Za-z]([A-Za-z0-9_.-]*[A-Za-z0-9])?/[A-Za-z]([A-Za-z0-9_.-]*[A-Za-z0-9])?")
 """The grammar of a spec's ``kind``, ``vendor/class``."""
 _DEVICE = re.compile(r"[A-Za-z0-9]([A-Za-z0-9_.:-]*[A-Za-z0-9])?")
+"""The grammar of a device's name."""
 
 
 class Unresolvable(Exception):
@@ -65,7 +67,9 @@ class Edits:
 
     env: dict[str, str] = field(default_factory=dict)
     mounts: dict[str, CdiMount] = field(default_factory=dict)
+    """By the path in the container."""
     device_nodes: dict[str, str] = field(default_factory=dict)
+    """Each node's path on the host, by its path in the container."""
     device_numbers: dict[str, DeviceNumbers] = field(default_factory=dict)
     """By path, for the nodes that a runtime creates without looking at the host's."""
 
@@ -93,6 +97,7 @@ class _Spec:
     """A parsed spec file."""
 
     priority: int
+    """The position of the file's folder among the CDI folders. The highest wins."""
     edits: Mapping[str, Any]
     """The edits that apply once if any of the devices is used."""
     devices: Mapping[str, Mapping[str, Any]]
@@ -156,6 +161,7 @@ class CdiRegistry:
         return edits
 
     def _load(self) -> dict[str, _Spec]:
+        """Read the files, and return each device's spec. A device that one folder defines twice is left out."""
         spec_by_device: dict[str, _Spec] = {}
         duplicates: set[str] = set()
         for spec in self._specs():

@@ -97,6 +97,7 @@ class SandboxNode:
         )
         self._settings = dict(settings or {})
         self._pod_task: asyncio.Task[None] | None = None
+        """Runs the pods. It ends by itself only with an error of the sandbox, which ``until`` and ``run`` raise."""
 
     async def __aenter__(self) -> Self:
         try:
@@ -223,7 +224,7 @@ class SandboxNode:
             return None
 
     async def _wipe(self, driver: str | None) -> None:
-        """Delete this node's ResourceSlices, of one driver or of all."""
+        """Delete this node's ResourceSlices, of one driver or of all, as a kubelet does for drivers that are gone."""
         selector = f"spec.nodeName={self.name}" + (f",spec.driver={driver}" if driver else "")
         for slice_ in self.api.list("resourceslices", field_selector=selector):
             self.api.delete("resourceslices", slice_["metadata"]["name"])

@@ -27,6 +27,7 @@ from dragoman_testkit.sysfs import add_symlink, write_files
 
 _TOTAL_VFS = 64
 _RTMGRP_LINK = 1
+"""The netlink multicast group of link events."""
 
 
 class SimulatedCard:
@@ -47,6 +48,7 @@ class SimulatedCard:
         self._lock = threading.RLock()
         self._stack = contextlib.ExitStack()
         self._events = self._stack.enter_context(Netlink(_RTMGRP_LINK))
+        # A new network namespace, the "wire", holds the other end of each veth.
         handle = netns.fresh()
         self._stack.callback(os.close, handle)
         self._machine = Machine(
@@ -82,7 +84,7 @@ class SimulatedCard:
             return self._root
 
     def write(self, path: Path, text: str, /) -> None:
-        """Write to a sysfs file, with the effect that it has in the kernel."""
+        """Write to a sysfs file, with the effect that it has in the kernel. A test may simulate a crash before it."""
         crashes.crash_point()
         with self._operation():
             text = text.strip()
@@ -97,6 +99,7 @@ class SimulatedCard:
             elif path.name == "traffic_class" and self.profile.traffic_classes:
                 _set_traffic_class(path, text)
             else:
+                # sysfs shows an empty driver_override as "(null)".
                 path.write_text(f"{text or '(null)'}\n")
 
     def list_vfs(self, pf: int) -> Mapping[int, VfSettings]:
@@ -235,6 +238,7 @@ class SimulatedCard:
         raise refuse(errno.ENODEV)
 
     def _require_pf(self, index: int) -> None:
+        """Raise ``ENODEV`` unless ``index`` is the interface index of the PF's link."""
         if self._pf.link is None or self._pf.link.index != index:
             raise refuse(errno.ENODEV)
 
@@ -269,7 +273,9 @@ class SimulatedCard:
             self._vfs.pop().remove()
             (self._pf.path / f"virtfn{len(self._vfs)}").unlink()
         for index in range(len(self._vfs), count):
-            number = 0x80 + 2 * index  # as an Intel 82576 places them
+            # VFs are placed as on an Intel 82576. In a PCI address, the low 3 bits of this number are the function,
+            # and the other bits are the device.
+            number = 0x80 + 2 * index
             vf = Function(self._machine, f"0000:01:{number >> 3:02x}.{number & 7}", self._pf)
             self._vfs.append(vf)
             add_symlink(self._pf.path / f"virtfn{index}", vf.path)

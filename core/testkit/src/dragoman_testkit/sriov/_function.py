@@ -32,6 +32,7 @@ class Machine:
     wire: Netlink
     """The namespace at the far end of the links. Each link is a veth whose peer is there."""
     wire_handle: int
+    """A file descriptor of that namespace."""
     numbers: Iterator[int]
     """Never repeats, so each IOMMU group, RDMA device and random MAC is new."""
 
@@ -52,17 +53,23 @@ class Function:
         self.counters = VfCounters()
         self.driver: str | None = None
         self.link: LinkInfo | None = None
+        """Its link while that is on the host."""
         self.rdma_name: str | None = None
         self._machine, self._root, self._profile = machine, machine.root, machine.profile
         self.peer = address.replace(":", "")
+        """The name of the veth's other end, in the namespace ``wire``."""
         self._mac, self._mac_origin = "", _PERMANENT
+        """The MAC of its link, and the link's ``addr_assign_type``."""
         self._group = self._root / f"kernel/iommu_groups/{next(machine.numbers)}"
+        """The folder of its IOMMU group."""
+        # `_verbs` is a placeholder until `_create_rdma_device` sets it to the folder of the uverbs device.
         self._verbs, self._configfs = self._root, self._root / "kernel/config/rdma_cm"
         self._probing: list[tuple[float, Callable[[], None]]] = []
         """The remaining steps of the driver's probe, each with the time at which it is due."""
 
         device = self._profile.vf_device if pf else self._profile.pf_device
         write_files(self.path, vendor=self._profile.vendor, device=device, numa_node=-1, driver_override="(null)")
+        # The PCI classes are those of an InfiniBand controller and of an Ethernet controller.
         write_files(self.path, enable=0, **{"class": "0x020700" if self._profile.infiniband else "0x020000"})
         add_symlink(self._root / "bus/pci/devices" / address, self.path)
         add_symlink(self._group / "devices" / address, self.path)
@@ -150,6 +157,7 @@ class Function:
         """Ask the PF for a MAC, as the VF's driver does, and return whether it agrees."""
         if not self._profile.shows_own_mac:
             return True
+        # Without an admin MAC, the VF may choose. A trusted VF may even replace the admin MAC.
         if self.settings.mac == NO_MAC:
             self.own_mac = mac
         elif self.settings.trust:
@@ -219,6 +227,7 @@ class Function:
     def _create_rdma_device(self) -> None:
         """Create the RDMA device's files. The driver reads the GUIDs now; on Ethernet, mlx5 uses the admin MAC."""
         number, mac = next(self._machine.numbers), self.settings.mac
+        # A GUID is derived from a MAC as an EUI-64 is: with ff:fe between the two halves.
         derived = NO_GUID if mac is None or mac == NO_MAC else f"{mac[:8]}:ff:fe:{mac[9:]}"
         folder = self.path / f"infiniband/mlx5_{number}"
         write_files(folder, node_guid=_grouped(self.settings.node_guid or derived))
@@ -241,4 +250,5 @@ def refuse(code: int) -> OSError:
 
 
 def _grouped(guid: str) -> str:
+    """Return a GUID as sysfs shows it, in groups of four hex digits."""
     return bytes.fromhex(guid.replace(":", "")).hex(":", 2)

@@ -31,20 +31,30 @@ class Profile:
     pf_driver: str
     vf_driver: str
     defaults: VfSettings = _ETHERNET
-    """The settings of a new VF. It refuses those that are None."""
+    """The settings of a new VF. None marks a setting that the PF's driver does not support and refuses to change."""
     refusal: Callable[[VfSettings], int] = lambda _: 0
-    """The errno with which it refuses a change, or 0."""
+    """Returns the errno with which the PF's driver refuses a change, or 0 if the driver accepts the change."""
     shows_own_mac: bool = True
-    """The PF shows the MAC that a VF chose, and an admin MAC forbids an untrusted VF to choose."""
+    """Whether the PF knows of the MAC that a VF chooses.
+
+    Such a PF shows that MAC. It also refuses an untrusted VF's choice if an administrator has set a MAC on the PF.
+    """
     keeps_own_mac: bool = False
     """The MAC that a VF chose survives its reset."""
     reset_requests: int = 0
-    """For this many requests after a change, a VF is missing from the PF's list and refuses changes."""
+    """How long a VF's reset after a change lasts, counted in requests to the PF.
+
+    Meanwhile the VF is missing from the PF's list, and changes to it are refused.
+    """
     needs_pf_up: bool = False
-    """While the PF is down, it accepts a VF count and creates none."""
+    """While the PF is down, its driver accepts a VF count but creates no VFs."""
     rdma: bool = False
     traffic_classes: bool = False
-    """An RDMA device has ``tc/1/traffic_class`` of NVIDIA's own driver, and a folder in rdma_cm's configfs."""
+    """Whether an RDMA device has the files that set the QoS class of its packets.
+
+    These are ``tc/1/traffic_class`` in sysfs, as with NVIDIA's own driver, and a folder in the configfs of the RDMA
+    connection manager, rdma_cm.
+    """
     links: bool = True
     """Whether the driver creates a link for each function."""
 

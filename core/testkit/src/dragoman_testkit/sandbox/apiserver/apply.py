@@ -42,6 +42,7 @@ def apply_devices(current: JsonObject, patch: JsonObject, manager: str, *, needs
     status = dict(current.get("status") or {})
     applied = {device_key(entry): entry for entry in entries}
     owned_alone = _owned(current, manager) - _owned_by_others(current, manager)
+    # Existing entries keep their places, and an applied one replaces the old. What remains in `applied` is new.
     kept = [
         applied.pop(device_key(entry), entry)
         for entry in status.get("devices") or ()
@@ -84,6 +85,7 @@ def _owned_by_others(obj: JsonObject, manager: str) -> set[DeviceKey]:
 
 
 def _owners(obj: JsonObject) -> dict[str, set[DeviceKey]]:
+    """Return the keys that each field manager has applied. ``managedFields`` has each as "k:" and a JSON object."""
     return {
         record["manager"]: {device_key(json.loads(name.removeprefix("k:"))) for name in _applied(record)}
         for record in obj["metadata"].get("managedFields") or ()

@@ -1,4 +1,9 @@
-"""The fake API server's HTTP layer, which translates requests into calls of the registry and results into responses."""
+"""The fake API server's HTTP layer, which translates requests into calls of the registry and results into responses.
+
+The *catalogue* knows the served resources, and resolves a URL path to a *target*: a resource, an API version, perhaps
+a namespace, a name and a subresource. The *registry* applies Kubernetes' rules to the objects in the *store*, which
+keeps each in one API version. *Faults* are the failures and quirks that a test has switched on.
+"""
 
 from __future__ import annotations
 
@@ -55,6 +60,7 @@ class Frontend:
     authorizations: deque[str] = field(default_factory=_recent)
     """The Authorization headers of recent requests."""
     answered_bytes: int = 0
+    """The total size of the response bodies so far, without watches."""
 
     async def handle(self, request: web.BaseRequest) -> web.StreamResponse:
         """Answer one request."""
@@ -67,6 +73,7 @@ class Frontend:
         self.store.wake()  # ApiServer.until also checks its condition after each request
 
         try:
+            # A fault can delay or fail the request. It can also let the request take effect but lose its response.
             lose_response = await self.faults.meet(verb, request.path, authorization or "")
             answer = await self._answer(request, target, verb)
         except StatusError as error:
@@ -87,6 +94,7 @@ class Frontend:
         return await self._object_verb(request, target, verb)
 
     def _discovery(self, path: str) -> web.Response:
+        """Answer a path that names no resource: with a discovery document, a health check's "ok", or 404."""
         document = self.catalogue.document(path, self.version())
         if document is not None:
             return _json(document)
@@ -124,6 +132,7 @@ class Frontend:
         status = target.subresource == "status"
 
         _check_name(body, name)
+        # Two faults, each of which imitates a refusal of a real server. Their attributes in `Faults` describe them.
         if status and resource == CLAIMS and self.faults.loose_parameters and request.content_type != protobuf.TYPE:
             self.registry.refuse_allocation(resource, namespace, name)
         if verb == "apply":
@@ -135,6 +144,8 @@ class Frontend:
         if verb == "update":
             obj = to_stored(resource, target.version, body)
             return self.registry.update(resource, obj, namespace, status=status)
+        # Only a claim's status has a real server-side apply, with field managers. Any other apply creates the object
+        # if it is missing, and is otherwise treated as a merge patch.
         if verb == "apply" and status and resource == CLAIMS:
             manager = request.query["fieldManager"]
             strict = self.faults.needs_share_id
@@ -145,11 +156,12 @@ class Frontend:
         return self.registry.merge(resource, namespace, name, body, status=status)
 
     def _list(self, request: web.BaseRequest, target: Target) -> JsonObject:
-        wanted = int(request.query.get("resourceVersion") or 0)
-        if wanted > self.store.version:
-            message = f"Timeout: Too large resource version: {wanted}, current: {self.store.version}"
+        """Return one page of the objects that match the request's selectors."""
+        requested = int(request.query.get("resourceVersion") or 0)
+        if requested > self.store.version:
+            message = f"Timeout: Too large resource version: {requested}, current: {self.store.version}"
             raise StatusError(504, "Timeout", message, retry_after=1)
-        exact = wanted if request.query.get("resourceVersionMatch") == "Exact" else None
+        exact = requested if request.query.get("resourceVersionMatch") == "Exact" else None
         objects = list(filter(self._matcher(request, target), self.store.all(target.resource, exact)))
 
         # The continue token is just an offset into the current list. A real server returns all pages as of one version.
@@ -208,6 +220,7 @@ class Frontend:
         return matches
 
     def _shown(self, target: Target, obj: JsonObject, status: int = 200) -> web.Response:
+        """Return a response with a stored object, converted to the API version that the request asked for."""
         return _json(to_version(target.resource, target.version, obj), status)
 
 

@@ -1,6 +1,9 @@
 """Implements the fake API server's verbs on top of its store.
 
 This is where Kubernetes' rules apply: server-set metadata, generations, preconditions, subresources and validation.
+Where ``resource.status`` is true, the status is a subresource: a write changes either the status or the rest, never
+both. Where ``resource.graceful`` is true, as for pods, a deletion can have a grace period. ``drop_gated`` returns an
+object without the fields whose feature gate is off.
 """
 
 from __future__ import annotations
@@ -19,6 +22,7 @@ from dragoman_testkit.sandbox.apiserver.resources import CLAIMS, SLICES, Resourc
 from dragoman_testkit.sandbox.apiserver.store import Store, key_of
 
 _SERVER_METADATA = ("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation")
+"""The keys of ``metadata`` that only the server sets."""
 _ALLOCATION_CHANGED = Cause("status.allocation", "FieldValueInvalid", "field cannot be modified once set")
 _GENERATED = 58
 """``generateName`` is cut to this length before five random characters are added."""
@@ -67,7 +71,7 @@ class Registry:
     def apply_status(
         self, resource: Resource, namespace: str, name: str, patch: JsonObject, manager: str, **strict: bool
     ) -> JsonObject:
-        """Apply ``status.devices`` of a claim for a field manager."""
+        """Apply ``status.devices`` of a claim for a field manager. ``strict`` has options of ``apply_devices``."""
         old = self.get(resource, namespace, name)
         self._check_patched(resource, old, patch.get("metadata") or {})
         return self._replace(resource, old, apply.apply_devices(old, patch, manager, **strict))
@@ -83,7 +87,8 @@ class Registry:
         self._check_patched(resource, old, patch.get("metadata") or {})
         patched = apply.merge_patch(old, patch)
         new = self._merged(old, patched, resource, status=status)
-        if status and resource.plural == "pods" and "annotations" in patched["metadata"]:  # as Multus writes them
+        # A patch of a pod's status may also change the pod's annotations. That is how Multus writes them.
+        if status and resource.plural == "pods" and "annotations" in patched["metadata"]:
             new["metadata"] = {**new["metadata"], "annotations": patched["metadata"]["annotations"]}
         return self._replace(resource, old, new)
 
@@ -104,7 +109,7 @@ class Registry:
 
         if "deletionTimestamp" in old["metadata"]:
             return old
-        grace = 30 if grace_seconds is None else grace_seconds
+        grace = 30 if grace_seconds is None else grace_seconds  # Kubernetes' default for pods
         marks = {"deletionTimestamp": self.timestamp(), "deletionGracePeriodSeconds": grace if waits else 0}
         return self._store.put(resource, {**old, "metadata": {**old["metadata"], **marks}})
 
@@ -146,6 +151,7 @@ class Registry:
         new = drop_gated(new, old, self._off())
         _forget_deallocated(resource, new, old)
         self._stamp_taints(resource, new)
+        # With the old resource version, an unchanged object compares equal. The store assigns the new version.
         new["metadata"]["resourceVersion"] = old["metadata"]["resourceVersion"]
         if new.get("spec") != old.get("spec"):
             new["metadata"]["generation"] = old["metadata"].get("generation", 0) + 1
@@ -158,6 +164,7 @@ class Registry:
         return self._store.put(resource, new)
 
     def _stamp_taints(self, resource: Resource, new: JsonObject) -> None:
+        """Add ``timeAdded``, in place, to each device taint of a ResourceSlice that lacks it."""
         if resource is not SLICES:
             return
         for device in (new.get("spec") or {}).get("devices") or ():

@@ -104,7 +104,7 @@ class Catalogue:
     versions: dict[str, tuple[str, ...]] = field(default_factory=dict)
 
     def of_kind(self, obj: Mapping[str, object]) -> Resource:
-        """Find the kind of an object by ``apiVersion`` and ``kind``. Raises ``LookupError``."""
+        """Find the kind of an object by ``apiVersion`` and ``kind``. Raises ``StopIteration`` if there is none."""
         group = str(obj.get("apiVersion", "")).rpartition("/")[0]
         return next(
             resource for resource in self.resources if (resource.group, resource.kind) == (group, obj.get("kind"))
@@ -152,7 +152,9 @@ class Catalogue:
         return self._resolve(group, version, rest)
 
     def _resolve(self, group: str, version: str, rest: list[str]) -> Target | None:
+        """Parse the ``rest`` of a path after its version: ``[namespaces/NAMESPACE/]PLURAL[/NAME[/SUBRESOURCE]]``."""
         namespace = None
+        # `namespaces/NAME` and `namespaces/NAME/status` name a Namespace itself, and not something in it.
         if len(rest) > 2 and rest[0] == "namespaces" and rest[2] != "status":
             namespace, rest = rest[1], rest[2:]
 
@@ -171,7 +173,7 @@ class Catalogue:
         return (root == "apis" and group in self.groups()) or (root, group) == ("api", "v1")
 
     def document(self, path: str, version: tuple[int, int]) -> JsonObject | None:
-        """Return the answer to a discovery path, or None where there is none."""
+        """Return the answer to a discovery path, or None where there is none. ``version`` is that of Kubernetes."""
         parts = path.strip("/").split("/")
         if parts == ["version"]:
             major, minor = version
@@ -183,6 +185,7 @@ class Catalogue:
         return self._group_document(parts[1:]) if parts[0] == "apis" else None
 
     def _group_document(self, parts: list[str]) -> JsonObject | None:
+        """Return the document for the ``parts`` of a path after ``/apis``: none, a group, or a group and a version."""
         if not parts:
             return {
                 "kind": "APIGroupList",

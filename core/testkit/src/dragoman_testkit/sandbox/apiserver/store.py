@@ -54,6 +54,7 @@ class Store:
         return [obj for _, obj in sorted(self._objects.get(resource.full_name, {}).items())]
 
     def _all_at(self, resource: Resource, version: int) -> Iterable[JsonObject]:
+        """Return the objects as of an earlier version, by undoing the later changes."""
         objects: dict[Key, JsonObject | None] = dict(self._objects.get(resource.full_name, {}))
         for change in reversed(self.since(version)):
             if change.resource == resource:

@@ -1,6 +1,10 @@
 """The fake API server's watches, which stream the store's change log as events.
 
-A watch also sends bookmarks, ends with 410 if its position was compacted, and obeys the injected ``Faults``.
+A *bookmark* is an event without a change, which tells the client the current resource version. A watch's *position* is
+the version up to which it has sent all changes. It ends with the error 410 if the log no longer goes back that far.
+
+A watch also obeys the ``Faults`` that a test injects: it ends when watches are *cut*, is silent while they are
+*frozen*, and fails with 410 after ``expire_after`` events.
 """
 
 from __future__ import annotations
@@ -43,7 +47,7 @@ async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[Js
         for event in _present(store, watch):
             yield event
 
-    while faults.cuts == cuts:
+    while faults.cuts == cuts:  # Each cut increases that counter.
         if faults.expire_after is not None and sent >= faults.expire_after:
             faults.expire_after = None
             yield _error(expired(position, store.version))

@@ -40,6 +40,7 @@ class Requests:
         skipped = [obj for obj in objects if call.params.get("skip_unknown") and _is_unrelated(obj)]
         objects = [obj for obj in objects if obj not in skipped]
 
+        # Check all objects first, so that a refusal here leaves nothing half applied.
         for obj in objects:
             if errors := _admission.errors(obj) or self._pod_errors(obj):
                 raise RequestFailed(f"{_admission.describe(obj)} is refused: {'; '.join(errors)}")
@@ -51,6 +52,7 @@ class Requests:
     async def _delete(self, call: Call) -> str:
         kind, name = by_name(call.params["kind"]), call.params["name"]
         plural, namespace = kind.plural, call.params["namespace"] if kind.namespaced else ""
+        # One plural may name kinds of several API groups. Take the first that has an object of this name.
         full_name = next((candidate for candidate in full_names(plural) if self._objects(candidate, name)), plural)
         try:
             uid = self._node.api.get(full_name, name, namespace)["metadata"]["uid"]
@@ -76,6 +78,7 @@ class Requests:
         return {"kind": plural, "objects": objects, "events": self._objects("events", None) if plural == "pods" else []}
 
     async def _container(self, call: Call) -> JsonObject:
+        """Return the process ID and the environment of a running container."""
         pod, container, namespace = call.params["pod"], call.params["container"], call.params["namespace"]
         try:
             running = self._node.pods.container(pod, container, namespace)
@@ -84,9 +87,11 @@ class Requests:
         return {"pid": running.pid, "env": running.env}
 
     async def _host(self, call: Call) -> JsonObject:
+        """Return the ID of the sandbox's own process, whose namespaces are those of the node."""
         return {"pid": os.getpid()}
 
     async def _agent(self, call: Call) -> str:
+        """Show the agent's log, or start, kill or terminate the agent."""
         agent, action = self._node.agent, call.params["what"]
         if action == "log":
             return "\n".join(agent.log_tail(40))

@@ -1,4 +1,9 @@
-"""The fake kubelet's DRA manager, which calls the drivers to prepare and unprepare claims as pods start and end."""
+"""The fake kubelet's DRA manager, which calls the drivers to prepare and unprepare claims as pods start and end.
+
+Several pods can use one claim. The *cache*, which is saved to a file, has an *entry* for each claim in use, with its
+pods and with the devices of each driver. A claim is prepared for its first pod, and unprepared after its last. Each
+driver gets one call for all of a pod's claims. An *instance* is one registered process of a driver.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +37,7 @@ class Claims:
     async def prepare(self, pod: PodSpec) -> None:
         """Check all of the pod's claims, and then prepare those that need it. Raises ``PrepareFailed``."""
         checked = [(ref, await self._check(pod, ref)) for _, ref in pod.claims]
+        # Save the entries before any driver is called, so that a claim which is only partly prepared is unprepared too.
         entries = [self.cache.add(ref, dict.fromkeys(drivers), pod.uid) for ref, drivers in checked]
         self.cache.save()
 
@@ -62,7 +68,7 @@ class Claims:
         self.cache.save()
 
     async def _check(self, pod: PodSpec, ref: ClaimRef) -> list[str]:
-        """Return the drivers of the claim, if the pod may use it now."""
+        """Return the drivers of the claim. Raises ``PrepareFailed`` unless the pod may use the claim now."""
         claim = await self._read(ref.namespace, ref.name)
         if claim is None:
             raise PrepareFailed(f"{ref}: not found")
@@ -70,6 +76,7 @@ class Claims:
             raise PrepareFailed(f"{ref}: it has another UID, {claim['metadata']['uid']}")
 
         status = claim.get("status") or {}
+        # The claim must be reserved for the pod, or for the pod's group.
         if {pod.uid, pod.group_uid}.isdisjoint(consumer["uid"] for consumer in status.get("reservedFor") or ()):
             raise PrepareFailed(
                 f"pod {pod.name} ({pod.uid}) is not allowed to use ResourceClaim {ref.name} ({ref.uid})"
@@ -79,7 +86,7 @@ class Claims:
 
         drivers = _drivers_of(status["allocation"])
         for driver in drivers:
-            self._instance(driver, PrepareFailed)
+            self._instance(driver, PrepareFailed)  # Raises if the driver is not registered.
 
         cached = self.cache.get(ref)
         if cached and cached.ref.uid != ref.uid:
@@ -103,7 +110,7 @@ class Claims:
     ) -> Mapping[str, Any]:
         """Call a driver, and return its results by claim UID. Raises ``failure`` for any error."""
         instance = self._instance(driver, failure)
-        messages = instance.messages
+        messages = instance.messages  # the protobuf classes of the API version that the driver speaks
         claims = [
             messages.Claim(uid=entry.ref.uid, namespace=entry.ref.namespace, name=entry.ref.name) for entry in entries
         ]
@@ -115,7 +122,8 @@ class Claims:
         except grpc.aio.AioRpcError as error:
             raise failure(f"{driver}: {method}: {error.code().name}: {error.details()}") from error
         except asyncio.CancelledError as error:
-            # A connection that is closed because its driver was deregistered also shows as this.
+            # A call also ends like this if its connection is closed because the driver was deregistered. Pass the error
+            # on only if this task itself is being cancelled.
             if (task := asyncio.current_task()) is None or task.cancelling():
                 raise
             raise failure(f"{driver}: {method}: CANCELLED: the driver was deregistered") from error
@@ -147,6 +155,7 @@ def _drivers_of(allocation: Mapping[str, Any]) -> list[str]:
 
 
 def _device(message: Any) -> PreparedDevice:
+    # Not every version of the kubelet's API has the field share_id.
     has_share = "share_id" in message.DESCRIPTOR.fields_by_name and message.HasField("share_id")
     return PreparedDevice(
         requests=tuple(message.request_names),

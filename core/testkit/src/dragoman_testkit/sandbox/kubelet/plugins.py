@@ -31,9 +31,11 @@ class Backoff:
     """Exponential backoff for one path. Only a success resets it; a new socket at the path does not."""
 
     first: float
+    """The pause after the first failure, in seconds."""
     longest: float
     pause: float = 0.0
     due: float = 0.0
+    """The monotonic time from which the next attempt may be made."""
 
     def failed(self, now: float) -> None:
         """Note a failure at ``now``."""
@@ -47,9 +49,12 @@ class Known:
 
     backoff: Backoff
     stamp: Stamp | None = None
+    """The stamp of the socket that was registered."""
     instance: Instance | None = None
+    """The driver's registered endpoint. None while the path is not registered."""
     error: str = ""
     task: asyncio.Task[None] | None = field(default=None)
+    """The latest registration or deregistration. Only one runs at a time."""
 
 
 class Plugins:
@@ -92,6 +97,7 @@ class Plugins:
                 yield path, (status.st_ino, status.st_ctime_ns)
 
     def _reconcile(self, sockets: dict[Path, Stamp]) -> None:
+        """Deregister the sockets that are gone or replaced, and register the new ones whose backoff is over."""
         for path in {*self._known, *sockets}:
             known = self._known.setdefault(
                 path, Known(Backoff(self._timings.first_backoff, self._timings.longest_backoff))

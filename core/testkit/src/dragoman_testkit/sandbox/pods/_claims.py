@@ -45,9 +45,11 @@ class PodClaims:
                 self.api.delete("resourceclaims", claim["metadata"]["name"], namespace)
 
     def _claim(self, pod: JsonObject, entry: JsonObject) -> JsonObject:
+        """Return the claim for one entry of the pod's ``resourceClaims``, and create it if necessary."""
         metadata, template = pod["metadata"], entry.get("resourceClaimTemplateName", "")
         namespace = metadata["namespace"]
         try:
+            # The name is None only if the entry names a template from which no claim has been created yet.
             name = self._created(metadata).get(entry["name"]) if template else entry.get("resourceClaimName", "")
             if name is None:
                 return self._from_template(

@@ -32,6 +32,7 @@ from dragoman_testkit.sandbox.scheduler import Scheduler
 
 BeforeSandbox = Callable[[JsonObject], Awaitable[None]]
 _HEALTH_SECONDS = 1.0
+"""How often the health of a running container's devices is read."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -73,13 +74,16 @@ class PodWorker:
         self._claims = PodClaims(components.api)
         self._scheduler = Scheduler(components.api, components.node_name)
         self._spec: PodSpec | None = None
+        """The pod as the kubelet knows it. It is set once preparing begins, and then the claims need unpreparing."""
         self._creating: asyncio.Task[FakeSandbox] | None = None
+        """The latest attempt to create the pod sandbox. It outlives a deletion of the pod, so ``_down`` awaits it."""
 
     async def run(self) -> None:
         """Run the pod. Cancelling this leaves everything as it is."""
         running = asyncio.create_task(self._up())
         deleted = asyncio.create_task(self._deleted())
         try:
+            # Run until the containers have exited or the pod is deleted. If it was deleted first, there is no phase.
             await asyncio.wait({running, deleted}, return_when=asyncio.FIRST_COMPLETED)
             phase = running.result() if running.done() else ""
             running.cancel()
@@ -87,6 +91,7 @@ class PodWorker:
 
             await self._down()
             if phase:
+                # A finished pod keeps its object, which shows the phase, until someone deletes it.
                 self._status.phase(self.pod, phase)
                 await deleted
             self._status.gone(self.pod)
@@ -97,6 +102,7 @@ class PodWorker:
             await asyncio.gather(*tasks, return_exceptions=True)
 
     async def _deleted(self) -> None:
+        """Wait until the pod is being deleted, or is gone."""
         while self._status.wanted(self.pod):
             await self._node.api.changed(self._node.api.version)
 
@@ -164,7 +170,7 @@ class PodWorker:
         )
 
     async def _run_container(self, spec: PodSpec, sandbox: FakeSandbox, body: JsonObject) -> int:
-        """Create and start one container, with retries, and return its exit code."""
+        """Create and start one container, with retries, and return its exit code. ``body`` is its part of the pod."""
         runtime, name, restarts = self._node.runtime, body["name"], 0
         while True:
             try:

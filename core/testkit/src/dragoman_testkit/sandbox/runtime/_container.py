@@ -17,6 +17,7 @@ from dragoman_testkit.sandbox.runtime._mounts import inside
 
 _PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _CLOSE_STDIN = ("/bin/sh", "-c", 'exec "$@" </dev/null', "sh")
+"""A command prefix that runs the rest of the command line with /dev/null as its standard input."""
 
 
 class CreateContainerError(Exception):
@@ -51,7 +52,9 @@ class FakeContainer:
         self._argv = tuple(argv)
         nodes = DeviceNodes(edits)
         self.node_problems = [] if user else nodes.problems
+        """Why the container does not get some of its device nodes."""
         self._prefix = _confinement.prefix(user, edits) if user else nodes.prefix()
+        """The command that runs before the container's own, to set up its device nodes and its user. May be empty."""
         self._mounts = edits.sorted_mounts()
         self._netns = netns
         self._held: dict[str, int] = {}
@@ -83,7 +86,8 @@ class FakeContainer:
             self._process = await self._spawn(self._argv, self._output.fileno())
             return
 
-        # As under runc, the mounts must exist when this returns. Once they do, ``_CLOSE_STDIN`` closes the pipe.
+        # As under runc, the mounts must exist when this returns. The wrappers that set them up inherit a pipe as their
+        # standard input. ``_CLOSE_STDIN`` runs after them and closes the pipe, which is the signal that they are done.
         self._process = await self._spawn((*_CLOSE_STDIN, *self._argv), self._output.fileno(), asyncio.subprocess.PIPE)
         assert self._process.stdin
         await self._process.stdin.wait_closed()
@@ -112,7 +116,7 @@ class FakeContainer:
 
     def resolve(self, path: str) -> Path:
         """Return the host path behind a path of its mounts. Raises ``FileNotFoundError`` for any other path."""
-        for mount in reversed(self._mounts):
+        for mount in reversed(self._mounts):  # innermost first
             if PurePosixPath(path).is_relative_to(mount.container_path) and mount.container_path in self._held:
                 inner = PurePosixPath(path).relative_to(mount.container_path)
                 return Path(f"/proc/self/fd/{self._held[mount.container_path]}") / inner

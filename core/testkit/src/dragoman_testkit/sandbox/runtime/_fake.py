@@ -26,6 +26,7 @@ from dragoman_testkit.sandbox.runtime._nri import NriOptions, NriServer
 from dragoman_testkit.sandbox.runtime._sysctls import SysctlError, write_sysctls
 
 _KUBELET_LABELS = ("name", "namespace", "uid")
+"""The pod's fields that a kubelet adds to a pod sandbox as the labels ``io.kubernetes.pod.<field>``."""
 
 
 class SandboxError(Exception):
@@ -38,16 +39,20 @@ class FakeSandbox:
 
     id: str
     uid: str
+    """The pod's UID."""
     namespace: str
+    """The pod's Kubernetes namespace."""
     name: str
     annotations: Mapping[str, str]
     network: PodNetwork | None
     ips: tuple[str, ...]
     ready: bool = False
+    """Whether it has started completely, and has not been stopped or killed since."""
     stopped: bool = False
     containers: list[FakeContainer] = field(default_factory=list)
     runtime_handler: str = ""
     has_process: bool = True
+    """Whether NRI messages give it a process ID. With CRI-O they do not."""
     labels: Mapping[str, str] = field(default_factory=dict)
 
     @property
@@ -56,7 +61,7 @@ class FakeSandbox:
         return self.network.path if self.network else None
 
     def message(self, *, with_netns: bool) -> pb.PodSandbox:
-        """Return the pod sandbox as an NRI message."""
+        """Return the pod sandbox as an NRI message. ``with_netns`` includes the path of its network namespace."""
         namespaces = [pb.LinuxNamespace(type="ipc"), pb.LinuxNamespace(type="uts")]
         if self.network and with_netns:
             namespaces.append(pb.LinuxNamespace(type="network", path=str(self.network.path)))
@@ -74,7 +79,7 @@ class FakeSandbox:
         )
 
     def _pid(self) -> int:
-        if isinstance(self.network, _UserNetwork):
+        if isinstance(self.network, _UserNetwork):  # a pod with a user namespace of its own
             return self.network.pid
         return 1 if self.ready else 0  # all that matters is whether it has a process
 
@@ -106,6 +111,7 @@ class FakeRuntime:
         """Whether a non-root container runs as its user, and sees only its own device nodes. Needs real root."""
         self._netns_dir = netns_dir
         self._numbers = itertools.count(2)
+        """Numbers the pods' addresses in 10.244.0.0/16."""
 
     async def __aenter__(self) -> FakeRuntime:
         await self.start()
@@ -161,6 +167,7 @@ class FakeRuntime:
             await self._discard(sandbox)
             raise SandboxError(f"failed to start sandbox: {error}") from error
         except CallError as error:
+            # A plugin has refused. Earlier plugins have seen the start, so all get the stop and remove events.
             with contextlib.suppress(SandboxError):
                 await self.stop_sandbox(sandbox)
             await self.remove_sandbox(sandbox)
@@ -242,6 +249,7 @@ class FakeRuntime:
         await container.start()
 
     def _edits(self, cdi_devices: Sequence[str]) -> Edits:
+        """Return what the CDI devices add to a container. A node without device numbers must exist on the host."""
         try:
             edits = self.cdi.resolve(cdi_devices)
         except Unresolvable as error:
@@ -294,6 +302,7 @@ class FakeRuntime:
             self.nri.dropped.append(f"ignored: {error}")
 
     async def _discard(self, sandbox: FakeSandbox) -> None:
+        """Stop a pod sandbox's containers, remove its network and forget it, without any event."""
         await _stop_containers(sandbox)
         if sandbox.network:
             await sandbox.network.remove()

@@ -23,6 +23,7 @@ _CLONE_NEWNET = 0x40000000
 _MS_BIND = 0x1000
 _MNT_DETACH = 0x2
 _OWN = "/proc/thread-self/ns/net"
+"""The network namespace of whichever thread opens this path."""
 
 _libc = ctypes.CDLL(None, use_errno=True)
 
@@ -50,6 +51,7 @@ class PodNetwork:
         self._lock = threading.Lock()
         self._removed = False
         self._linked = False
+        """Whether the veth pair exists."""
 
     @property
     def exists(self) -> bool:
@@ -70,7 +72,7 @@ class PodNetwork:
         await asyncio.to_thread(self._remove)
 
     def _create(self) -> None:
-        with self._lock, Rtnetlink() as host:
+        with self._lock, Rtnetlink() as host:  # Opened before the thread moves, so it stays in the host's namespace.
             if self._removed:
                 return
 
@@ -95,6 +97,7 @@ class PodNetwork:
             self._linked = True
             pod.set_up("eth0")
             pod.add_address(socket.if_nametoindex("eth0"), self._address)
+            # The gateway is the first address of the pod's subnet.
             pod.add_default_route(str(ipaddress.ip_interface(self._address).network[1]))
 
     def _remove(self) -> None:
@@ -135,7 +138,7 @@ class _UserNetwork(PodNetwork):
     _process: subprocess.Popen[bytes] | None = None
 
     def _enter_new(self) -> None:
-        # The process reports its own PID, because /proc may belong to another PID namespace.
+        # The process reports its own PID, because /proc may belong to another PID namespace. Then it waits for input.
         script = "read -r pid _ </proc/self/stat; echo $pid; read -r _"
         command = ["unshare", "--map-root-user", "--net", "sh", "-c", script]
         self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)  # noqa: S603  # a fixed command

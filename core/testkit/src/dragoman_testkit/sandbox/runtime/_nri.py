@@ -1,6 +1,9 @@
 """The fake runtime's NRI server, which registers plugins such as the agent and sends them pod and container events.
 
-It uses the agent's own codecs, with the roles reversed.
+It uses the agent's own codecs, with the roles reversed. A plugin here is an NRI plugin, not a Dragoman plugin. It
+connects, registers with a name and a two-digit index, answers ``Configure`` with the events that it wants, and gets the
+existing pods in ``Synchronize``. Only then does it receive events. Its *failure policy* says what happens if it does
+not answer: whether it stays connected, and whether the runtime's operation fails.
 """
 
 from __future__ import annotations
@@ -70,12 +73,15 @@ class RemotePlugin:
     ) -> None:
         self.name = ""
         self.forgotten = False
+        """Whether to imitate a runtime that has lost track of the plugin, but has left its connection open."""
         limited: Any = BufferLimitReader(reader)  # a connection only calls read
         self.connection = Connection(limited, writer, self._serve, serves=RUNTIME_ID, calls=PLUGIN_ID, clock=clock)
         self._options = options
         self._events = 0
+        """The bit mask of the events that the plugin has subscribed to."""
         self._policy = pb.FailurePolicy()
         self._dedicated = options.dedicated_calls
+        """Whether sandbox events are sent as calls of their own, and not as ``StateChange``."""
         self._clock = clock
         self._registered: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
@@ -92,7 +98,7 @@ class RemotePlugin:
         await finished(self._clock, options.registration_timeout, self._registered)
         if not self._registered.done() or self._registered.cancelled():
             raise CallError(Code.DEADLINE_EXCEEDED, "the plugin did not register")
-        self._registered.result()
+        self._registered.result()  # Raises the InvalidPluginName that `_serve` may have stored.
 
         request = pb.ConfigureRequest(
             runtime_name=options.runtime_name,
@@ -104,7 +110,7 @@ class RemotePlugin:
         answer = pb.ConfigureResponse.FromString(await self._call("Configure", request.SerializeToString()))
         if answer.events & ~options.valid_events:
             raise CallError(Code.INVALID_ARGUMENT, f"plugin {self.name} wants unknown events {answer.events:#x}")
-        self._events = answer.events or options.valid_events
+        self._events = answer.events or options.valid_events  # An empty mask subscribes to all events.
         self._policy = answer.failure_policy if options.knows_failure_policy else pb.FailurePolicy()
 
     async def synchronize(self, pods: Sequence[pb.PodSandbox], containers: Sequence[pb.Container]) -> None:
@@ -130,6 +136,7 @@ class RemotePlugin:
             except CallError as error:
                 if error.code != Code.UNIMPLEMENTED:
                     raise
+                # The plugin is too old for these calls. Send this event, and all later ones, as StateChange.
                 self._dedicated = False
             else:
                 return
@@ -159,6 +166,7 @@ class RemotePlugin:
         return await self.connection.call(PLUGIN_SERVICE, method, payload, self._options.request_timeout)
 
     async def _serve(self, call: Call) -> bytes:
+        """Answer a call from the plugin. ``UpdateContainers`` is accepted and ignored."""
         if self.forgotten:
             # A plugin that the runtime has forgotten never gets an answer.
             await asyncio.Event().wait()
@@ -180,7 +188,7 @@ class RemotePlugin:
 
 
 FATAL = frozenset({Code.DEADLINE_EXCEEDED, Code.UNAVAILABLE})
-"""Errors that cost a plugin its connection, while the operation goes on without it."""
+"""Errors for which the plugin's failure policy applies. By default it is dropped, and the operation goes on."""
 
 
 class NriServer:
@@ -203,6 +211,7 @@ class NriServer:
         self._containers = containers
         self._plugins: list[RemotePlugin] = []
         self._changed = asyncio.Condition()
+        """Notified when the list of plugins changes."""
         self._registration = asyncio.Lock()
         # A real runtime holds one lock for a whole request to all plugins, and for adding a plugin.
         self._request = asyncio.Lock()
