@@ -5,6 +5,9 @@ Start order: API client, node lock, ledger, plugins, recovery, runtime, kubelet,
 During an upgrade two agents run on a node. Only the *active* one, which holds the node lock, changes devices; the other
 is *passive*. A *handover* swaps these roles. The sockets, the runtime connection and the inventory survive it. The
 ledger and the engine (the reconcile loop over the claims) are recreated each time this agent becomes active.
+
+The *runtime* is the container runtime. ``parts`` holds all components. The *built-ins*, such as metrics, are notified
+of each phase through ``builtin_hooks``.
 """
 
 from __future__ import annotations
@@ -43,9 +46,13 @@ class Agent:
         self._parts = parts = Components(live, plugins, side_client, node=self)
         self._builtins = parts.builtins
         self._until_shutdown = Background(parts.clock)
+        """The background tasks that run as long as the process."""
         self._while_active = Background(parts.clock)
+        """The background tasks that stop when this agent turns passive."""
         self._runtime: Background | None = None
+        """The task that keeps the connection to the runtime, once it has been started."""
         self._serving = False
+        """Whether the sockets for the kubelet have been opened."""
 
         parts.hooks.on_late_start(lambda type_: self._while_active.start(lambda: parts.recover_manager(type_)))
         live.on_change.append(self._settings_changed)
@@ -92,6 +99,7 @@ class Agent:
         parts.ledger_check.begin()
         self._builtins.notify(builtin_hooks.activating, tasks=tasks)
 
+        # An agent that has been active before is still connected to the runtime.
         await (self.catch_up() if self._runtime else self._connect_runtime())
         await parts.devices.inventory.wait_first()
         await self._builtins.call_async(builtin_hooks.before_serving, tasks=tasks)
@@ -104,7 +112,8 @@ class Agent:
         self._builtins.notify(builtin_hooks.serving)
 
         gc.collect()
-        # What start-up has allocated lives as long as the process. Scanning it would cost each collection 100 ms.
+        # What start-up has allocated lives as long as the process, so hide it from the garbage collector. Scanning it
+        # would cost each collection 100 ms.
         gc.freeze()
         logger.info("node {} is served as driver {}", parts.live.now.node, parts.live.now.driver_name)
 
@@ -142,14 +151,18 @@ class Agent:
         self._save_settings()
 
     def _save_settings(self) -> None:
-        """Save the settings as the last good ones, unless the agent is passive and so has not shown that they work."""
+        """Save the settings, as a fallback for a later start at which they have an error.
+
+        A passive agent has not shown that they work. It saves nothing, because its missing engine raises an error.
+        """
         parts = self._parts
         with contextlib.suppress(Unavailable):
             managers = {row.manager for row in parts.ledger.rows()}
-            if parts.current.engine.rebuild.reason:  # rows are still missing
+            # While a lost ledger is being rebuilt, rows are still missing, so any manager may be in use.
+            if parts.current.engine.rebuild.reason:
                 managers = {plugin.status.type for plugin in parts.plugins}
 
-            # Any prepared claim may need a plugin that is not a manager. Such plugins have the type "".
+            # Other plugins than managers have the type "". They count as in use if any claim is prepared.
             in_use = [plugin for plugin in parts.plugins if managers and plugin.status.type in {"", *managers}]
             parts.live.save_as_good([section_path(plugin.descriptor) for plugin in in_use])
 

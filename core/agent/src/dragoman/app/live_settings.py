@@ -4,7 +4,8 @@ Settings come from files, the environment and the node's NodeConfig. If the newe
 back to an earlier NodeConfig or to the *last good* settings, a copy that the previous run saved. Later changes are
 applied by ``dragoman.app.reload``.
 
-An *extension* adds entries to the settings before the plugins get them, as ConfigFragments do.
+An *extension* adds entries to the settings before the plugins get them, as ConfigFragments do. The *local* settings are
+the files and the environment. *Raw* settings are merged but not decoded, and a *section* is one plugin's part of them.
 """
 
 from __future__ import annotations
@@ -50,12 +51,15 @@ class LiveSettings:
         self._warnings = LogOnce(logger.warning)
 
         self.local = LocalLayers(source)
+        """The files and the environment. Its ``retry`` repeats a failed action with their last good versions."""
         self.loaded = self.local.load()
+        """The settings in force, with the origin of each value."""
         good = self.local.last_good
         self.kept = KeptSections(good.working, good.removed) if good else KeptSections()
         self.without_node_config = self._previous_run(None)
         """The raw settings from the files and the environment alone."""
         self._started_with = self.local.files
+        """The files as they were at the start. Settings that need a restart still have their values from these."""
 
         self.wanted: JsonObject | None = None
         """The newest NodeConfig that was read from the API server."""
@@ -103,7 +107,7 @@ class LiveSettings:
             self.requested.set()
 
     def start_locally(self, accept: Callable[[Settings], None]) -> None:
-        """Fall back to the last good settings if ``accept`` raises for those without a NodeConfig."""
+        """Put the local settings in force, or the last good ones if ``accept`` refuses them by raising an error."""
         self.local.retry(lambda: accept(self.local.load().settings))
         self.loaded = self.local.load()
 
@@ -112,7 +116,8 @@ class LiveSettings:
     ) -> None:
         """Before the agent is built, put in force all keys of the first NodeConfig for which ``accept`` succeeds.
 
-        The last candidate is the one that the previous run applied. If all fail, the files are to blame.
+        The first candidate is the newest, and the last is the one that the previous run applied. None stands for no
+        NodeConfig. If all fail, the agent starts with the local settings alone.
         """
         essentials = [_essentials(candidate) for candidate in candidates]
         self.wanted = self.observed = essentials[0]
@@ -154,7 +159,8 @@ class LiveSettings:
 
         ``in_use`` has the section paths of the plugins that prepared claims still need.
         """
-        # A value that waits for a restart has not been shown to work.
+        # ``LIVE`` are the keys that apply without a restart. For the others, save the values with which the agent has
+        # started, because a newer value that waits for a restart has not been shown to work.
         live = set(map(json_key, LIVE))
         files = {key: value for key, value in merged(Stack(self._started_with.layers)).items() if key not in live}
         files |= {key: value for key, value in merged(Stack(self.local.files.layers)).items() if key in live}
@@ -173,7 +179,7 @@ class LiveSettings:
         elif refusal:
             errors.append(f"the new settings are refused, the old ones stay: {refusal}")
         else:
-            # A first start has no older settings to prefer.
+            # A first start has no older settings to prefer, so it runs despite misspelt keys. Report them here.
             misspelt = misspellings(self.without_node_config, installed)
             errors += (f"{self.loaded.origin(fault.path)}: {fault}" for fault in misspelt)
         if local.environment_error:
@@ -225,6 +231,7 @@ def _essentials(node_config: JsonObject | None) -> JsonObject | None:
 
 
 def _in_spec(error: DragomanError) -> str:
+    """Return the text of a NodeConfig's error, with paths that begin at the object's ``spec``."""
     if isinstance(error, InvalidConfig):
         return "; ".join(f"{below('spec', fault.path)}: {fault.message}" for fault in error.faults)
     return str(error)

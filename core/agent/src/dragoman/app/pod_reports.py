@@ -2,6 +2,9 @@
 
 A writer may, for example, list them in an annotation of the pod. A pod is reported before its first container starts,
 and again whenever its devices change. Each pod has a background task that retries until the report succeeds.
+
+A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
+The *engine* is the reconcile loop, which brings a claim's devices to the desired state in *passes*.
 """
 
 from __future__ import annotations
@@ -29,6 +32,7 @@ FIRST_RETRY, LAST_RETRY = 0.5, 5.0
 """Seconds until a failed report is repeated."""
 
 Devices = Sequence[tuple[AllocationRow, AttachmentRow | None]]
+"""A pod's devices, each with its attachment. A device that consists only of device nodes has none."""
 
 
 @dataclass(slots=True)
@@ -114,6 +118,7 @@ class PodReports:
         rows = {row.key: row for row in engine.sandboxes.rows(sandbox) if _is_reported(row)}.values()
         ordered = sorted(rows, key=lambda row: (row.pod_claim_name or row.claim.name, row.position))
         with_attachments = ((row, engine.context.ledger.attached(row.key)) for row in ordered)
+        # Leave out a missing port of a link, such as a bond, that works without it.
         devices = [
             (row, attachment)
             for row, attachment in with_attachments
@@ -124,6 +129,7 @@ class PodReports:
             is_available(row, attachment) and (attachment is None or attachment.key.sandbox_id == sandbox.id)
             for row, attachment in devices
         )
+        # ``draining`` means that the agent is stopping or handing over to another one.
         if not devices or not all(in_this_pod) or engine.workers.draining:
             return None
 

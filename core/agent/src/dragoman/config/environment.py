@@ -40,6 +40,7 @@ SectionSchemas = Mapping[str, Mapping[str, Schema]]
 """For each of ``SECTIONS`` the schemas of the plugins that are installed, by settings key."""
 
 _ADDRESS = r"(?:[0-9]+(?:\.[0-9]+){3} | [0-9a-f]*:[0-9a-f:.]+)"
+"""Loosely matches an IPv4 or IPv6 address."""
 _SERVICE_LINK = re.compile(
     rf"""\w+ (?: _SERVICE_HOST = {_ADDRESS} | _SERVICE_PORT (?:_\w+)? = [0-9]+
       | _PORT (?:_[0-9]+_(?:TCP|UDP|SCTP))? = (?:tcp|udp|sctp):// \[? {_ADDRESS} \]? :[0-9]+
@@ -99,6 +100,8 @@ class Environment:
 
     def _section(self, root: str, words: Sequence[str], text: str) -> tuple[Path, Any]:
         """Return the path and the value of a variable below ``root``, which is one of ``SECTIONS``."""
+        # Match the first word to a plugin's key: that of an installed plugin, one that a lower layer has set, or that
+        # of a standard plugin. A key from the first two decides the spelling.
         schemas = self._sections().get(root, {})
         below = self._below.get(root)
         known = [*schemas, *(below if isinstance(below, Mapping) else ())]
@@ -120,6 +123,7 @@ def cast(cls: Schema, path: Sequence[str], text: str) -> Any:
 
     ``007`` stays text where the field is text. An object may be partial: it is checked when all layers are merged.
     """
+    # ``hints`` are the types that the field may have. The text stays text if one of them accepts it as it is.
     hints, name = schema.annotations_at(cls, path), schema.dotted(path)
     if not hints:
         raise InvalidConfig.at(name, schema.unknown_key(path[-1], schema.keys(cls, path[:-1])))
@@ -168,10 +172,12 @@ def _match(word: str, keys: Iterable[str], *, camel: bool = False) -> str:
 
 
 def _fold(name: str) -> str:
+    """Return a name without case and separators, for comparing."""
     return name.replace("_", "").replace("-", "").lower()
 
 
 def _camel(word: str) -> str:
+    """Turn a word in capitals, such as ``RUN_DIR``, into camelCase. Any other word is kept as it was written."""
     return json_key(word.strip("_").lower()) if word == word.upper() else word
 
 

@@ -27,6 +27,7 @@ SUFFIXES = (".yaml", ".yml", ".toml", ".json")
 MAX_BYTES = 2 << 20
 _TOO_LARGE = f"is larger than the limit of {MAX_BYTES >> 20} MiB"
 _TYPES = {str: "text", int: "a number", float: "a number", bool: "true or false", list: "a list"}
+"""What an error message calls each type."""
 
 
 def settings(path: Path, *, required: bool = True) -> JsonObject:
@@ -104,7 +105,7 @@ def drop_ins(main: Path) -> tuple[list[Path], list[str]]:
 
 
 def local_files(main: Path) -> list[Path]:
-    """List the files such as ``settings.local.yaml``, which dynaconf would load on top, and an agent does not."""
+    """List the files such as ``settings.local.yaml``. The library dynaconf would load them, but an agent does not."""
     return [main.parent / f"{main.stem}.local{suffix}" for suffix in SUFFIXES]
 
 
@@ -149,6 +150,7 @@ def find_paths(main: Path, key: str) -> list[str]:
 
 
 def _alternatives(main: Path) -> list[Path]:
+    """Return the paths that the main file may have. Only the default name can have another suffix."""
     return list(map(main.with_suffix, SUFFIXES)) if main.name == DEFAULT_FILE.name else [main]
 
 
@@ -164,6 +166,7 @@ def _conf_d(main: Path) -> list[Path]:
 
 
 def _content(path: Path) -> bytes:
+    """Read at most one byte more than the limit, which is enough to tell that a file is too large."""
     with path.open("rb") as file:
         return file.read(MAX_BYTES + 1)
 
@@ -198,6 +201,7 @@ def _expands_too_much(data: JsonObject) -> bool:
     """
     size = 0
     pending: list[tuple[int, Any]] = [(0, data)]
+    """The values that are still to be counted, each with the length of its path."""
     while pending and size <= MAX_BYTES:
         path_size, value = pending.pop()
         size += path_size + (len(value) if isinstance(value, str) else 1)

@@ -45,7 +45,7 @@ class LastGood:
     environ: Mapping[str, str]
     """Dragoman's environment variables."""
     working: Mapping[str, Any] = field(default_factory=dict)
-    """By path, the section that each plugin runs with. See ``KeptSections``."""
+    """By its path in the settings, the section that each plugin runs with. See ``KeptSections``."""
     removed: Mapping[str, Any] = field(default_factory=dict)
     """By path, what the settings still hold of each section that was removed while its plugin runs on."""
 
@@ -98,6 +98,7 @@ class LocalLayers:
         if self.last_good is None:
             return False
 
+        # Replace the environment first if the error lies in it, and otherwise the files. Then replace the other too.
         layers = [fault.layer for fault in error.faults] if isinstance(error, SettingsError) else []
         blames_environment = any(layer.startswith(environment.LAYER_PREFIX) for layer in layers)
         if not self.environment_error and (blames_environment or self.files_error):
@@ -126,7 +127,8 @@ def save(state_dir: Path, good: LastGood) -> None:
         logger.warning("cannot save the settings; a restart with an error in them would fail: {}", error)
         return
 
-    # If only the files name the state folder, leave a link to it beside them. A ConfigMap is read-only.
+    # If only the files name the state folder, leave a link to it beside them, and otherwise remove an old link. Errors
+    # are ignored, because the files may be in a ConfigMap, which is read-only.
     only_in_files = state_dir != Paths().state_dir and "DRAGOMAN_PATHS__STATE_DIR" not in good.environ
     link = _link(Path(good.main))
     with contextlib.suppress(OSError):

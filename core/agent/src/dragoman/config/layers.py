@@ -3,9 +3,11 @@
 If a list in a file contains the *marker* ``dynaconf_merge`` as an item, it extends the list of the earlier layers
 instead of replacing it.
 
-A ``Dynaconf`` object holds the values and their history. Each path is one flat key there, because dynaconf's nested
-keys ignore case and split at dots, and their history does not name the layer that set them. A list is stored
-as opaque items, which remember their layer and are not taken for dynaconf's other markers.
+A ``Dynaconf`` object, from the settings library dynaconf, holds the values and their history. Each path is one flat key
+there, because dynaconf's nested keys ignore case and split at dots, and their history does not name the layer that set
+them. A list is stored as opaque items, which remember their layer and are not taken for dynaconf's other markers.
+
+``lower`` always refers to the earlier layers. An *entry* is an item of a list in a device manager's settings.
 """
 
 from __future__ import annotations
@@ -58,10 +60,13 @@ class Stack:
     def __init__(self, layers: Sequence[Layer]) -> None:
         from dynaconf import Dynaconf  # noqa: PLC0415 - slow, and a check of manifests merges no settings
 
-        # The loaders would run Python files that the environment names, and auto_cast tokens such as @read_file.
+        # Turn off dynaconf's loaders, which would run Python files that the environment names. Also turn off auto_cast,
+        # which would evaluate tokens in values, such as @read_file.
         self._settings = Dynaconf(dynaconf_skip_loaders=True, load_dotenv=False, auto_cast=False, dynaboxify=False)
         self._paths: dict[str, Path] = {}
+        """The path that each flat key stands for."""
         self._names: dict[str, str] = {}
+        """The name of each layer, by its identifier in dynaconf's history."""
         self.layers: list[Layer] = []
         self.warnings: list[str] = []
         self.losses: list[Loss] = []
@@ -73,11 +78,15 @@ class Stack:
         """Return the merged values. Nulls are kept, for ``without_nulls``."""
         nested: dict[Path, Any] = {(): {}}
         for path, value in self._items():
+            # Parents come first, so the value can be put into its parent. ``nested`` keeps it for its own children.
             nested[path] = nested[path[:-1]][path[-1]] = _values(value) if isinstance(value, list) else value
         return dict(nested[()])
 
     def origins(self) -> dict[str, str]:
-        """Return the last layer that mentions each path. A list from several layers has all, and each item its own."""
+        """Return the name of the last layer that mentions each dotted path.
+
+        For a list with items from several layers, all of those are named, and each item gets an entry of its own.
+        """
         from dynaconf import get_history  # noqa: PLC0415 - as above
 
         history = get_history(self._settings, filter_callable=lambda source: source.identifier in self._names)
@@ -103,12 +112,14 @@ class Stack:
         for fault in faults:
             path = fault.path
             message = fault.message
+            # Users who know dynaconf may try its other markers, as keys (here) or as items (below). Give them advice.
             if path.rpartition(".")[2].lower().startswith("dynaconf"):
                 message += (
                     f"; remove it: objects are always merged, and in a settings file the item {MERGE} extends a list"
                 )
 
             if item_path := _nearest(by_path, path):
+                # Replace the item's index in the merged list with its index in the layer that has set it.
                 item = by_path[item_path]
                 path = f"{item_path.rpartition('[')[0]}[{item.index}]{path.removeprefix(item_path)}"
                 if str(item.value).lower().startswith("dynaconf"):
@@ -122,10 +133,12 @@ class Stack:
 
     def add(self, layer: Layer) -> None:
         """Put a layer on top."""
-        # The history would join layers that have the same name.
+        # Number the layers, because dynaconf's history would join those that have the same name.
         identifier = f"{len(self._names)} {layer.name}"
         self._names[identifier] = layer.name
         self.layers.append(layer)
+
+        # A layer that sets the pools may leave the devices of earlier layers without one. Keep what is needed to check.
         if layer.data.get("pools"):
             below = self.values()
             if MANAGER_PART in below:
@@ -139,6 +152,7 @@ class Stack:
                 self._record_ignored_merges(layer, path, value, lower if isinstance(lower, list) else ())
 
             if isinstance(value, Mapping):
+                # An object is stored as an empty placeholder. ``walk`` yields its keys next, and each is set by itself.
                 self._settings.set(key, {}, loader_identifier=identifier)
             elif isinstance(value, list) and isinstance(lower, list):
                 items = _list_of(layer, value)
@@ -153,8 +167,9 @@ class Stack:
                 self._settings.set(key, stored, loader_identifier=identifier)
 
     def _drop(self, layer: Layer, path: Path, *, is_reset: bool) -> None:
-        """Remove an object with all its keys, or a list."""
+        """Remove an object with all its keys, or a list. If a null causes this (``is_reset``), warn of what is lost."""
         dropped = [below for below, _ in self._items() if below[: len(path)] == path]
+        # Only a list can be true here, since an object is stored empty. The warning names a list, or an object's keys.
         has_items = bool(self._settings.get(_flat_key(path)))
         shown = [path] if has_items else [below for below in dropped if below[:-1] == path]
         if is_reset and shown:
@@ -174,6 +189,7 @@ class Stack:
             self.losses.append(ReplacedList(path, layer.name, self.origins()[dotted(path)], lost, layer.is_file))
 
     def _record_ignored_merges(self, layer: Layer, path: Path, items: Sequence[Any], lower: Sequence[_Item]) -> None:
+        """Record the markers in a file's list that have no effect, given the ``lower`` items of earlier layers."""
         replaced = () if MERGE in items else lower
         earlier = {list_items.label(item.value): (item.layer, item.value) for item in replaced}
         self.losses += ignored_merges(layer.name, path, items, earlier)

@@ -27,14 +27,15 @@ def label(item: Any) -> str:
         return _text(redact(item))
     if item.get("name"):
         return _text(item["name"])
+    # Keys such as ``parentIfName`` name links. A boolean is an int too, so the second test leaves out both.
     links = {key: value for key, value in item.items() if value and (key.endswith("Name") or key == "selectors")}
-    texts = {key: value for key, value in item.items() if not isinstance(value, int | float)}
-    identifying = redact(links or texts or item)
+    non_numeric = {key: value for key, value in item.items() if not isinstance(value, int | float)}
+    identifying = redact(links or non_numeric or item)
     return ",".join(f"{key}={_text(value)}" for key, value in sorted(identifying.items())) or "{}"
 
 
 def dropped(lower: Sequence[Any], upper: Sequence[Any]) -> list[Any]:
-    """Return the items that are lost when ``upper`` replaces ``lower``."""
+    """Return the items that are lost when the list ``upper``, from a later source of settings, replaces ``lower``."""
     kept = set(map(label, upper))
     return [item for item in lower if label(item) not in kept]
 

@@ -2,6 +2,8 @@
 
 Settings come in *layers*, and a later one wins: the main file, the drop-ins in ``conf.d``, the node's NodeConfig, and
 the environment. A ``Source`` reads and merges them. The result, ``Loaded``, also knows which layer set each value.
+
+A *drop-in* is a further settings file in that folder. An *entry* is an item of a list in a device manager's settings.
 """
 
 from __future__ import annotations
@@ -105,6 +107,7 @@ class Source:
 
     def read_files(self) -> Files:
         """Read the files without checking their keys."""
+        # ``unread`` are warnings about main files with another suffix, which are ignored.
         main, unread = (self.main, []) if self.required else files.main_file(self.main)
         drop_ins, warnings = files.drop_ins(main)
 
@@ -171,6 +174,7 @@ def check(stack: Stack) -> Loaded:
     except InvalidConfig as error:
         raise SettingsError(stack.located(error.faults)) from None
 
+    # Keep only the origins of values that are still set, and not reset by a null. A list item counts with its list.
     set_paths = {dotted(path) for path, _ in walk(raw)}
     origins_of_set = {path: layer for path, layer in origins.items() if re.sub(r"\[\d+\]$", "", path) in set_paths}
 
@@ -200,7 +204,10 @@ def _top_key(path: str) -> str:
 
 
 def _complete(instance: Any) -> JsonObject:
-    """Encode with the defaults, which ``schema.encode`` leaves out, down to lists and mappings."""
+    """Encode settings with their defaults, which ``schema.encode`` leaves out.
+
+    Nested settings classes are completed too, but not the items of lists and mappings.
+    """
     non_defaults = schema.encode(instance)
     values = {json_key(field.name): getattr(instance, field.name) for field in dataclasses.fields(instance)}
     return {

@@ -71,6 +71,7 @@ class _Entry:
         values: dict[str, FilterValue] = dict.fromkeys(_FILTER_FIELDS.get(self.key, _ALL_FIELDS), Match.ALWAYS)
         if self.parent:
             values["parentIfNames"] = self.parent
+        # A stand-in for any device of this entry: it matches every filter field that its manager supports.
         device = Device(name="any", identity="any", filter_values=values)
 
         if self.key in MANAGER_TYPES:
@@ -89,9 +90,11 @@ def unpooled_entries(
         return
     unpooled = {entry for entry, _ in _entries(merged) if not entry.may_be_published(pools)}
 
+    # Blame each entry on the latest layer before which it could still be published.
     for change in reversed(changes):
         earlier_pools = _pools(change.below)
         lost: dict[tuple[str, str], list[_Entry]] = defaultdict(list)
+        """The entries that this change withdraws, by the layer that has set them and their manager's settings key."""
         for entry, paths in _entries(change.below):
             if entry in unpooled and entry.may_be_published(earlier_pools):
                 unpooled.remove(entry)

@@ -3,7 +3,8 @@
 The agent, ``dragoman config check`` and the controller all call ``evaluate``, so they apply the same rules.
 
 The files, the NodeConfig and the environment are *layers*, of which a later one wins. A *section* holds one plugin's
-settings, and stands in one of two *parts*: ``deviceManagerConfigs`` or ``pluginConfigs``.
+settings, and stands in one of two *parts*: ``deviceManagerConfigs`` or ``pluginConfigs``. *Raw* settings are the merged
+layers before they are decoded. A *near miss* is an unknown name that closely resembles a known one.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ class Verdict:
     """All errors."""
     warnings: Sequence[str] = ()
     unchecked: Sequence[str] = ()
-    """The text of each ``ConfigWarning`` from the check of the plugins' sections."""
+    """What the check of the plugins' sections reported as a ``ConfigWarning`` instead of an error, as text."""
 
     def accepted(self) -> Loaded:
         """Return the settings. Raises ``SettingsError``."""
@@ -105,7 +106,10 @@ def sections_of(raw: JsonObject, part: str) -> Mapping[str, Any]:
 
 
 def only(raw: JsonObject, key: str) -> Settings:
-    """Decode one top-level key, so that an error elsewhere does not hide the errors below it."""
+    """Return settings with only this top-level key decoded, so that an error in another key does not get in the way.
+
+    If the key is missing or invalid, they are the defaults.
+    """
     try:
         return check(Stack([Layer("", {key: raw[key]})])).settings if key in raw else Settings()
     except SettingsError:
@@ -136,6 +140,7 @@ def _section_errors(raw: JsonObject, installed: Installed, in_force: Sequence[Js
 
 
 def _is_new(raw: JsonObject, in_force: Sequence[JsonObject], part: str, key: str) -> bool:
+    """Return whether a section differs from its version in each of the settings ``in_force``."""
     return all(sections_of(raw, part).get(key) != sections_of(current, part).get(key) for current in in_force)
 
 

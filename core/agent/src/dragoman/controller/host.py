@@ -37,6 +37,7 @@ FIELD_MANAGER = "dragoman-controller"
 _CONNECTIONS = 32
 """More than the controllers use at once, so that renewing the lease does not queue behind their writes."""
 _MAX_PROBLEMS = 10
+"""How many problems the Lease's annotation lists."""
 _NO_ELECTION = Problem(
     reason="NoLeaderElection",
     message="the controller is running without leader election",
@@ -117,6 +118,7 @@ class ControllerHost:
             starting = asyncio.create_task(self._hooks.start())
             logger.info("controllers run: {}", ", ".join(self._names))
             try:
+                # Without an election, wait until cancelled.
                 await (self._election.hold() if self._election else asyncio.Event().wait())
                 logger.warning("lost the lease; stopping the controllers")
             finally:
@@ -127,6 +129,7 @@ class ControllerHost:
 
     def _request(self, plugin: str, stopped: threading.Event) -> RunController:
         """Return the request for one plugin's ``run_controller`` hook."""
+        # The plugin counts as ready until it passes a function of its own, which returns why it is not.
         self._readiness.plugins[plugin] = lambda: ""
         return RunController(
             cluster=self._cluster,
@@ -178,7 +181,8 @@ class ControllerHost:
     def _unready(self) -> str:
         """Return why this replica is not ready, or ""."""
         if self._election and not self._leading:
-            # A standby is ready, or a rolling update would wait for it for ever.
+            # A replica that waits to become the leader counts as ready, unless it cannot use the Lease. Otherwise a
+            # rolling update would wait for it for ever.
             return self._election.error
 
         degraded = {

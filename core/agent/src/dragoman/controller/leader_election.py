@@ -47,10 +47,14 @@ class LeaderElection:
         self._identity = f"{socket.gethostname()}_{uuid.uuid4()}"
         self._seen: JsonObject | None = None
         """The Lease's spec as it was last read."""
+        # The monotonic times at which the spec was seen to change, and at which the last successful renewal began.
         self._seen_at = self._renewed_at = 0.0
         self._held = False
+        """Whether this process has ever held the lease."""
         self._forbidden = False
+        """See ``bypassed``."""
         self._denied_since: float | None = None
+        """When the present series of 403 answers began."""
         self.error = "the leader election has not begun"
         """Why this process cannot take part at the moment, or ""."""
 
@@ -69,6 +73,7 @@ class LeaderElection:
         while True:
             await asyncio.sleep(self._lease.retry)
             left = self._renewed_at + self._lease.renew_deadline - time.monotonic()
+            # An attempt that fails without an ``error`` has found another holder. After an error, keep trying.
             if left <= 0 or (not await self._try(left) and not self.error):
                 return
 
@@ -135,6 +140,7 @@ class LeaderElection:
 
         now = format_time(time.time(), "microseconds")
         if spec.get("holderIdentity") != self._identity:
+            # The default of -1 makes the first holder of a new Lease start at 0 transitions.
             transitions = spec.get("leaseTransitions", -1) + 1
             spec = {"holderIdentity": self._identity, "acquireTime": now, "leaseTransitions": transitions}
 

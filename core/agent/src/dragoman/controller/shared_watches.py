@@ -7,6 +7,8 @@ Each plugin decodes its own copy in its own thread. So it may modify the object,
 
 Watches with different selectors have different feeds: a plugin that asks for a few pods must not cause a watch of all.
 The exception are the kinds that some controller reads completely anyway. Their selectors are applied here.
+
+Besides Kubernetes' event types there is ``SYNCED``, which says that all objects that exist have been delivered.
 """
 
 from __future__ import annotations
@@ -56,7 +58,7 @@ class _Packed(NamedTuple):
 
 
 _Inbox: TypeAlias = queue.SimpleQueue[tuple[str, _Packed] | Future[None]]
-"""A subscriber's events, and at last the watch itself if it has failed."""
+"""A subscriber's events. If the watch ends, its future follows them, so that the subscriber can raise its error."""
 
 
 class _Feed:
@@ -68,10 +70,12 @@ class _Feed:
         self._objects: dict[Key, _Packed] = {}
         self._dictionary = b""
         self._synced: _Packed | None = None
+        """The event ``SYNCED``, once it has come, to be replayed after the objects."""
         self.watch = start(self._publish)
         self.watch.add_done_callback(self._end)
 
     def subscribe(self) -> _Inbox:
+        """Return a new inbox, which already has an event for each known object."""
         inbox: _Inbox = queue.SimpleQueue()
         with self._lock:
             if self.watch.done():
@@ -118,6 +122,7 @@ class _Filter:
     driver: str | None
     changed: Emit
     shown: set[Key] = field(default_factory=set)
+    """The objects that match at present, and that ``changed`` has been told about."""
 
     def __call__(self, type_: str, item: JsonObject) -> None:
         if type_ == SYNCED:
@@ -175,7 +180,11 @@ class SharingCluster(KubeCluster):
 
 
 def _widen(path: str, changed: Emit) -> tuple[str, Emit]:
-    """Return the path to watch and the callback for it. Selectors other than simple ones stay with the server."""
+    """Return the path to watch and the callback for it.
+
+    For a collection that is read completely anyway, drop the selectors from the path, and apply them in the callback.
+    That works only for equalities on labels and ``spec.driver``. Any other query is left to the server.
+    """
     collection, query = split_query(path)
     if not (query and _READ_COMPLETELY.fullmatch(collection)):
         return path, changed

@@ -5,6 +5,8 @@ passive. If their connection closes, the old agent takes the lock back. Only the
 
 The *gate* admits the operations that use the ledger or change a device. To *drain* is to close it and wait for the
 running ones. A *passive* agent keeps its sockets open, and forwards the calls that it gets to the active agent.
+The *node lock* is a file lock that all agents of a node share. The *control socket* is the local socket on which the
+active agent takes commands and forwarded calls. The *runtime* is the container runtime.
 """
 
 from __future__ import annotations
@@ -67,17 +69,17 @@ class OldAgent(Protocol):
     """The new agent's connection to the old one."""
 
     async def serving(self) -> None:
-        """Tell it that this agent is active. Raises ``DragomanError``."""
+        """Tell the old agent that the new one is active. Raises ``DragomanError``."""
 
     def close(self) -> None:
-        """Let it take the lock back."""
+        """Close the connection, which makes the old agent take the lock back as soon as the lock is free."""
 
 
 class LockRequester(Protocol):
     """Reaches the agent that holds the lock."""
 
     async def ask(self) -> OldAgent:
-        """Ask it to release the lock. Raises ``DragomanError``."""
+        """Ask that agent to release the lock, and return the connection to it. Raises ``DragomanError``."""
 
 
 class Handover:
@@ -86,6 +88,7 @@ class Handover:
     ``unfinished`` returns the hook calls that have timed out but still run. They may change a device, so the lock is
     kept until they return.
     ``other_agent`` returns whether another agent runs, which then has to be asked even if the lock is free.
+    The defaults of these two, ``tuple`` and ``bool``, return no calls and False.
     """
 
     def __init__(
@@ -110,12 +113,15 @@ class Handover:
         self._old_agent: OldAgent | None = None
         """In a new agent: the connection to the agent that it took over from."""
         self._notifying: asyncio.Task[None] | None = None
+        """In a new agent: the task that tells the old one that this agent is serving."""
         self._new_agent: NewAgent | None = None
         """In an old agent: the agent that it handed over to."""
         self._watch: asyncio.Task[None] | None = None
         """The task that takes the lock back."""
         self._draining: asyncio.Task[Any] | None = None
+        """The task that runs ``hand_over``, which a shutdown cancels."""
         self._drained = asyncio.Event()
+        """Set when that call of ``hand_over`` has ended, in whatever way."""
         self._stopping = False
 
     @property
@@ -125,7 +131,7 @@ class Handover:
 
     @property
     def reason(self) -> str:
-        """Why it is not active; "" where it is."""
+        """Why this agent is not active, or "" if it is."""
         return self._state.reason
 
     @property
@@ -171,6 +177,7 @@ class Handover:
             except BaseException:
                 old_agent.close()
                 raise
+            # The released lock could not be acquired in time. Let the old agent have it back, and ask again.
             old_agent.close()
         return None
 
@@ -178,6 +185,7 @@ class Handover:
         return f"the lock of the node is held by {self._lock.holder() or 'another process'}"
 
     async def _become_active(self, on_failure: State, old_agent: OldAgent | None = None) -> None:
+        """With the lock held, open the ledger and serve. A failure releases the lock, and sets ``on_failure``."""
         self._gate.close()
         self._state.transition(State.RECOVERING, "recovering the ledger and the devices")
         try:
@@ -227,6 +235,7 @@ class Handover:
         self._lock.release()
 
     def _check_returned(self) -> None:
+        """Raise ``StillRunning`` if a hook call that has timed out is still running."""
         if calls := self._unfinished():
             raise StillRunning(
                 f"{', '.join(calls)} has not returned, and may still change a device; the lock is handed "
@@ -236,7 +245,8 @@ class Handover:
     async def hand_over(self, new_agent: NewAgent, name: str) -> None:
         """Release the lock to a new agent; ``name`` is for messages.
 
-        Raises ``HandoverRefused`` if this agent is not active, cannot drain, or the new one is gone. It then resumes.
+        Raises ``HandoverRefused`` if this agent is not active or cannot drain, or if the new agent is gone. An agent
+        that has begun to drain then resumes serving.
         """
         if self._stopping:
             raise HandoverRefused(_STOPPING)
@@ -255,12 +265,14 @@ class Handover:
             self._drained.set()
 
     async def _drain_and_release(self, new_agent: NewAgent, name: str) -> None:
+        """End the running operations, then the background work, and release the lock. After a failure, resume."""
         self._gate.close()
-        stopped = False
+        background_stopped = False
         try:
             await self._gate.drain(self._clock, DRAIN_TIMEOUT)
+            # Check after each wait, because a hook call may have timed out during it.
             self._check_returned()
-            stopped = True
+            background_stopped = True
             await self._stop_background()
             self._check_returned()
             if new_agent.lost:
@@ -268,7 +280,7 @@ class Handover:
         except BaseException as error:
             if self._stopping:
                 raise self._interrupted() from error
-            await self._resume(restart=stopped)
+            await self._resume(restart=background_stopped)
             if isinstance(error, DragomanError):
                 raise _refused(name, error) from error
             raise
@@ -339,7 +351,8 @@ class Handover:
                 return
 
     def _interrupted(self) -> HandoverRefused:
-        # The cancellation was this agent's own and ends here; the caller gets an ordinary answer.
+        """Return the error for a handover that this agent's shutdown has interrupted."""
+        # ``interrupt`` has cancelled the task. Undo that, so that the task can still send the new agent its refusal.
         if self._draining is not None:
             self._draining.uncancel()
         return HandoverRefused(_STOPPING)
@@ -374,5 +387,5 @@ async def _best_effort(what: str, step: Callable[[], Awaitable[None]]) -> None:
     """Run a clean-up step, and only log its failure."""
     try:
         await step()
-    except Exception as error:  # noqa: BLE001 - see above
+    except Exception as error:  # noqa: BLE001 - the remaining clean-up steps must run whatever has failed
         logger.opt(exception=error).error("the agent could not {}: {}", what, error)

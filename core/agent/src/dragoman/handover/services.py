@@ -1,9 +1,13 @@
 """Routes kubelet and runtime calls to the active agent: this one, or another after a handover.
 
+During a rolling update a node has two agents. Only one is *active*, which means that it may use the ledger and change
+devices. In a *handover*, the old agent passes that role to the new one. Calls can arrive at either agent meanwhile.
+
 ``GatedClaims`` and ``GatedSandboxes`` take the calls that arrive at this agent. The ``Gate`` decides whether they run
 here, wait, or are forwarded. ``LocalServices`` takes the calls that the other agent has forwarded.
 
-An event's ``budget`` is the seconds within which the container runtime needs the answer.
+In this module, ``active`` is the connection to the other agent, which is used while that one is active. An event's
+``budget`` is the seconds within which the container runtime needs the answer.
 """
 
 from __future__ import annotations
@@ -30,6 +34,7 @@ CONTAINER_TIMEOUT = 1.0
 
 
 _Event = Callable[[SandboxEvents], Callable[[Sandbox, float], Awaitable[None]]]
+"""Selects the method that handles an event, such as ``run_sandbox``, from this agent's service or the other agent's."""
 
 
 class GatedClaims:
@@ -54,6 +59,7 @@ class GatedClaims:
             with suppress(NotActive):
                 async with self._gate.operation(name):
                     return await call(self._claims)
+            # The gate has raised ``NotActive``, so forward the call.
             try:
                 return await call(self._active)
             except Unavailable as error:
@@ -74,6 +80,7 @@ class GatedSandboxes:
         self._active = active
         self._clock = clock
         self._running: dict[str, Sandbox] = {}
+        """The running sandboxes by id. They are tracked even while this agent is not active, for ``resynchronize``."""
 
     async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
         """Record all running sandboxes."""
@@ -118,6 +125,7 @@ class GatedSandboxes:
         return await self._active.container_gate(sandbox, container)
 
     async def _route(self, name: str, sandbox: Sandbox, budget: float, event: _Event) -> None:
+        """Handle an event here or forward it. If the gate stays closed for the whole budget, the event is dropped."""
         deadline = self._clock.monotonic() + budget
         if self._gate.mode is Mode.CLOSED:
             with suppress(TimeoutError):
@@ -157,7 +165,7 @@ class LocalServices:
             return await self._claims.unprepare(claims)
 
     async def container_gate(self, sandbox: Sandbox, container: Container) -> str | None:
-        """Return the reason why the container must not be created yet, or None."""
+        """Return why the container must not be created yet, or None. The name has nothing to do with ``Gate``."""
         async with self._gate.operation(f"create container {container.name} of {sandbox}"):
             return await self._sandboxes.create_container(sandbox, container)
 

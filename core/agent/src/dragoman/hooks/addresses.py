@@ -2,6 +2,9 @@
 
 A *lease* is the record of one device's addresses. To avoid duplicates, a provider is *recovered* before its first
 assignment: it is shown all its leases, so it has seen every address in use.
+
+A *record* is a prepared device as hooks see it, and comes from the device's *row* in the ledger. A lost ledger is
+*rebuilt* from the API server. Until that has finished, some leases may be unknown, so no address is assigned.
 """
 
 from __future__ import annotations
@@ -56,7 +59,8 @@ class AddressHooks:
         self._released: set[str] = set()
         """Leases released during a rebuild of the ledger. Their rows may still exist when the rebuild ends."""
         self._recovered: dict[str, object] = {}
-        """By provider type: the ``relay`` of the plugin that has seen the leases. A recreated plugin has a new one."""
+        """By provider type: the ``relay`` that identifies the plugin object which has seen the leases. A plugin that is
+        recreated has a new one."""
         self._recovering: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def recover(self, records: Sequence[Record], *, complete: bool) -> None:
@@ -81,7 +85,7 @@ class AddressHooks:
         self._released.clear()
 
     async def assign(self, allocation: Allocation, in_use: Iterable[str] = (), **more: Any) -> AssignedAddresses | None:
-        """Assign addresses to an allocation whose row is durable, or return None if it asks for none.
+        """Assign addresses to an allocation whose row is on disk, or return None if it asks for none.
 
         The arguments fill ``AssignAddresses``. Raises ``DragomanError``.
         """
@@ -97,6 +101,7 @@ class AddressHooks:
         await self._recover(lease.provider, calls)
 
         self._leases.setdefault(lease.id, lease)
+        # A provider knows only its own leases, so tell it the addresses that the others have assigned.
         of_other_providers = (other.assigned for other in self._leases.values() if other.provider != lease.provider)
         in_use = (*in_use, *(address for answer in of_other_providers if answer for address in answer.addresses))
         request = AssignAddresses(lease=lease, allocation=allocation, in_use=in_use, **more)
@@ -147,7 +152,10 @@ class AddressHooks:
             await calls.call("detach_addresses", request, about=about(record.allocation), wait_for_abandoned=True)
 
     async def is_standby(self, record: Record) -> bool:
-        """Return whether another link still serves the record's shared addresses. Never raises."""
+        """Return whether another link still serves the record's shared addresses. Never raises.
+
+        If the provider fails to answer, the result is True.
+        """
         lease = _lease(record)
         calls = self._providers().get(lease.provider)
         if calls is None or not calls.plugin.has("check_standby"):

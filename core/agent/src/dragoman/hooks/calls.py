@@ -109,6 +109,7 @@ class About:
 
 
 NOTHING = About()
+"""The subject of a call that concerns no single device or claim."""
 
 
 def about(allocation: Allocation) -> About:
@@ -127,6 +128,7 @@ class PluginCalls:
         self.down = ""
         """Why no hook but ``start`` and ``stop`` may be called; empty while the plugin works."""
         self._limits = limits
+        # A descriptor may declare how many of the plugin's hooks can run at the same time.
         threads = getattr(plugin.descriptor, "concurrent", 1)
         self._worker = _runner(plugin.status.name, threads, inline=inline)
         self._readers = {
@@ -134,6 +136,7 @@ class PluginCalls:
             "verify_devices": _runner(f"{plugin.status.name}-verify", 1, inline=inline),
             "verify_links": _runner(f"{plugin.status.name}-verify", 1, inline=inline),
         }
+        """The separate threads for the periodic hooks that only read, by hook. All others run on ``_worker``."""
 
     def problem(self) -> str:
         """Return why the plugin is degraded, or ""."""

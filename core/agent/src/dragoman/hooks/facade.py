@@ -2,6 +2,10 @@
 
 A method finds the plugin, builds the hook's request, and supplies the default result of an optional hook. Link plugins
 and address providers are reached through the attributes ``link_plugins`` and ``addresses``.
+
+``type_`` is the name of a device manager, such as ``macvlan``. A *record* is a prepared device as hooks see it. Each
+plugin has a ``PluginCalls``, which runs its hooks on threads and with timeouts. The argument ``about`` of a call names
+the device or claim that the call concerns.
 """
 
 from __future__ import annotations
@@ -90,7 +94,7 @@ class Hooks:
     ``remove_metadata`` wait for it instead.
 
     ``inline`` runs hooks without threads and timeouts, for tests in virtual time; watch hooks must then return.
-    Controllers run only if ``controllers`` is given.
+    The hook ``run_controller`` is run only if ``controllers``, which builds its request, is given.
     """
 
     def __init__(
@@ -157,7 +161,10 @@ class Hooks:
         await self._life.stop()
 
     async def apply_settings(self, sections: Sections) -> Applied:
-        """Apply new sections, through the hook or by recreating the plugin. One that fails keeps its old section."""
+        """Give each plugin its section of new settings, through its hook or by recreating the plugin.
+
+        A plugin for which that fails keeps its old settings.
+        """
         return await self._life.apply_settings(sections)
 
     def on_change(self, callback: Callable[[str], None]) -> None:
@@ -231,7 +238,10 @@ class Hooks:
         return attached
 
     async def detach_device(self, type_: str, record: Record, netns: Netns | None) -> JsonObject:
-        """Have the manager return a device to the host, after any abandoned call for it. Return its new state."""
+        """Have the manager return a device to the host, after any abandoned call for it. Return its new state.
+
+        The device's address provider is told about the detach first.
+        """
         calls = self._with(type_, "detach_device")
         await self.addresses.detach(record, netns)
         request = DetachDevice(record=record, netns=netns)
@@ -252,6 +262,7 @@ class Hooks:
 
         ``complete`` says that these are all records of the manager.
         """
+        # Only the recovery of a single device is a call about that device. Any other concerns the whole manager.
         subject = about(records[0].allocation) if len(records) == 1 and not complete else NOTHING
         request = RecoverDevices(records=tuple(records), complete=complete)
         recovered: Sequence[Recovered] = await self._of(type_).call("recover_devices", request, about=subject)
@@ -309,7 +320,10 @@ class Hooks:
             raise failures[0]
 
     async def prune_metadata(self, keep: Callable[[], set[str]]) -> None:
-        """Have the writers remove the files of all other claims. ``keep`` is read right before each call."""
+        """Have the writers remove the files of all claims except those whose UIDs ``keep`` returns.
+
+        ``keep`` is called again for each writer, so that a claim that was prepared in the meantime is kept.
+        """
         for calls in self._writers():
             if calls.plugin.has("prune_metadata"):
                 await calls.call("prune_metadata", PruneMetadata(keep=frozenset(keep())))

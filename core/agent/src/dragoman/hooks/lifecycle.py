@@ -2,6 +2,10 @@
 
 A plugin whose ``start`` fails is retried with backoff. New settings reach a plugin through its ``apply_settings`` hook.
 Without that hook it is *recreated*: the old object is stopped, and a new one is started.
+
+A *watch* is the thread that runs one long-lived hook. A plugin's *section* is its part of the settings. Each loaded
+plugin is represented by its ``PluginCalls`` (``calls``), whose ``down`` says why the plugin is not started, or is "".
+Only device managers have a ``type``; for other plugins it is "".
 """
 
 from __future__ import annotations
@@ -72,21 +76,28 @@ class Lifecycle:
         self.served = [make_calls(plugin) for plugin in plugins]
         """The loaded plugins, each with the threads that run its hooks."""
         self.on_change: list[OnChange] = []
+        """Called with a manager's type when its devices should be scanned."""
         self.on_late_start: list[OnChange] = []
+        """Called with a manager's type when a retry has started it."""
         self.on_health: list[OnHealth] = []
+        """Called with a manager's type and its health reports, or with None if its watch has failed."""
         self.records: Callable[[str], Sequence[Record]] = lambda _: ()
+        """Returns the prepared devices of the manager of that type."""
         self._plugins = plugins
         self._make_calls = make_calls
         self._inline = inline
+        """For tests: whether to run everything on the event loop instead of on threads."""
         self._clock = clock or SystemClock()
         self._watch_clock = watch_clock or RealClock()
         self._controllers = controllers
         self._cluster = cluster
         self._loop: asyncio.AbstractEventLoop | None = None
+        """The event loop between ``start`` and ``stop``, and otherwise None."""
         self._started: set[PluginCalls] = set()
         self._watches: dict[PluginCalls, dict[str, Watch]] = {}
         self._retries: dict[PluginCalls, asyncio.Task[None]] = {}
         self._changing = asyncio.Lock()
+        """Held by ``start``, ``stop`` and ``apply_settings``, so that they do not overlap."""
         self._crashed: dict[str, str] = {}
         """Controllers that wait for a restart, with the reason."""
 
@@ -173,6 +184,7 @@ class Lifecycle:
 
     async def _start_one(self, calls: PluginCalls) -> bool:
         """Start a plugin and its watches, and return whether that succeeded."""
+        # The plugin has access to the cluster's API only from its start to its stop.
         if self._cluster is not None:
             calls.plugin.cluster.open(self._cluster)
         if calls.plugin.has("start"):
@@ -222,9 +234,12 @@ class Lifecycle:
         if settings == old.settings and enabled == old.enabled:
             return ""
 
+        # Recreate a plugin whose hook cannot take the new settings. Also recreate a node service that is enabled or
+        # disabled, because it runs only while it is enabled.
         by_hook = old.has("apply_settings") and calls in self._started
         is_switched = isinstance(old.descriptor, NodeService) and enabled != old.enabled
         if is_switched or (settings != old.settings and not by_hook):
+            # Create the new object first, so that the old one keeps running if that fails.
             new = await self._in_thread(lambda: self._plugins.recreate(old, sections))
             await self._stop_one(calls)
             self._plugins.replace(old, new)
@@ -257,6 +272,7 @@ class Lifecycle:
         plugin, type_ = calls.plugin, calls.plugin.status.type
 
         def devices(stopped: Event) -> None:
+            # Request a scan whenever the watch starts, because changes were missed while it was not running.
             self._call_on_loop(self.on_change, type_)
             request = WatchDevices(changed=lambda: self._call_on_loop(self.on_change, type_), stopped=stopped)
             plugin.call("watch_devices", request)

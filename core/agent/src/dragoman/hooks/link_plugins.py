@@ -3,6 +3,9 @@
 A plugin acts on a link if the parameter ``linkPlugins`` names it, or if its descriptor has ``all_links``. A *step* is
 one of its hooks around an attach or detach. A *sweep* lets it remove what it left behind for links that are gone.
 ``reconcile.link_steps`` decides when each is called.
+
+``named`` are the types of the plugins that a link's ``linkPlugins`` names. A plugin's ``PluginCalls`` (``calls``) runs
+its hooks.
 """
 
 from __future__ import annotations
@@ -37,7 +40,11 @@ from dragoman_hookspecs import (
 
 
 class LinkHooks:
-    """Selects link plugins and calls their hooks. A hook that a plugin lacks does nothing. Errors name the plugin."""
+    """Selects link plugins and calls their hooks. A hook that a plugin lacks does nothing. Errors name the plugin.
+
+    ``served`` returns the loaded plugins of all kinds, and ``refused`` those that could not be created. ``settled``
+    waits while a change of settings stops or starts a plugin.
+    """
 
     def __init__(
         self,
@@ -51,8 +58,8 @@ class LinkHooks:
         self._sweeping = SharedLocks()
         """Steps share their plugin's lock, so a sweep never removes what one of them has just created."""
         self._swept: dict[str, object] = {}
-        """By plugin type: the ``relay`` of the plugin that has swept since ``request_sweeps``. A plugin that is
-        recreated for new settings has a new relay, and so sweeps again."""
+        """By plugin type: the ``relay`` of the plugin that has swept since ``request_sweeps``. The relay identifies the
+        plugin's object: a plugin that is recreated for new settings has a new relay, and so sweeps again."""
 
     def installed(self) -> list[LinkPlugin]:
         """Return the descriptors, also of plugins that could not be created."""
@@ -72,6 +79,7 @@ class LinkHooks:
         wanted = self.wanted(named)
         missing = set(named) - {plugin.type for plugin in wanted}
 
+        # A named plugin must be available. One that acts on all links may be disabled, but must not be broken.
         unavailable = [(calls.plugin.status, plugin) for plugin, calls in self._loaded() if not calls.plugin.enabled]
         for status, plugin in (*unavailable, *self._refused()):
             broken = status.state is not PluginState.DISABLED
@@ -126,6 +134,7 @@ class LinkHooks:
         try:
             async with self._sweeping.shared([plugin.type]):
                 await self._settled(calls)
+                # A sweep that has timed out still runs, without the lock.
                 if any(call.startswith("sweep_links") for call in calls.unfinished()):
                     raise PluginTimeout("sweep_links has not returned yet")
                 plan: JsonObject = await calls.call(hook, request, about=subject, wait_for_abandoned=undoes)
@@ -164,7 +173,10 @@ class LinkHooks:
         return differences
 
     async def check_takeover(self, request: CheckTakeover) -> list[str]:
-        """Return why plugins could not go on with the old agent's work. A disabled one still serves its links."""
+        """Before this agent takes over from an older one, return why plugins could not continue that agent's work.
+
+        Disabled plugins are asked too, because they still serve their links.
+        """
         objections = []
         for plugin, calls in self._in_order():
             if calls.plugin.has("check_takeover"):

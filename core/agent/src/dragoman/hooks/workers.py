@@ -45,8 +45,9 @@ class EarlierCallHangs(Exception):
 class Call:
     """One hook call. ``name`` stands for it in messages.
 
-    ``timeout`` is for running and ``queue`` for starting, in seconds. Calls with the same ``key`` never overlap.
-    ``wait_for_abandoned``: wait for an abandoned call with that key instead of failing at once.
+    ``timeout`` limits how long it runs, and ``queue`` how long it waits to start, both in seconds. Calls with the same
+    ``key``, such as those for one device, never overlap. If an abandoned call has that key, this one fails at once,
+    unless ``wait_for_abandoned`` is set.
     """
 
     def __init__(
@@ -75,7 +76,7 @@ class Call:
         """Set once it has returned, or was cancelled before it began."""
         self.error: BaseException | None = None
         self.result: Any = None
-        # The thread acquires it to run the call, the waiter to cancel it.
+        # Whoever acquires this lock first decides: a worker thread runs the call, or the waiting caller cancels it.
         self._decision = threading.Lock()
         # Carries the id of the request into the log records of the plugin.
         self._context = contextvars.copy_context()
@@ -116,8 +117,10 @@ class Worker:
         self._queue: _Queue = SimpleQueue()
         self._threads: list[threading.Thread] = []
         self._unfinished = 0
+        """How many calls are queued or running."""
         self._executing: set[Call] = set()
         self._by_key: dict[Hashable, Call] = {}
+        """The queued or running call for each key."""
 
     async def run(self, call: Call) -> None:
         """Run the call on a thread. Cancelling abandons it if it has started."""
@@ -189,7 +192,7 @@ class Worker:
                 continue
 
     def _abandon(self, call: Call) -> bool:
-        """Stop waiting, and return whether the call had started."""
+        """Stop waiting, and return whether the call had started. One that had not is cancelled and never runs."""
         if call.decide():
             call.drop()
             self._finish(call)
@@ -211,6 +214,7 @@ class Worker:
             call.error = None
 
     def _serve(self, queue: _Queue) -> None:
+        """Run the calls from the queue until it yields None. This is the body of each thread."""
         while (item := queue.get()) is not None:
             loop, call = item
             if call.decide():
@@ -218,6 +222,7 @@ class Worker:
                 call.execute()
                 self._executing.discard(call)
                 _call_on_loop(loop, self._finish, call)
+            # Otherwise an idle thread would keep its last call, with the request and the result, in memory.
             del item, loop, call
 
 

@@ -2,6 +2,10 @@
 
 A manager is scanned on a timer, and soon after a *hint* that its devices may have changed. The lists are merged with
 the ledger and the host's links into the inventory, from which devices are published and prepared.
+
+A *row* is the ledger's entry for a prepared device. The *topology* is the host's links and how they build on each
+other. A device *takes* a host link if nobody else can use the link while the device is in use, as with a NIC that moves
+into a pod. A manager is *degraded* while its list may be stale.
 """
 
 from __future__ import annotations
@@ -61,7 +65,10 @@ class ListStore(Protocol):
 
 
 class TopologyReader(Protocol):
-    """Reads the host's links. ``other_namespaces`` includes the upper links there, which is slow with many pods."""
+    """Reads the host's links.
+
+    With ``other_namespaces`` it also finds the links in pods that are built on them, which is slow with many pods.
+    """
 
     async def __call__(self, *, other_namespaces: bool) -> Topology:
         """Raises ``DragomanError`` or ``OSError``."""
@@ -111,6 +118,7 @@ class NodeInventory:
         self._fresh_topology = SharedReader(self._try_read_topology)  # one link event makes all managers scan
         self._topology_errors = LogOnce(logger.warning)
         self._cache: tuple[object, MergedInventory] = (None, MergedInventory())
+        """The inputs and the result of the last merge."""
         self._reconfigured = Wakeup()
         self._first_scans_done = asyncio.Event()
         self._listeners: list[Callable[[], None]] = []
@@ -157,7 +165,7 @@ class NodeInventory:
         self._reconfigured.set()
 
     async def host_changed(self) -> None:
-        """Decide again now which devices would take a link that the node needs, because that has changed. Rescan."""
+        """Handle a change of the links that the node needs: merge with fresh links at once, and rescan all managers."""
         before = self.merged()
         self._topology = await self._fresh_topology.read() or self._topology
         if self.merged() != before:
@@ -188,6 +196,7 @@ class NodeInventory:
         """Return an inventory with only the device of that name, for prepare."""
         inventory = merge_one(name, self._lists(), self._rows())
         returned = (manager.returned[name] for manager in self._managers.values() if name in manager.returned)
+        # If no manager lists the device and no claim holds it, it may have just been freed (see ``returned``).
         return inventory if inventory.devices else merge_one(name, self._lists(), returned)
 
     def warnings(self) -> Sequence[Explanation]:
@@ -211,6 +220,7 @@ class NodeInventory:
         return self._adjust(lists, self._rows(), self._topology)
 
     def _load(self, type_: str) -> _Manager:
+        """Return a manager's initial state, with the list that the previous run has saved, if there is one."""
         listing = self._store.load(type_) if self._store else None
         stale = Degraded(reason="not scanned yet since the start", since=self._clock.now())
         takes_links = listing is not None and any(map(taken, listing.devices))
@@ -222,14 +232,17 @@ class NodeInventory:
             await self._scan(manager)
             if not manager.degraded:
                 backoff.reset()
+            # Wait for the timer or a hint. After a hint, wait a little longer, so that a burst causes only one scan.
             if await manager.hint.wait(self._clock, backoff.next() if manager.degraded else self._times.interval):
                 await manager.urgent.wait(self._clock, self._times.settle)
                 manager.hint.clear()
 
     async def _scan(self, manager: _Manager) -> None:
-        returned = dict(manager.returned)
+        """Scan one manager, store the result, and call the listeners if anything has changed."""
+        returned_before = dict(manager.returned)
         result = await self._discover(manager.type)
 
+        # The host's links are read again, unless the manager has neither listed nor prepared devices.
         is_manager_unused = (
             isinstance(result, Inventory)
             and not result.devices
@@ -245,8 +258,10 @@ class NodeInventory:
             self._degrade(manager, result)
         else:
             self._accept(manager, result)
-            # A device that returned during the scan may be missing from it.
-            manager.returned = {name: row for name, row in manager.returned.items() if returned.get(name) is not row}
+            # The new list covers the devices that were freed before the scan. Keep those that were freed during it.
+            manager.returned = {
+                name: row for name, row in manager.returned.items() if returned_before.get(name) is not row
+            }
 
         if (self.merged(), manager.degraded, self.warnings()) != before:
             self._notify()
@@ -269,6 +284,7 @@ class NodeInventory:
 
     def _accept(self, manager: _Manager, listing: Inventory) -> None:
         bound = logger.bind(plugin=manager.type)
+        # ``_discover`` returns the previous object for an unchanged list, which need not be saved again.
         if self._store and listing is not manager.listing:
             try:
                 self._store.save(manager.type, listing)

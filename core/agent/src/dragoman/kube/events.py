@@ -26,8 +26,11 @@ _QUEUE = 256
 _SERIES = 512
 """How many written events are remembered, so that a repeat increments their count."""
 _MESSAGE = 1024
+"""The most bytes of an event's message. The rest is cut off."""
 _TRIES = 5
+"""How often a write is attempted while the API server is unavailable."""
 _WORKERS = 2
+"""How many events are written at the same time."""
 _API_VERSIONS = {
     "Pod": "v1",
     "ResourceClaim": "resource.k8s.io/v1",
@@ -66,6 +69,7 @@ class EventWriter:
         self._written: OrderedDict[Event, _Written] = OrderedDict()
         self._task: asyncio.Task[None] | None = None
         self._names = 0
+        """How many event names have been generated."""
         self.dropped = 0
         """How many events found the queue full or could not be written."""
 
@@ -115,9 +119,9 @@ class EventWriter:
             try:
                 await self._increment(event, waiting, written)
             except ApiError as error:
-                # Events expire after an hour, so create a new one.
                 if error.status != 404:
                     raise
+                # The earlier event has expired, as events do after an hour, so create a new one.
                 del self._written[event]
             else:
                 return
@@ -134,7 +138,7 @@ class EventWriter:
     async def _create(self, event: Event, waiting: _Waiting) -> None:
         self._names += 1
         # Named as client-go's event recorder does: the object, a dot, and nanoseconds in hexadecimal. The counter
-        # keeps names unique if the clock has not advanced.
+        # keeps names unique if the clock has not advanced. The cut at 200 keeps them within the limit of 253.
         name = f"{event.subject.name[:200]}.{int(self._clock.now() * 1_000_000_000):x}{self._names:x}"
         raw = await self._client.request("POST", _collection(event), body=self._body(event, waiting, name))
         stored = decode("event", raw, dict[str, Any])

@@ -82,6 +82,7 @@ class Registrar:
         self._clock = clock
         self._listener = Listener(path, [self._service()], own_folder=False)
         self._has_replaced_socket = False
+        """Whether this agent's socket has replaced an older socket file. See ``wait_registered``."""
 
     async def run(self) -> None:
         """Register, and register again when needed, until cancelled."""
@@ -93,7 +94,7 @@ class Registrar:
         """Wait until the kubelet has registered the driver, and will not drop it again.
 
         A kubelet that is dialling the socket of the previous boot reaches the new one at the same path, and registers
-        it. It then notices that the file is new, drops the driver without telling it, and registers it again.
+        the driver. It then notices that the file is new, drops the driver without notice, and registers it again.
         """
         while True:
             state = await self.state.wait(lambda state: state.registered)
@@ -125,6 +126,7 @@ class Registrar:
     async def _announce(self, attempt: int) -> None:
         """Begin an attempt: create the registration socket, unless it is in place."""
         self._update(refused=False)
+        # ``lost`` is also true before the socket was first created, and after ``_withdraw``.
         if self._listener.lost():
             self._has_replaced_socket |= self._listener.path.is_socket()
             try:
@@ -167,7 +169,10 @@ class Registrar:
     async def _watch(
         self, wanted: Callable[[RegistrationState], bool], seconds: float | None, folder: object = None
     ) -> None:
-        """Wait until the state is as wanted, the time is over, or the socket file is lost (or the folder changed)."""
+        """Wait until the state is as wanted, the time is over, or the socket file is lost.
+
+        ``folder`` is a ``_fingerprint`` of the socket's folder. If it is given, a change of the folder ends the wait.
+        """
         deadline = None if seconds is None else self._clock.monotonic() + seconds
         while not self._listener.lost():
             timeout = POLL_SECONDS if deadline is None else min(POLL_SECONDS, deadline - self._clock.monotonic())

@@ -5,6 +5,9 @@ It is a SQLite file in the state folder, with a copy in memory that serves all r
 Each write is one transaction that is visible at once and survives a crash of the process. Allocations must also survive
 a power loss, so their writer awaits ``flush`` before it acts; concurrent claims share that fsync (group commit).
 Attachments need none, because they end with the boot.
+
+If the file or some of its rows are lost, the agent *rebuilds* them from the claims on the API server. This module only
+records that a rebuild is needed, and stores the restored rows.
 """
 
 from __future__ import annotations
@@ -38,8 +41,8 @@ _FILE = "ledger.db"
 _BOOT_ID, _BOOT_ID_COPY = "ledger.boot-id", "ledger.boot-id.again"
 """Stored twice, because one damaged copy would drop the attachments of all running pods."""
 _REBUILDING = "ledger.rebuilding"
-"""Key that is set while rows may be missing. Its value has the UIDs of the claims that lost rows. Any other text means
-that the whole file was lost."""
+"""Key in the table ``meta`` that is set while rows may be missing. Its value is a JSON list with the UIDs of the claims
+that lost rows. Any other text means that the whole file was lost."""
 
 
 class Ledger:
@@ -94,8 +97,12 @@ class Ledger:
         self._path = path
         self._closed = False
         self._sorted: Sequence[AllocationRow] | None = None
+        """The cached result of ``allocations``, or None after a change."""
         self._freed_while_rebuilding: set[str] = set()
+        """The UIDs of the claims that were freed during a rebuild, which must not bring their rows back."""
         self._commits = GroupCommit(self._sync, threads)
+
+        # Each keyword defines an index for ``Table.group``: it returns the values under which a row is found.
         self._allocations: Table[AllocationKey, AllocationRow, AllocationState] = Table(
             ALLOCATIONS,
             check_allocation,
@@ -137,6 +144,8 @@ class Ledger:
                 for row in self._attachments.rows()
                 if self._allocations.get(row.key.allocation) is None
             ]
+            # ``schema.STEPS`` has the schema versions that this release knows. With such a version, damaged rows are
+            # dropped below. With a newer one, the handler turns this error into ``LedgerTooNew``.
             if damaged and version not in schema.STEPS:
                 raise LedgerDamaged(str(damaged[0]))
         except LedgerDamaged as damage:
@@ -184,7 +193,10 @@ class Ledger:
         self._sorted, self._freed_while_rebuilding = None, set()
 
     def _drop(self, lost: set[tuple[bytes, ...]], claims: set[str]) -> None:
-        """Delete the ``lost`` allocations with their attachments, and record that these claims need a rebuild."""
+        """Delete the ``lost`` allocations with their attachments, and record that these claims need a rebuild.
+
+        The keys in ``lost`` are raw bytes (see ``as_bytes``), because the key of a damaged row may not be valid text.
+        """
         claims |= _claims_in(self._meta.get(_REBUILDING, ""))
         rebuilding = msgspec.json.encode(sorted(claims)).decode()
         with self._database.transaction("part with damaged rows"):
@@ -396,6 +408,7 @@ def _create(path: Path, on_commit: CommitHook, *, lost: bool) -> None:
 
 
 def _claims_in(rebuilding: str) -> set[str]:
+    """Return the claim UIDs in the value of ``_REBUILDING``. There are none if the whole file was lost."""
     try:
         return msgspec.json.decode(rebuilding, type=set[str])
     except msgspec.MsgspecError:

@@ -2,6 +2,8 @@
 
 A row's key and state have columns of their own. Its other fields are one JSON document with a checksum. A row that
 cannot be read back becomes a ``Damaged``, so that it does not cost the other rows.
+
+There are two tables: *allocations* for prepared devices, and *attachments* for the pods that have them.
 """
 
 from __future__ import annotations
@@ -69,6 +71,7 @@ class Layout(Generic[K, R]):
     order: str
     """The ``ORDER BY`` clause for reading."""
     to_columns: Callable[[K], Sequence[str]]
+    """Converts a key to the values of its columns. ``to_key`` does the reverse."""
     to_key: Callable[[Sequence[str]], K]
     row_type: type[R]
     state_type: type[enum.StrEnum]

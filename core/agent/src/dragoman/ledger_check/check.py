@@ -4,6 +4,10 @@ The ledger can be older than the node's pods, for example if the state folder wa
 waits for the runtime's sandboxes, reads the claims of the node's pods, and replaces the ledger's rows that they
 contradict. It then reads the addresses in the pods, and *recovers* the address providers: it shows them every address
 in use. Prepare calls that depend on the result wait for it.
+
+A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
+A claim's *consumers* are the pods for which it is reserved. The check also adds the name of the DeviceClass to rows
+that lack it.
 """
 
 from __future__ import annotations
@@ -41,7 +45,9 @@ ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]
 _FIRST_RETRY, _LAST_RETRY = 0.5, 4.0
 """Seconds between attempts. They are short, because a pod whose prepare times out waits a minute for the next one."""
 _LAST_CLASS_RETRY = 30.0
+"""The most seconds between the attempts of ``retry_device_classes``."""
 _SWEEP_TIMEOUT = 5.0
+"""Seconds to wait for the sweep that frees the claims which no pod needs any more."""
 _REASON, _ADVICE = "DeviceNotRecorded", "recreate the pod; until then its addresses stay reserved"
 
 
@@ -59,7 +65,9 @@ class LedgerCheck:
         self._inherited: set[str] = set()
         """The claims whose addresses an earlier run has assigned."""
         self._was_outdated = context.ledger.rebuilt
+        """Whether the ledger had lost rows, or had rows that the claims contradict."""
         self._has_unreadable = False
+        """Whether some claim could not be read in the last attempt."""
         self._unrecorded: dict[str, Sandbox] = {}
         """By id, the sandboxes that have a device which nothing records."""
         self._waits_for = "the runtime to list its sandboxes"
@@ -87,7 +95,8 @@ class LedgerCheck:
         context.hooks.addresses.unrecorded = self._addresses.current
         rows = [row for row in context.owning_rows() if "addressFrom" in row.parameters]
         self._inherited = {row.claim.uid for row in rows}
-        self._done.set()  # an assignment waits for its own provider only
+        # Let prepare calls go on before all providers are recovered: each assignment waits for its own provider anyway.
+        self._done.set()
         await context.hooks.addresses.recover([context.record(row) for row in rows], complete=True)
 
     async def retry_device_classes(self) -> None:
@@ -104,6 +113,8 @@ class LedgerCheck:
     async def before_prepare(self, claim: Claim) -> None:
         """Wait if the check can change what is to be done for the claim. Raises ``Unavailable``."""
         context, ledger = self._context, self._context.ledger
+        # The claim waits if it asks for addresses, or if the check may restore its rows from its status. But it need
+        # not wait if its devices are already in the pod for which it is reserved.
         rows = ledger.of_claim(claim.uid)
         assigns = any(entry.driver == context.driver and "addressFrom" in entry.parameters for entry in claim.config)
         restorable = own_entries(claim, context.driver) and (not rows or has_other_consumers(claim, rows))
@@ -120,7 +131,8 @@ class LedgerCheck:
         if claim.uid in self._inherited and (
             self._was_outdated or has_other_consumers(claim, ledger.of_claim(claim.uid))
         ):
-            # The claim may have been freed since its rows were written, and another pod may have its addresses.
+            # The claim may have been freed since its rows were written, and another pod may have its addresses. So free
+            # it unless a pod uses it, and let the prepare assign addresses anew.
             self._inherited.remove(claim.uid)
             await asyncio.shield(self._engine.workers[claim.uid].request(Request(Goal.FREE_IF_UNUSED)))
 
@@ -133,6 +145,7 @@ class LedgerCheck:
         return Problem(reason=_REASON, message=message, advice=_ADVICE, facts=facts) if pods else None
 
     async def _compare(self) -> None:
+        """Replace the rows that the claims contradict, add missing classes, and report devices without a row."""
         claims = await self._unconfirmed_claims()
         self._was_outdated |= await self._rows.replace_outdated(claims)
         if self._was_outdated:
@@ -160,7 +173,7 @@ class LedgerCheck:
         except Refused as error:
             node_claims = NodeClaimsRead(unreadable=(str(error),))
 
-        # One claim must not stop all others, and the kernel still shows its addresses.
+        # An unreadable claim must not stop all others. Its addresses are still found on the links in its pod.
         for reason in node_claims.unreadable:
             logger.warning("the ledger is compared with the pods' links only: {}", reason)
         self._has_unreadable = bool(node_claims.unreadable)

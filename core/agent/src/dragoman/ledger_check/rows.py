@@ -1,8 +1,10 @@
 """Finds the ledger rows that the node's claims and pods contradict, and has them rebuilt from the claims' status.
 
+A *row* is the ledger's entry for one device of a claim. A claim's *consumers* are the pods that it is reserved for.
+
 The ledger is normally newer than a claim's status, and a status outlives its claim's rows. So a status that differs
-does not prove the ledger wrong. That also takes a running pod of the claim, or the claim being reserved for other pods
-than those in its rows.
+does not prove the ledger wrong. The rows count as *outdated* only if, in addition, the claim has a running pod, or is
+reserved for other pods than those in its rows.
 """
 
 from __future__ import annotations
@@ -53,7 +55,7 @@ class RowCorrector:
             logger.bind(claim=claim.ref.label).warning("the ledger is out of date: it does not match {}", claim.ref)
             rows = self._ledger.of_claim(claim.uid)
             if has_other_consumers(claim, rows) and any(self._ledger.attached(row.key) for row in rows):
-                # The new pod has just been given the device of an earlier one.
+                # The outdated rows were prepared for an earlier pod, and have just been attached. Undo that first.
                 await asyncio.shield(self._engine.workers[claim.uid].request(Request(Goal.FREE)))
 
         if outdated:
@@ -101,6 +103,8 @@ class RowCorrector:
         return any([await self._has_unrecorded_link(sandbox, row) for sandbox in sandboxes for row in rows])
 
     async def _has_unrecorded_link(self, sandbox: Sandbox, row: AllocationRow) -> bool:
+        """Return whether the device's link is in the sandbox although the ledger has no attachment for that."""
+
         def is_recorded() -> bool:
             return any(attachment.key.allocation == row.key for attachment in self._ledger.attachments_in(sandbox.id))
 
@@ -140,6 +144,7 @@ class RowCorrector:
             if row.addresses is None or attachment is None or attachment.attached is None:
                 continue
 
+            # Ignore the addresses that the parameters set. ``hosts`` drops prefix lengths, and returns a set.
             static = hosts(row.parameters.get("addresses", ()))
             in_pod = tuple(address for address in attachment.attached.ips if not hosts([address]) <= static)
             if in_pod and row.addresses.addresses and not hosts(row.addresses.addresses) <= hosts(in_pod):

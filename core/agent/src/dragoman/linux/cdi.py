@@ -1,5 +1,8 @@
 """Writes the CDI specs of prepared devices, and their *guards*: specs that make containers wait for a device's link.
 
+A spec lists *edits*, such as mounts, that the container runtime applies to a container. The *response* to the kubelet's
+prepare call names the specs that a container needs, each by an id. A guard is *open* while its spec exists.
+
 A device's spec (class ``device``) is written at prepare. Its id comes first in the response, so the kubelet uses it for
 the device's health in the pod's status. The same response names the guard (class ``guard``), whose spec is written only
 after the attach. Until then the runtime cannot resolve it and refuses to create the container. The guard mounts the
@@ -117,7 +120,7 @@ class CdiFolder:
         if pid:
             source = f"/proc/{pid}/../..{file}"
         elif (previous := self._guard_source(key)).endswith(str(file)):
-            source = previous
+            source = previous  # without a process id, keep the path of a mappable guard that is already open
         elif pid is None:
             source = netns.path  # the ordinary guard, which may block this pod for now, but never starts it too early
         else:
@@ -194,9 +197,11 @@ class CdiFolder:
         return self._path("guard", key), self._path("device", key), self._mark(key)
 
     def _guard_file(self, key: AllocationKey) -> Path:
+        """Return the empty file that a mappable guard mounts."""
         return self._state_dir / self._path("guard", key).with_suffix(".empty").name
 
     def _mark(self, key: AllocationKey) -> Path:
+        """Return the file that ``mark_prepared`` creates."""
         return self._path("device", key).with_suffix(".prepared")
 
     def _path(self, class_: str, key: AllocationKey) -> Path:

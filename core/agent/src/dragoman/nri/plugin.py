@@ -114,6 +114,7 @@ class NriPlugin:
         return await self._serve(connection, identity)
 
     async def _serve(self, connection: Connection, identity: _Identity) -> str:
+        """Read from the connection and probe it, until either ends. Return the reason."""
         reading = asyncio.ensure_future(connection.run())
         probing = asyncio.ensure_future(self._register_and_probe(connection, identity))
         try:

@@ -54,7 +54,12 @@ _LIFECYCLE: Mapping[str, tuple[int, Callable[[bytes], pb.PodSandbox]]] = {
     "StopPodSandbox": (pb.STOP_POD_SANDBOX, lambda payload: pb.StopPodSandboxRequest.FromString(payload).pod),
     "RemovePodSandbox": (pb.REMOVE_POD_SANDBOX, lambda payload: pb.RemovePodSandboxRequest.FromString(payload).pod),
 }
+"""For the call of each sandbox event: the event's number, and the function that decodes the sandbox from the payload.
+
+Older runtimes send the same events through the single call ``StateChange``.
+"""
 _NEVER_FAILED = frozenset({*_LIFECYCLE, "StateChange"})
+"""The calls that never get an error as their answer, because that would fail the sandbox."""
 _RUNTIME_LABELS = frozenset(
     {
         "io.cri-containerd.kind",
@@ -98,6 +103,7 @@ class Session:
         self._collected: list[Sandbox] = []
         """The sandboxes of a list that is still arriving: the runtime may send it in several parts."""
         self._with_containers: set[str] = set()
+        """The ids of the sandboxes in that list that already have containers."""
         self._methods: Mapping[str, Callable[[Call], Awaitable[bytes]]] = {
             "Configure": self._configure,
             "Synchronize": self._synchronize,
@@ -131,6 +137,7 @@ class Session:
 
     async def _configure(self, call: Call) -> bytes:
         request = pb.ConfigureRequest.FromString(call.payload)
+        # The runtime states its timeout in milliseconds.
         self._budget = request.request_timeout / 1000 if request.request_timeout > 0 else DEFAULT_BUDGET
         self._tracker.update(
             reason="the runtime has not synchronized yet",
@@ -142,6 +149,7 @@ class Session:
         return pb.ConfigureResponse(events=EVENTS, failure_policy=FAILURE_POLICY).SerializeToString()
 
     async def _synchronize(self, call: Call) -> bytes:
+        """Collect one part of the runtime's list of sandboxes. After the last part, apply it in the background."""
         request = pb.SynchronizeRequest.FromString(call.payload)
         self._collected += [sandbox_of(pod) for pod in request.pods if not _has_ended(pod)]
         self._with_containers.update(container.pod_sandbox_id for container in request.containers)
@@ -162,6 +170,7 @@ class Session:
             logger.opt(exception=True).error(f"NRI: synchronizing {len(sandboxes)} sandboxes failed")
         else:
             logger.info(f"NRI: {len(sandboxes)} running sandboxes synchronized")
+            # If the state has changed meanwhile, as after a lost connection, this list may be out of date.
             if self._tracker.value is state_at_sync:
                 self._tracker.update(synchronized=True)
 
@@ -188,7 +197,9 @@ class Session:
         return b""
 
     async def _serve(self, name: str, serve: _Serve, sandbox: Sandbox, deadline: float) -> None:
+        """Run the handler of one event with the time that is left, and log any error instead of raising it."""
         began = self._clock.monotonic()
+        # The request id in the log is the event's first word and a number, such as ``run-7``.
         with logger.contextualize(request=f"{name.partition('_')[0].lower()}-{next(_NUMBERS)}"):
             # Most pods have no devices. Work for those that do is logged by the engine.
             _log(sandbox).debug(f"NRI {name} begins")
@@ -241,7 +252,8 @@ def _has_ended(pod: pb.PodSandbox) -> bool:
     path = sandbox_of(pod).netns_path
     if pod.pid or path is None:
         return not pod.pid
-    # Without the folder, the agent lacks the mount and knows nothing about the namespace.
+    # A missing path counts only if the agent can see where it would be. If even its folder is missing, the agent lacks
+    # that mount. Under /proc, though, the folder disappears together with the process.
     return not Path(path).exists() and (path.startswith("/proc/") or Path(path).parent.exists())
 
 

@@ -1,7 +1,8 @@
 """ttrpc, the RPC protocol of NRI: a client and a server for unary calls. They take and return bytes, and do no I/O.
 
 A message is a header (data length and stream id, 4 bytes each, big-endian, then type and flags, 1 byte each) and its
-data. Messages to be sent are fetched one by one with ``take``, because the multiplexer must not join them.
+data. Each call has a *stream* of its own, whose id pairs the response with the request. ``take`` returns the messages
+to be sent as separate items, because the multiplexer that carries them (``mux``) must not join them.
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from dragoman.nri._proto.ttrpc_pb2 import Request, Response, Status
 from dragoman_hookspecs import DragomanError
 
 MAX_DATA = 4 << 20
+"""ttrpc's limit for the data of one message: 4 MiB."""
 REQUEST, RESPONSE = 1, 2
 """Message types. 3 is data of a stream, which NRI does not use; it is ignored like types that do not exist yet."""
 
@@ -65,6 +67,7 @@ class Step(enum.Enum):
 
 
 Table = Mapping[tuple[State, Step], State]
+"""The steps that a role may take on a stream in each state, with the state that follows."""
 
 SERVER: Table = {
     (State.IDLE, Step.CALL): State.OPEN,

@@ -2,6 +2,9 @@
 
 To load a plugin is to decode its settings, create its object from its descriptor, and check its hooks.
 Each plugin has its own pluggy manager, so no plugin can answer or abort a call that is meant for another.
+
+A *descriptor* is the object that a plugin's entry point names. It declares the plugin's kind and its settings class,
+and creates the plugin's object. A plugin's *section* is its part of the settings. The *catalog* imports descriptors.
 """
 
 from __future__ import annotations
@@ -74,8 +77,11 @@ class LoadedPlugin:
     relay: pluggy.HookRelay = field(repr=False)
     """Calls the hooks of the plugin's object. A recreated plugin has a new one."""
     reported: ProblemReport = field(default_factory=ProblemReport, compare=False)
+    """The problems that the plugin has reported through its context."""
     cluster: PluginCluster = field(default_factory=PluginCluster, compare=False)
+    """The plugin's access to the Kubernetes API, which works only while the plugin is started."""
     metrics: MetricsSource = field(default_factory=MetricsSource, compare=False)
+    """Where the plugin registers the functions that return its metrics."""
 
     def has(self, hook: str) -> bool:
         """Return whether the plugin implements a hook."""
@@ -96,7 +102,7 @@ class PluginSet:
         self.loaded: tuple[LoadedPlugin, ...] = ()
         self.statuses: tuple[PluginStatus, ...] = ()
         self.refused: tuple[tuple[PluginStatus, Descriptor], ...] = ()
-        """The plugins that could not be created with their settings."""
+        """The plugins that have not been created yet, or could not be created with their settings."""
         self._catalog = catalog
         self._context = context
         self._log_level = log_level
@@ -126,12 +132,12 @@ class PluginSet:
     def find_new(self) -> None:
         """Add the plugins that were installed since the last look. It blocks while they are imported."""
         for entry in self._catalog.scan():
-            error = entry.result
-            if isinstance(error, Rejected):
+            result = entry.result
+            if isinstance(result, Rejected):
                 # A .pth file or an upgraded dependency takes effect only in a new process.
                 advice = "it was installed after the agent started, and is tried again at a restart"
-                error = Rejected(f"{error}; {advice}", error.state)
-            self.add([Entry(entry.status, error)])
+                result = Rejected(f"{result}; {advice}", result.state)
+            self.add([Entry(entry.status, result)])
 
     def update_settings(self, plugin: LoadedPlugin, sections: Sections) -> LoadedPlugin:
         """Record new settings for a plugin that keeps its object."""
@@ -162,12 +168,15 @@ class PluginSet:
                 self._record(status, revived[-1].status)
 
         self.loaded += tuple(revived)
+        # Keep the plugins that another thread has appended during the loop.
         self.refused = (*refused, *self.refused[len(waiting) :])
+        # The statuses NOT_AVAILABLE stand for sections without a plugin. Compute them anew for these settings.
         existing = (status for status in self.statuses if status.state is not PluginState.NOT_AVAILABLE)
         self.statuses = (*existing, *self._unclaimed(sections))
         return revived
 
     def _reject(self, old: PluginStatus, error: Rejected) -> PluginStatus:
+        """Record why a plugin is not loaded, and return its new status. A new, unintended reason is logged."""
         new = old.became(error.state, str(error))
         self._record(old, new)
         if new != old and error.state not in {PluginState.BLOCKED, PluginState.DISABLED}:
@@ -177,7 +186,7 @@ class PluginSet:
         return new
 
     def _unclaimed(self, sections: Sections) -> Iterator[PluginStatus]:
-        """Report sections without an installed plugin. This is not an error, because nodes may differ."""
+        """Yield a status for each section without an installed plugin. That is no error, because nodes may differ."""
         known = set(map(section_path, self.descriptors))
         for path, key in sections.paths():
             if path not in known:
@@ -186,7 +195,7 @@ class PluginSet:
                 yield PluginStatus(name=key, settings_key=key, state=PluginState.NOT_AVAILABLE, reason=reason)
 
     def _record(self, old: PluginStatus, new: PluginStatus) -> None:
-        """Change one status: those of plugins that share an entry point and a section may be equal."""
+        """Replace only the first status that equals ``old``, because two plugins can have equal statuses."""
         position = self.statuses.index(old)
         self.statuses = (*self.statuses[:position], new, *self.statuses[position + 1 :])
 
@@ -230,7 +239,7 @@ def load(
     wanted = [entry for entry in entries if isinstance(entry.result, only | Rejected)]
     plugins.add(wanted)
 
-    # A process that loads some kinds only does not depend on the required plugins of other kinds.
+    # A process that loads only some kinds of plugin can start without the required plugins of other kinds.
     skipped = [name for name in required if _has(entries, name) and not _has(wanted, name)]
     return _start(plugins, sections or Sections(), [name for name in required if name not in skipped])
 
@@ -277,6 +286,7 @@ def _create(
         enabled, settings = sections.open(descriptor)
         check_embedded(settings, section_path(descriptor), catalog.installed().descriptors)
     except InvalidConfig as error:
+        # A plugin that needs settings and was given none is simply not in use, so it counts as disabled.
         section = sections.configured(section_path(descriptor))
         if is_unconfigured(section) and not isinstance(error, BrokenSettingsClass):
             raise Rejected(f"it is not configured: {error}", PluginState.DISABLED) from error
@@ -310,12 +320,14 @@ def _create(
 
 
 def _serving(status: PluginStatus, descriptor: Descriptor, sections: Sections, *, enabled: bool) -> PluginStatus:
+    """Return the status of a plugin that was created: LOADED, or DISABLED with the reason."""
     if enabled:
         return status.became(PluginState.LOADED, "")
     return status.became(PluginState.DISABLED, sections.why_disabled(descriptor))
 
 
 def _register(plugin: object, status: PluginStatus) -> pluggy.HookRelay:
+    """Register the plugin's object with a new pluggy manager, and return what calls its hooks. Raises ``Rejected``."""
     manager = pluggy.PluginManager(PROJECT)
     manager.add_hookspecs(specs)
     try:

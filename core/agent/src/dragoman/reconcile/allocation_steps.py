@@ -2,6 +2,9 @@
 
 A claim's worker runs them. Each calls the device's manager and stores the result in the device's row in the ledger.
 A row is on disk before the side effect that it announces, so the agent can clean up after a crash.
+
+A device with *admin access* is only looked at by its claim, so its manager neither sets it up nor frees it. A claim's
+*files* are its CDI specs and metadata. A *record* is a row in the form that plugins get.
 """
 
 from __future__ import annotations
@@ -22,6 +25,7 @@ from dragoman_hookspecs import Allocation, DeviceError, DragomanError, Prepared,
 
 async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
     """Prepare all devices of a claim and write its files. A failure may leave PREPARING rows."""
+    # Work out each device's parameters, and let the plugins refuse them before anything is changed.
     installed = [info.kind for info in context.hooks.managers()] + context.hooks.link_plugins.installed()
     planned = plan_claim(claim, context.driver, context.pool, context.find, installed)
     for entry in planned:
@@ -31,6 +35,7 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
     if complete := context.complete_parameters:
         planned = [replace(entry, parameters_json=await complete(entry.parameters_json)) for entry in planned]
 
+    # These locks keep out a recovery of all devices of a manager, which removes those that have no row.
     managers = {entry.known.kind.type for entry in planned}
     async with context.managers.shared(managers):
         # Read before taking the planning lock, so that claims whose pods start together share one reading of the links.
@@ -39,13 +44,14 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
 
         async with context.planning.hold_all(managers):
             rows = await _plan(context, claim, planned)
-            # Last, so that no other manager's rows can appear between this check and the write.
+            # Check for conflicts over host links last, so that no other manager's rows can appear before the write.
             await context.check_host_links(devices, topology)
             pod_rows = [row for consumer in claim.reserved_for for row in context.ledger.of_pod(consumer.uid)]
             context.ledger.put_allocations(with_numbered_names(rows, pod_rows))
         context.on_rows_changed()
         await context.ledger.flush()
 
+        # The PREPARING rows are on disk now, so the devices may be changed.
         rows = list(context.ledger.of_claim(claim.uid))
         try:
             for index, row in enumerate(rows):
@@ -53,6 +59,7 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
                 rows[index] = await _set_up(context, rows[index])
                 await link_steps.admit(context, rows[index])
             content = await describe.collect(context, rows)
+            # Where possible, each device gets one CDI spec instead of two (see ``linux.cdi``).
             if context.wants_single_spec() and describe.suits_single_spec(rows, content):
                 rows = [replace(row, single_spec=True) for row in rows]
             files = await describe.write_files(context, rows, content)
@@ -98,6 +105,7 @@ async def _assign_addresses(context: EngineContext, row: AllocationRow) -> Alloc
     allocation = context.record(row).allocation
     own_mac = context.hooks.manager(row.manager).own_mac
 
+    # Collect the addresses and gateways that the node's devices already use, which the provider may not know about.
     in_use: list[str] = []
     gateways = []
     for other in context.owning_rows():
@@ -109,6 +117,7 @@ async def _assign_addresses(context: EngineContext, row: AllocationRow) -> Alloc
         allocation, in_use, gateways=gateways, host_addresses=host_addresses, pod_name=pod_name, pod_uid=pod_uid
     )
 
+    # A provider may also assign a MAC address. That applies only if the manager can give this device a MAC of its own.
     if assigned and not (own_mac and own_mac(allocation)):
         assigned = replace(assigned, mac=None)
     elif assigned and assigned.mac:
@@ -190,7 +199,8 @@ async def free(context: EngineContext, rows: Sequence[AllocationRow], *, manual:
     try:
         await context.hooks.remove_metadata(rows[0].claim.uid)
     except DragomanError as error:
-        failures.setdefault(rows[0].key, Failure(error))  # one row stays, so that the step is retried
+        # Count it as a failure of one device, whose row then stays, so that the step is retried.
+        failures.setdefault(rows[0].key, Failure(error))
 
     ledger.put_allocations([replace(row, failure=failures[row.key].reason) for row in rows if row.key in failures])
     if freed := [row for row in rows if row.key not in failures]:

@@ -6,6 +6,10 @@ attachment's row in the ledger records how far the step has come.
 A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
 The *snapshot* is a link's configuration on the host before the move, which a detach restores. A network namespace is
 *hidden* if the agent cannot open it although nothing shows that it has ended.
+
+A device's ``row`` is its entry in the ledger, and the row's ``target`` is what gets attached: a ``Link`` that moves
+into the pod or is created there, or an interface that the pod already has (``InPlace``). The agent *holds* a pod's
+network namespace by an open file descriptor, so that a detach can enter it even after the runtime has removed its path.
 """
 
 from __future__ import annotations
@@ -67,6 +71,7 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
             raise result
     snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
 
+    # Store the ATTACHING row before anything changes, so that a detach can undo whatever follows.
     attachment = await link_steps.plan(context, row, AttachmentRow.of(row.key, sandbox, netns, snapshot))
     context.ledger.put_attachments([attachment])
     await standby.mute(context, row, attachment)
@@ -100,6 +105,7 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
 async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox, netns: Netns) -> None:
     """Check the interface names of all devices of the claim before the first one moves."""
     ledger = context.ledger
+    # The names that are taken, each with the reason: by the pod's present interfaces, and by its other claims.
     conflict_by_name = dict.fromkeys(await context.links.interfaces(netns), f"{sandbox} has an interface of that name")
     for row in ledger.of_pod(sandbox.pod_uid):
         if row.claim.uid != claim_uid and isinstance(row.target, Link):

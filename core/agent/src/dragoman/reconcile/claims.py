@@ -2,6 +2,9 @@
 
 Each claim has a *worker*, which brings its devices to the desired state in reconcile *passes* (see ``worker``). Each
 call here requests a pass, waits for it, and turns its outcome into the caller's answer.
+
+A *row* is the ledger's entry for one device of a claim. If the ledger was lost, a *rebuild* restores the rows from the
+claims' status on the API server, and calls for such a claim wait for it.
 """
 
 from __future__ import annotations
@@ -66,7 +69,7 @@ class ClaimService:
         self._workers = workers
         self._rebuild = rebuild
         self._preparing: dict[object, str] = {}
-        """The claim UID of each running prepare that no unprepare has overtaken."""
+        """The claim UID of each running prepare, by a token for that call. An unprepare removes its claim's entries."""
         self.before_new_claim: Callable[[], Awaitable[None]] | None = None
         """Awaited before preparing a claim that is not prepared yet."""
         self.before_prepare: Callable[[Claim], Awaitable[None]] | None = None
@@ -166,12 +169,14 @@ class ClaimService:
         while True:
             worker = self._workers[ref.uid]
             worker.observer.invalidate_files()
+            # Without the claim, as when the API server is away, an ordinary pass writes the files from the ledger.
             outcome = await asyncio.shield(worker.request(Request(Goal.PREPARE, claim) if claim else Request()))
             failure = outcome.failed.get(Step(Action.PREPARE))
             if failure is None:
                 break
             if not isinstance(failure.error, DeviceHeld) or clock.monotonic() >= deadline:
                 raise DeviceError(failure.reason)
+            # Another claim holds a device. Try again at once if it has gone already, or else wait if it is leaving.
             if holder := context.ledger.allocation(failure.error.holder.key):
                 if not self._is_leaving(holder, ref):
                     raise failure.error
@@ -203,6 +208,7 @@ class ClaimService:
         return ""
 
     async def _free(self, ref: ClaimRef, request: Request) -> Outcome:
+        """Run a pass that frees the claim, and raise if it is refused or a step fails."""
         outcome = await asyncio.shield(self._workers[ref.uid].request(request))
         if refusal := outcome.failed.get(Step(Action.REFUSE)):
             raise refusal.error

@@ -8,6 +8,8 @@ docs/development/states.md is generated from ``RULES``.
 A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
 An *attachment* is the ledger's row for a device in a pod sandbox. A device has *drifted* if its settings differ from
 its parameters. A *redundant port* is a device of which a link in the pod, such as a bond, has several and needs one.
+A *row* is the ledger's entry for one device of a claim. A claim is *orphaned* if it still has rows, although it is
+neither allocated nor in use. In the rules, ``c`` is the ``ClaimState`` and ``d`` a ``DeviceState``.
 """
 
 from __future__ import annotations
@@ -25,8 +27,10 @@ class Goal(enum.Enum):
     """What the caller of a reconcile wants. Events and timers ask for ``KEEP``."""
 
     KEEP = enum.auto()
+    """Keep a prepared claim working, without preparing or freeing it."""
     PREPARE = enum.auto()
     FREE = enum.auto()
+    """Free the devices, even those that a running pod has."""
     FREE_IF_UNUSED = enum.auto()
 
 
@@ -35,6 +39,7 @@ class Presence(enum.Enum):
 
     PRESENT = enum.auto()
     UNCHECKED = enum.auto()
+    """The namespace exists, but nobody has looked for the link in it since the last sign of a change."""
     LINK_GONE = enum.auto()
     GUEST_LINK_GONE = enum.auto()
     """A virtual machine had the link and would not take a new one, so the attachment stays until its pod ends."""
@@ -102,9 +107,11 @@ class DeviceState:
     opened: bool = False
     """The device has nothing to attach, and a running pod may have its device nodes open."""
     attachment: AttachmentState | None = None
+    """The state of its attachment, or None if it is in no pod."""
     pending: bool = False
     """Its attach has asked to be called again."""
     presence: Presence | None = None
+    """What the kernel shows of its attachment, or None if it has none."""
     misplaced: bool = False
     """It is attached to another sandbox than the one that should have the claim."""
     redundant: bool = False
@@ -173,6 +180,7 @@ class DeviceRule(NamedTuple):
 
 
 def _refused(claim: ClaimState) -> bool:
+    """Return whether the goal would take a device from a running pod, which only ``Goal.FREE`` may do."""
     return claim.unwanted and claim.goal is not Goal.FREE and claim.prepared and any(d.in_use for d in claim.devices)
 
 
@@ -312,6 +320,7 @@ def next_step(claim: ClaimState, failed: Container[Step] = ()) -> Step | None:
             if rule.applies(claim) and Step(rule.action) not in failed:
                 return Step(rule.action)
             continue
+        # Devices leave a pod in the reverse order of their arrival, because a later one may build on an earlier one.
         for device in reversed(claim.devices) if rule.action is Action.DETACH else claim.devices:
             if rule.applies(claim, device) and Step(rule.action, device.key) not in failed:
                 return Step(rule.action, device.key)

@@ -4,7 +4,9 @@ The plugins run in order for an attach and in reverse for a detach. An attachmen
 the first one runs, so that a detach knows whose work to undo.
 
 An *attachment* is a device's stay in one pod sandbox. A *difference* is a plugin's text about what it has to repair on
-a link, and a link's *drift* is its differences by plugin.
+a link, and a link's *drift* is its differences by plugin. A *row* is the ledger's entry for one device of a claim, and
+its ``target`` is what gets attached. A plugin's *plan* is what its hook ``plan_link`` returned for a link. The plan is
+stored in the attachment, and is ``pending`` while the plugin has yet to run for a link that was attached without it.
 """
 
 from __future__ import annotations
@@ -48,8 +50,9 @@ async def check_config(context: EngineContext, planned: PlannedDevice) -> None:
     if allocation.admin_access or (allocation.device.effective_link_source is LinkSource.NONE and not named):
         return
 
-    # Whether the device has a link is not known yet. So if the claim names no plugin, one that acts on all links and
-    # has failed to load is no error here. The attach reports it.
+    # ``required`` and ``wanted`` both return the named plugins and those that act on all links, but ``required`` raises
+    # if one has failed to load. Whether the device has a link is not known yet. So if the claim names no plugin, such
+    # a failure is no error here. The attach reports it.
     for plugin in hooks.required(named) if named else hooks.wanted(named):
         parameters = decode_own(named[plugin.type], plugin.parameters) if plugin.type in named else None
         request = CheckLink(allocation=allocation, manager=planned.known.kind.type, parameters=parameters)
@@ -111,7 +114,7 @@ async def describe(context: EngineContext, rows: Sequence[AllocationRow]) -> dic
         except DragomanError:
             if plugin.type in named:
                 raise
-            continue  # logged by the call
+            continue  # The claim does not name this plugin, so it can do without it. The call has logged the error.
 
         for row, new in zip(rows, descriptions, strict=True):
             old = merged[row.key]
@@ -139,7 +142,8 @@ async def undo(
             if load_error := context.hooks.link_plugins.broken(entry.type):
                 errors.append(load_error)
                 continue
-            # Removing a plugin is the way out if it fails for good, so a missing one must not hold the device.
+            # The plugin is not installed. Uninstalling is how an administrator gets rid of a plugin that always fails,
+            # so its absence must not keep the device from being detached.
             bound = logger.bind(claim=row.claim.label, device=row.key.device)
             bound.warning("link plugin {} is not loaded, so its {} for {} is skipped", entry.type, hook, row.interface)
             continue
@@ -175,6 +179,7 @@ def subject(context: EngineContext, plugin: LinkPlugin, row: AllocationRow) -> S
 async def differences(context: EngineContext, plugin: LinkPlugin, links: Sequence[Subject]) -> list[str]:
     """Return what one plugin has to repair on each link, or "". Raises ``DragomanError``."""
     hooks, link_differences = context.hooks.link_plugins, []
+    # The plugin verifies only the links for which it has run, and returns one result for each of those, in order.
     results = iter(await hooks.verify(plugin, [link.view for link in links if link.view]))
     is_enabled = plugin in hooks.wanted([plugin.type])
     for _, attachment, applied_view in links:
@@ -221,6 +226,7 @@ async def repair(context: EngineContext, row: AllocationRow, types: Collection[s
 
 
 async def _repair(context: EngineContext, plugin: LinkPlugin, row: AllocationRow, attachment: AttachmentRow) -> None:
+    """Run one plugin's attach steps on an attached link. A plugin that is new to the link makes its plan first."""
     if attachment.link_plan(plugin.type) is None:
         attachment = await _with_plan(context, plugin, row, attachment, late=True)
         context.ledger.put_attachments([attachment])
@@ -235,7 +241,10 @@ async def _repair(context: EngineContext, plugin: LinkPlugin, row: AllocationRow
 
 
 async def sweep(context: EngineContext, plugin: LinkPlugin) -> None:
-    """Let a plugin remove its leftovers if that is due, unless the ledger may lack links. Raises ``DragomanError``."""
+    """Let a plugin remove what it has left behind for links that no longer exist. Raises ``DragomanError``.
+
+    Nothing happens while a lost ledger is being rebuilt, because the plugin would then take links in use for gone.
+    """
     ledger = context.ledger
 
     def links() -> list[Attachment]:

@@ -5,6 +5,8 @@ should have the claim's devices.
 
 A device's *guard* is the CDI spec without which its containers cannot start; it is *open* while it is written. A
 network namespace is *hidden* if the agent cannot open it although nothing shows that it has ended.
+A *row* is the ledger's entry for one device of the claim, and an *attachment* its entry for a device in a sandbox.
+The claim's *files* are its CDI specs and its metadata.
 """
 
 from __future__ import annotations
@@ -34,7 +36,7 @@ class _DeviceCache:
     """Whether the link was found in its pod."""
     guard_open: bool | None = None
     guard_edits: ContainerEdits | None = None
-    """What the guard has to carry, or None if the device has a CDI spec of its own."""
+    """The container edits, such as mounts, that go into the guard, or None if the device has a separate spec."""
     missing: bool = False
     """The device has to be restored."""
     pending: bool = False
@@ -164,7 +166,9 @@ class Observer:
         rows = sorted(ledger.of_claim(self._uid), key=lambda row: row.created_in_pod)
         attachments = {row.key: attachment for row in rows if (attachment := ledger.attachment(row.key))}
 
-        # An attachment's sandbox counts even if the runtime has not listed it: it may be newer than the list.
+        # Collect the sandboxes that could have the devices: those that have some, those whose pod uses the claim, and
+        # the previous choice. An attachment's sandbox counts even if the runtime has not listed it, because the sandbox
+        # may be newer than the list.
         sandboxes = {attachment.key.sandbox_id: attachment.sandbox for attachment in attachments.values()}
         self._stopped &= sandboxes.keys()
         users = table.users(rows)
@@ -172,6 +176,7 @@ class Observer:
         if self._sandbox is not None and self._sandbox.id in table.running:
             sandboxes.setdefault(self._sandbox.id, self._sandbox)
 
+        # Look at the network namespace of each, and choose among those that have not ended.
         self._namespaces = {id_: netns for id_, netns in self._namespaces.items() if id_ in sandboxes}
         namespaces, candidates = {}, []
         for id_, sandbox in sandboxes.items():
@@ -204,10 +209,12 @@ class Observer:
             return Presence.NAMESPACE_HIDDEN
 
         if netns is not None:
+            # If the path now leads to another namespace than at first, the sandbox's own one has ended.
             expected = self._namespaces.setdefault(sandbox.id, inside[0].netns if inside else netns)
             return Presence.PRESENT if netns == expected else Presence.NAMESPACE_GONE
 
-        # A missing path alone proves nothing: the agent's container may lack the mount.
+        # A missing path alone proves nothing: the agent's container may lack the mount. The namespace has ended only if
+        # the runtime's full list lacks the sandbox, or if this observer has seen the namespace before.
         unlisted = table.complete and sandbox.id not in table.running
         return Presence.NAMESPACE_GONE if unlisted or sandbox.id in self._namespaces else Presence.NAMESPACE_HIDDEN
 
@@ -229,6 +236,11 @@ class Observer:
     def _device(
         self, row: AllocationRow, attachment: AttachmentRow | None, namespaces: Mapping[str, Presence], *, used: bool
     ) -> DeviceState:
+        """Return the state of one device.
+
+        ``namespaces`` has the state of each sandbox's network namespace, by sandbox id. ``used`` says whether a running
+        sandbox uses the claim.
+        """
         cached = self._devices[row.key]
         device = DeviceState(
             key=row.key,
@@ -249,6 +261,7 @@ class Observer:
             device.misplaced = self._sandbox is None or self._sandbox.id != attachment.key.sandbox_id
             device.presence = namespaces[attachment.key.sandbox_id]
             if device.presence is Presence.PRESENT:
+                # The namespace exists, so the link decides. What a step found out counts only for a finished attach.
                 checked = cached.link if attachment.state is AttachmentState.ATTACHED else None
                 device.presence = checked or Presence.UNCHECKED
         return device

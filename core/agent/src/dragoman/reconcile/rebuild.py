@@ -1,7 +1,8 @@
 """Rebuilds a lost ledger from the status of this node's claims and from the links in their pods.
 
-This only restores rows; the loop then verifies them like any others. Until it has finished, new claims are served,
-calls for earlier claims wait, and nothing that looks unclaimed is removed.
+This only restores the ledger's *rows*, one for each device, and their *attachments* to pods. The reconcile loop then
+verifies them like any others. Until the rebuild has finished, new claims are served, calls for earlier claims wait, and
+nothing that looks unclaimed is removed.
 
 ``ledger.rebuilt`` is True while the rebuild is still needed, not once it is done.
 """
@@ -31,9 +32,11 @@ from dragoman_hookspecs import DragomanError, ForeignLink, Link
 
 FIRST_RETRY, LAST_RETRY = 1.0, 30.0
 RUNTIME_TIMEOUT = 30.0
-"""Seconds to wait for the runtime's sandboxes. Without them, devices are looked for where claim status has them."""
+"""Seconds to wait for the runtime's sandboxes. Without them, a device is looked for only in the pod that its claim's
+status names."""
 CALL_TIMEOUT = 10.0
-"""Seconds that a kubelet call waits for its claim to be restored; a handover has to outwait such calls."""
+"""Seconds that a kubelet call waits for its claim to be restored. It is short, because a handover to another agent has
+to wait for all running calls."""
 REASON = "the ledger was lost, or a part of it, and is being rebuilt"
 
 
@@ -87,6 +90,7 @@ class LedgerRebuild:
                 await clock.sleep(jittered(backoff.next()))
 
     async def _rebuild(self) -> None:
+        """Restore the rows unless an earlier attempt has done so, then recover the node from the complete ledger."""
         context = self._context
         if context.ledger.rebuilt:
             node_claims = await context.node_claims.of_node()
@@ -142,6 +146,8 @@ class LedgerRebuild:
             if inside is not None:
                 snapshot, attached = inside
                 running = self._context.sandboxes.running.get(candidate.key.sandbox_id)
+                # Where the status has them, prefer its snapshot of the link's configuration on the host, and its copy
+                # of the manager's state. A link that was created in the pod has no snapshot.
                 return replace(
                     candidate,
                     state=AttachmentState.ATTACHED,
@@ -158,7 +164,8 @@ class LedgerRebuild:
     def _candidates(self, row: AllocationRow) -> Iterator[AttachmentRow]:
         """Yield a possible attachment for each running pod that the claim is reserved for.
 
-        Other pods are not searched, because a pod could give a link of its own the identity of this one.
+        If the claim is reserved for a group of pods, every pod in its namespace counts. Other pods are not searched,
+        because a pod could give a link of its own the identity of this one.
         """
         pod_uids = {consumer.uid for consumer in row.reserved_for}
         is_for_group = any(consumer.resource != "pods" for consumer in row.reserved_for)

@@ -3,6 +3,7 @@
 First the address providers and the managers get all their records from the ledger, so that they can find or recreate
 their devices. Then every claim is reconciled, and leftover files are removed. A manager that fails is retried.
 
+A *row* is the ledger's entry for one device of a claim, and a *record* is a row in the form that plugins get.
 While ``ledger.rebuilt`` is True, rows may be missing because the ledger was lost. No leftovers are removed then.
 """
 
@@ -53,6 +54,7 @@ class NodeRecovery:
     async def recover(self) -> None:
         """Recover the whole node. While the ledger is being rebuilt, nothing that it does not know is removed."""
         context, ledger = self._context, self._context.ledger
+        # If this agent began a handover and has called it off, its workers must retry failed steps again.
         self._workers.draining = False
         self._workers.publish_lost()
         self._distrust_earlier_boot()
@@ -89,6 +91,7 @@ class NodeRecovery:
         await self._retries.run()
 
     async def _retry(self, type_: str) -> bool:
+        """Retry a manager's recovery. Return False to have the queue try again with backoff."""
         # A call that timed out may still change devices, and waiting for it would hold the manager's lock.
         if self._context.hooks.unfinished_of(type_):
             self._retries.add(type_, RETRY_DELAY)
@@ -124,7 +127,9 @@ class NodeRecovery:
             await asyncio.wait(self._workers.request(batch))
 
     async def _recover_devices(self, type_: str) -> None:
+        """Have one manager find or recreate its prepared devices, and store its answers. A failure is retried later."""
         context, ledger = self._context, self._context.ledger
+        # No step may run meanwhile: a complete recovery removes the manager's devices that have no row.
         async with context.managers.exclusive(type_):
             rows = [
                 row for row in context.owning_rows() if row.manager == type_ and row.state is AllocationState.PREPARED

@@ -2,6 +2,10 @@
 
 A claim's worker calls its ``Reporter`` at the end of each reconcile pass, and at once for a lost or changed device.
 The reporter remembers what it has reported, so each change is reported once.
+
+A *pass* is one run of the worker's steps, such as attach or repair. A *row* is the ledger's entry for one device of the
+claim, and its ``target`` is what gets attached, such as a link. A device has *drifted* if its settings differ from its
+parameters.
 """
 
 from __future__ import annotations
@@ -55,6 +59,7 @@ class Reporter:
         self._drifted: Mapping[AllocationKey, tuple[str, ...]] = {}
         """The devices that need a repair, each with the link plugins that have work to do on it."""
         self._logged: set[str] = set()
+        """The failures of the previous pass, which are not logged again while they last."""
         self._status: tuple[object, ...] = ()
         """The inputs of the status that was last queued."""
         self.problems: dict[AllocationKey, str] = {}
@@ -66,7 +71,7 @@ class Reporter:
         self.warnings: dict[AllocationKey, Sequence[Problem]] = {}
         """What managers find wrong with devices that work."""
         self._announced: dict[AllocationKey, Sequence[Problem]] = {}
-        """The warnings that a pod has had as events."""
+        """The warnings that have already been sent to a pod as events."""
 
     def lost(self, row: AllocationRow, reason: str) -> None:
         """Report a lost device at once, since restoring it may take long."""
@@ -76,7 +81,7 @@ class Reporter:
         self._publish(self._context.ledger.of_claim(self._uid))
 
     def lost_by_guest(self, row: AllocationRow, reason: str) -> None:
-        """Report a lost link that is not restored."""
+        """Report a lost link that is not restored, because the pod's virtual machine (the guest) had taken it."""
         reason += "; its virtual machine cannot take a new link, so migrate or restart the machine"
         if self._lost.get(row.key) != reason:
             self._lost[row.key] = reason
@@ -116,10 +121,12 @@ class Reporter:
         rows = ledger.of_claim(self._uid)
         self._log(rows, failed)
 
+        # The failure of a refused request or of a prepare goes to whoever asked. It is no problem of a device.
         failed = {
             step: failure for step, failure in failed.items() if step.action not in (Action.REFUSE, Action.PREPARE)
         }
         absent = {row.key for row in rows if sandbox is not None and not is_available(row, ledger.attached(row.key))}
+        # A device counts as lost until it is back in the sandbox, or no sandbox needs it any more.
         self._drifted = drifted
         self._lost = {key: reason for key, reason in self._lost.items() if key in absent or key in gone}
         self.problems = {row.key: problem for row in rows if (problem := self._problem(row, failed))}
@@ -139,6 +146,7 @@ class Reporter:
         self, rows: Sequence[AllocationRow], absent: Collection[AllocationKey], failed: Mapping[Step, Failure]
     ) -> Iterator[Failure]:
         """Yield the failures that hold containers back, with their devices named as the user knows them."""
+        # A pod does not wait for a port of a bond that works without that port, nor for a check or a repair.
         redundant = {row.key for row in rows if row.key in absent and self._context.redundant_link(row)}
         titles = {row.key: _title(row) for row in rows}
         for step, failure in failed.items():
@@ -167,6 +175,7 @@ class Reporter:
         before, self.waiting = self.waiting, {}
         for user in self._context.sandboxes.users(rows):
             sandbox, reason = user.sandbox, problem
+            # Skip a sandbox that the same pod has replaced with the chosen one. Another pod has to wait for its turn.
             if chosen is None or (sandbox.id != chosen.id and sandbox.pod_uid == chosen.pod_uid):
                 continue
             if sandbox.id != chosen.id and (devices := ", ".join(row.key.device for row in rows if row.target)):
@@ -194,6 +203,7 @@ class Reporter:
         attached = [attachment for row in rows if (attachment := self._context.ledger.attached(row.key))]
         before, self._status = self._status, (rows, attached, dict(self.problems), self._drifted)
         if before != self._status and are_prepared(rows):
+            # A status that only says "not attached yet" can wait, because the attach usually follows and replaces it.
             urgent = attached or self.problems or not all(row.target for row in rows)
             after = WRITE_DELAY if urgent else UNATTACHED_DELAY
             self._context.status.report(self._uid, self._build_status, after=after)
@@ -215,6 +225,7 @@ class Reporter:
     def _announce_warnings(self, row: AllocationRow) -> None:
         """Turn new warnings into events. A warning that is found before the pod has a sandbox waits for one."""
         warnings = self.warnings.get(row.key, ())
+        # Warnings that have ended were just forgotten, so they are announced again if they return.
         announced = self._announced[row.key] = [old for old in self._announced.get(row.key, ()) if old in warnings]
         new = [warning for warning in warnings if warning not in announced]
         if not new:

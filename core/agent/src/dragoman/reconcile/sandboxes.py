@@ -5,6 +5,10 @@ The runtime does not wait long, so an event has a *budget* of seconds after whic
 
 A device's *guard* is a CDI spec that is written only once the device is in the pod. Until then the guard is *closed*,
 and the runtime cannot create the containers that use the device.
+
+A *pass* is one run of a claim's worker, which attaches or detaches whatever is due. A *row* is the ledger's entry for
+one device of a claim, and an *attachment* its entry for a device in a sandbox. The ledger does not always know which
+claims a pod uses, so ``PodLookup`` may have to ask the API server.
 """
 
 from __future__ import annotations
@@ -45,6 +49,7 @@ class SandboxService:
         self._table = context.sandboxes
         self._workers = workers
         self._listed = Wakeup()
+        """Wakes ``resync_missed`` each time the runtime has listed its sandboxes."""
         self.lookup = PodLookup(context, self._claims_found)
         self.synchronized = asyncio.Event()
         """Set once the runtime has listed its sandboxes."""
@@ -54,7 +59,9 @@ class SandboxService:
         table, attachments = self._table, self._context.ledger.attachments()
         uids = [attachment.key.allocation.claim_uid for attachment in attachments]
         for id_ in table.running.keys() - {sandbox.id for sandbox in sandboxes}:
-            if not self._holds_devices(id_):  # otherwise it started after the list was made
+            # A sandbox that is not listed has ended, unless its namespace still holds devices. Such a sandbox has
+            # started after the runtime made the list.
+            if not self._holds_devices(id_):
                 uids += self._forget(table.running[id_].sandbox)
 
         for sandbox in sandboxes:
@@ -65,7 +72,8 @@ class SandboxService:
                 self._warn_if_started(sandbox)
             uids += self._claims(sandbox)
 
-        # The runtime may have emptied the CDI folder, or refused containers while it was disconnected.
+        # ``complete`` is set if this is not the first list, so the runtime has reconnected. It may have emptied the CDI
+        # folder, or refused containers while it was disconnected.
         for uid in uids if table.complete else ():
             observer = self._workers[uid].observer
             observer.invalidate_files()
@@ -82,8 +90,10 @@ class SandboxService:
         running = self._add(sandbox)
         running.started, running.runtime_waits = next(self._table.starts), True
 
+        # A worker sets ``released`` to have the runtime answered early, while its work goes on.
         with self._context.runtime_calls.open(sandbox) as released:
             in_time = await self._wait(self._workers.request(self._claims(sandbox)), deadline, released)
+            # The pod may use further claims. Wait for the lookup, and then for the passes that it has requested.
             if self.lookup.may_be_consumer(sandbox):
                 await self._wait(self.lookup.pending(sandbox), deadline, released)
                 in_time = await self._wait(self._passes(sandbox), deadline, released)
@@ -108,6 +118,7 @@ class SandboxService:
         if running := self._table.running.get(sandbox.id):
             self.lookup.add_referenced(running, container)
 
+        # In turn: the pod's claims must be known, its device nodes current, its devices attached, and its reports made.
         waits = f"container {container.name} of {sandbox} waits for"
         deadline = self._context.clock.monotonic() + LOOKUP_TIMEOUT
         if not await self._wait(self.lookup.pending(sandbox), deadline):
@@ -151,6 +162,7 @@ class SandboxService:
         while await self._listed.wait(self._context.clock):
             before = self._without_sandbox()
             await self._context.clock.sleep(RESYNC_DELAY)
+            # Count the rounds in a row in which each claim had no sandbox, to give up on one whose pod never starts.
             attempts = Counter({uid: attempts[uid] + 1 for uid in before & self._without_sandbox()})
             if any(count <= RESYNC_ATTEMPTS for count in attempts.values()):
                 self._context.resync_runtime()
@@ -174,6 +186,7 @@ class SandboxService:
         return ""
 
     def _claims_found(self, sandbox: Sandbox) -> None:
+        """Attach the claims that the lookup has found for a sandbox."""
         if self._table.running[sandbox.id].has_containers:
             self._warn_if_started(sandbox)
         self._workers.request(self._claims(sandbox))
@@ -193,11 +206,13 @@ class SandboxService:
             self._context.events.enqueue(Event.on_pod(sandbox, "StartedWithoutDevice", message))
 
     def _without_sandbox(self) -> set[str]:
+        """Return the UIDs of the claims that have a device ready to attach, but no running sandbox that uses them."""
         return {
             row.claim.uid for row in self._context.owning_rows() if row.wants_sandbox and not self._table.users([row])
         }
 
     def _add(self, sandbox: Sandbox) -> RunningSandbox:
+        """Return the sandbox's entry in the table. A new sandbox is added, and the lookup of its claims is started."""
         if sandbox.id not in self._table.running:
             self._table.running[sandbox.id] = RunningSandbox(self._with_netns(sandbox))
             self.lookup.start(self._table.running[sandbox.id])
@@ -212,7 +227,8 @@ class SandboxService:
     def _invalidate_mappable_guards(self, sandbox: Sandbox) -> None:
         """Have the guards of a pod with a user namespace written again.
 
-        They name the sandbox's process, which recovery did not know when it wrote them.
+        Such a guard contains the id of the sandbox's process. When the agent wrote the guard during its start, the
+        runtime had not reported that id yet.
         """
         for attachment in self._context.ledger.attachments_in(sandbox.id):
             with suppress(DeviceError):  # the worker asks again, and reports it
@@ -249,6 +265,7 @@ class SandboxService:
         return [row for row in self.rows(sandbox) if row.target and not self._is_redundant(row, sandbox)]
 
     def _is_redundant(self, row: AllocationRow, sandbox: Sandbox) -> bool:
+        """Return whether the device is a port of a link in this sandbox, such as a bond, that works without it."""
         link = self._context.redundant_link(row)
         return link is not None and link.sandbox.id == sandbox.id
 

@@ -1,6 +1,10 @@
 """Asks managers and link plugins every few seconds whether the prepared devices still match the ledger.
 
 A device that seems lost or changed is marked as *suspect*. Its claim's worker then checks it again and repairs it.
+
+A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
+A *round* is one verification by one plugin. A device's *drift* is how its settings differ from its parameters. The same
+loop also updates the *standby* links, which share their addresses with a link in another pod (see ``standby``).
 """
 
 from __future__ import annotations
@@ -47,8 +51,11 @@ class Verifier:
         self._workers = workers
         self._standby = StandbyLinks(context)
         self._subjects: dict[str, RowCache[_Subject]] = {}
+        """The devices to verify, by the type of their manager."""
         self._links: dict[str, RowCache[link_steps.Subject]] = {}
+        """The links to verify, by the type of the link plugin."""
         self._failed_at: dict[str, float] = {}
+        """When each manager's hook last failed."""
         self.link_errors: dict[str, str] = {}
         """Why a link plugin's last verification or sweep failed, by its type."""
         self.wakeup = Wakeup()
@@ -76,7 +83,7 @@ class Verifier:
     def _without_namespace(self) -> Iterator[str]:
         """Yield the claims whose pod has ended without an event from the runtime.
 
-        The path of such a pod's network namespace is gone, and only the agent's hold keeps the namespace alive.
+        The path of such a pod's network namespace is gone. Only the agent's open file descriptor keeps it alive.
         """
         links = self._context.links
         for attachment in self._context.ledger.attachments():
@@ -89,6 +96,7 @@ class Verifier:
         self._workers.request(await self.verify(manager))
 
     async def _link_round(self, plugin: LinkPlugin) -> None:
+        """Let a link plugin remove its leftovers if that is due, and verify its links. Pause after a failure."""
         results = await asyncio.gather(
             link_steps.sweep(self._context, plugin), self._verify_links(plugin), return_exceptions=True
         )
@@ -104,6 +112,7 @@ class Verifier:
             self.link_errors.pop(plugin.type, None)
 
     async def _verify_links(self, plugin: LinkPlugin) -> None:
+        """Request a check of each link for which the plugin reports something else than its worker already knows."""
         ledger = self._context.ledger
         if plugin.type not in self._links:
             self._links[plugin.type] = RowCache(ledger, partial(link_steps.subject, self._context, plugin))

@@ -6,6 +6,11 @@ time, and those of different claims run concurrently.
 
 A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
 *Drift* is a difference between a device's actual settings and its parameters.
+
+A *row* is the ledger's entry for one device of the claim, and an *attachment* its entry for a device in a pod sandbox.
+A row's ``target`` is what gets attached, such as a link. The claim's *files* are its CDI specs and its metadata.
+The ``Observer`` remembers what steps have found: ``record_*`` stores a result, and ``invalidate_*`` makes a later step
+look or write again.
 """
 
 from __future__ import annotations
@@ -106,9 +111,11 @@ class Worker:
         return outcome
 
     async def _reconcile(self, request: Request, outcome: Outcome) -> None:
+        """Run one pass, and fill in ``outcome``. A step that fails is not tried again in this pass."""
         context = self._context
         while step := next_step(state := self.observer.observe(request.goal, request.claim), outcome.failed):
             try:
+                # These locks keep out a recovery of all devices of a manager, which removes those that have no row.
                 async with context.managers.shared(row.manager for row in context.ledger.of_claim(self._uid)):
                     if step.device is None:
                         await self._claim_step(step.action, state, request, outcome)
@@ -125,6 +132,7 @@ class Worker:
         context.on_reconciled(self._uid)
 
     async def _claim_step(self, action: Action, state: ClaimState, request: Request, outcome: Outcome) -> None:
+        """Run an action on the whole claim. ``Action`` describes each."""
         context, ledger = self._context, self._context.ledger
         rows = ledger.of_claim(self._uid)
         used_keys = {device.key for device in state.devices if device.in_use}
@@ -157,6 +165,7 @@ class Worker:
                 self.observer.record_files(await describe.write_files(context, rows, content))
 
     async def _device_step(self, action: Action, key: AllocationKey, outcome: Outcome) -> None:
+        """Run an action on one device. ``Action`` describes each."""
         context, observer = self._context, self.observer
         row, attachment = context.ledger.allocation(key), context.ledger.attachment(key)
         assert row is not None
@@ -165,6 +174,7 @@ class Worker:
             case Action.ATTACH, _:
                 await self._attach(row, attachment, outcome)
             case Action.DETACH, AttachmentRow():
+                # If the device is one of several ports of a bond that works without it, containers may still start.
                 if not context.redundant_link(row):
                     observer.record_guard(key, is_open=False)
                 observer.record_link_drift(key, {})
@@ -180,6 +190,7 @@ class Worker:
             case Action.OPEN_GUARD, _:
                 await self._open_guard(key, context.ledger.attached(key) or context.redundant_link(row))
             case Action.CLOSE_GUARD, _:
+                # A device without a target has no separate guard: its own CDI spec serves as one.
                 await (context.cdi.close_guard(key) if row.target else context.cdi.remove_device(key))
                 observer.record_guard(key, is_open=False)
 
@@ -187,6 +198,7 @@ class Worker:
         """Let the device's containers start, once nothing else holds the pod back."""
         context = self._context
         assert attachment is not None
+        # Plugins may have to report the pod first. If that is slow, answer the runtime's call without waiting for it.
         await context.runtime_calls.release_if_slow(attachment.sandbox, context.container_blockers)
         if blockers := await context.container_blockers(attachment.sandbox, REPORT_TIMEOUT):
             raise AttachPending(f"{attachment.sandbox} waits for {blockers[0]}")
@@ -200,6 +212,7 @@ class Worker:
             await context.cdi.open_guard(key, attachment.netns, edits)
         self.observer.record_guard(key, is_open=True)
 
+        # The runtime is no longer waiting for this sandbox, so it may already have failed to create containers.
         if running is not None and not running.runtime_waits:
             context.on_late_attach([key.device])
 
@@ -210,6 +223,7 @@ class Worker:
         # Record this before the step, so that a link event during the step can still invalidate the record.
         observer.record_link(row.key, Presence.PRESENT)
         observer.record_pending(row.key, pending=False)
+        # The first attach of a pass checks the interface names of the whole claim.
         names_checked = any(step.action is Action.ATTACH for step in outcome.done)
 
         try:
@@ -230,7 +244,10 @@ class Worker:
             self._suspect_upper_links(row)
 
     def _suspect_upper_links(self, row: AllocationRow) -> None:
-        """Have the links that may build on a device verified, so that it rejoins them in this pass."""
+        """Have the claim's other links that were created in the pod verified, because they may build on this device.
+
+        A bond, for example, then gets the device back as its port in this pass.
+        """
         ledger = self._context.ledger
         for other in ledger.of_claim(self._uid):
             if other.created_in_pod and other.key != row.key and ledger.attached(other.key):
@@ -239,6 +256,7 @@ class Worker:
     async def _verify(self, row: AllocationRow, attachment: AttachmentRow) -> None:
         """Look for an attached link in its pod, and report it if it is gone."""
         observer = self.observer
+        # Record this before looking, so that a link event in the meantime can still invalidate the record.
         observer.record_link(row.key, Presence.PRESENT)
         try:
             presence = await attachment_steps.presence(self._context, row, attachment)
@@ -276,12 +294,14 @@ class Worker:
         elif drift and drift != known_drift:
             self.reporter.drifted(row, "; ".join(drift))
 
+        # The manager has reported changes to the attached link, such as new addresses, which the metadata shows.
         if result.attached is not None:
             observer.invalidate_files()
         if not result.lost:
             await self._check_link(row)
 
     async def _check_link(self, row: AllocationRow) -> None:
+        """Have the link plugins verify their work on a device, and report the differences that are new."""
         known_drift = self.observer.link_drift(row.key)
         drift = await link_steps.verify(self._context, row)
         self.observer.record_link_drift(row.key, drift)
@@ -314,6 +334,7 @@ class Worker:
             raise DeviceError(f"{remaining}; the plugin cannot repair that, so recreate the pod")
 
     def _schedule_retry(self, outcome: Outcome) -> None:
+        """Start the timer that repeats a failed pass: soon if an attach waits for the network, else with backoff."""
         if self.retry is not None:
             self.retry.cancel()
 
@@ -342,6 +363,7 @@ class Workers(dict[str, Worker]):
         super().__init__()
         self._context = context
         self.draining = False
+        """Whether the agent is stopping or handing over to another one, so that failed passes are not repeated."""
 
     def __missing__(self, uid: str) -> Worker:
         return self.setdefault(uid, Worker(self._context, uid, self))

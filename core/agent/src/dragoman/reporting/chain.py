@@ -3,6 +3,9 @@
 A device passes a *chain* of steps on its way to the scheduler, from its manager being installed to being published. A
 *stop* names the step at which devices are lost, with the cause and advice. ``manager_progress`` finds the stops of each
 manager, and this module adds those of the pools and of the agent as a whole.
+
+A *decision* is a device together with whether it is published, and in which pool. The NodeReport is the object in which
+an agent reports its state to the cluster. In the result, a pool whose stop is None has a usable device.
 """
 
 from __future__ import annotations
@@ -28,6 +31,7 @@ from dragoman_kit.json_access import text_at
 from dragoman_kit.wording import some
 
 _MAX_POOLS: Final = 64
+"""With more pools than this, the chain lists none, to keep the NodeReport small."""
 _STEPS_OF_ALL: Final = {
     "InvalidSettings": (Step.SETTINGS_VALID, "the settings do not apply: "),
     "InvalidSpec": (Step.SETTINGS_VALID, ""),
@@ -40,11 +44,13 @@ _OF_A_FRAGMENT: Final = Stop(
     "comes from a ConfigFragment, whose devices are in that fragment's pools only",
     "move the pool into the fragment, or add an entry for it to the node's settings",
 )
+"""Why a pool of the node's settings cannot take a device. The cause continues a sentence about that device."""
 _OF_THE_NODE: Final = Stop(
     Step.IN_POOL,
     "comes from the node's settings, and a ConfigFragment's pools take only that fragment's devices",
     "move the pool into the node's settings, or add an entry for it to the fragment",
 )
+"""Likewise for a pool of a ConfigFragment."""
 
 
 class Pools(NamedTuple):
@@ -80,6 +86,7 @@ def diagnose(facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Ite
     ``own`` are the pools and devices from the node's settings, and ``of_fragments`` those from ConfigFragments.
     ``of_agent`` are the problems with the settings as a whole and with publishing.
     """
+    # Leave out the devices that are published only until their claims release them. No new pod can get those.
     leaving = manager_progress.leaving(facts)
     facts = replace(facts, decisions=_without(leaving, facts.decisions))
     own = Pools(own.configs, _without(leaving, own.devices))
@@ -98,6 +105,7 @@ def diagnose(facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Ite
         stops |= {pool.name: _pool_stop(pool, candidates, chain) for pool in configs if pool.name not in stops}
     stops |= _replaced_pools(facts, [*own.configs, *of_fragments.configs])
 
+    # An empty pool of the node's own settings is also a problem for ``dragoman status``.
     empty = [_empty_pool(pool, of_node, chain) for pool in own.configs if not _matching(pool.filter, own.devices)]
     pools = tuple(Pool(name, stops[name]) for name in sorted(stops)) if len(stops) <= _MAX_POOLS else None
     complete = msgspec.structs.replace(chain, pools=pools, stops=tuple(_stops_of_all(of_agent)))
@@ -119,6 +127,7 @@ def _replaced_pools(facts: ManagerFacts, in_force: Sequence[PoolConfig]) -> dict
 
 
 def _stops_of_all(problems: Iterable[Problem]) -> Iterator[Stop]:
+    """Yield a stop for each of the agent's problems that affects all managers."""
     for problem in problems:
         if problem.reason in _STEPS_OF_ALL:
             step, lead = _STEPS_OF_ALL[problem.reason]
@@ -152,6 +161,7 @@ def _types(pool: PoolConfig, chain: NodeChain) -> Sequence[str]:
 def _empty_pool(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> Problem:
     stop = _why_empty(pool, candidates, chain)
     types = _types(pool, chain)
+    # A manager without a settings key is one whose code was not imported.
     # ``dragoman explain`` of release 0.1.3 recognises this problem by the managers that are configured but missing.
     missing = [
         manager.type
@@ -174,6 +184,7 @@ def _pool_stop(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> S
         lead = f"pool {pool.name} matches no device: " if stop.step is Step.IN_POOL else ""
         return bounded_stop(stop.step, lead + stop.cause, stop.advice)
 
+    # A device matches. So its manager has stopped, or the device is withheld, or another pool has it.
     if earlier := _before_pools(chain, [match.manager]):
         return earlier
     if match.refusal:
@@ -203,12 +214,14 @@ def _why_empty(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> S
     if earlier := _before_pools(chain, types, mismatch.wanted):
         return earlier
 
+    # Next, look for a device that fits the filter but has the wrong origin: a fragment, or the node's settings.
     others = chain.other_failures(types)
     elsewhere = [decision for decision in candidates.others if decision.intended is not Intended.UNNEEDED]
     if match := _matching(pool.filter, elsewhere):
         cause = f"{match.device.name} fits its filter, but {candidates.why_not.cause}"
         return Stop(Step.IN_POOL, f"{others[0].message}; {cause}" if others else cause, candidates.why_not.advice)
 
+    # The filter may be meant for a manager that has failed. Mention that, unless the filter seems to have a typo.
     if others and not mismatch.looks_misspelt:
         advice += f"; if it is meant for those devices, {others[0].advice}"
         return Stop(Step.IN_POOL, f"{mismatch.text}, and {others[0].message}", advice)
@@ -226,7 +239,7 @@ def _misspelt_manager(types: Sequence[str], chain: NodeChain) -> Stop | None:
 
 
 class _Mismatch(NamedTuple):
-    """A clause about a field of a filter, with the values that the field wants and those that devices have."""
+    """Why a filter matches no device, as text, with the values that one field wants and those that devices have."""
 
     text: str
     wanted: Sequence[str] = ()
@@ -238,12 +251,12 @@ class _Mismatch(NamedTuple):
 
 
 def _mismatch(pool_filter: PoolFilter, devices: Sequence[Decision]) -> _Mismatch:
-    """Return the first field that none of the devices matches."""
+    """Describe the first field of the filter that, taken alone, matches none of the devices."""
     for field in fields(pool_filter):
         wanted = getattr(pool_filter, field.name)
         alone = PoolFilter(**{field.name: wanted})
         if wanted and field.name != "device_managers" and not _matching(alone, devices):
-            (key,) = schema.encode(alone)
+            (key,) = schema.encode(alone)  # the field's name as it is written in the settings
             values = {decision.device.filter_values.get(key) for decision in devices}
             present = sorted(value for value in values if type(value) is str and value)
             alternatives = f" (found: {some(present)})" if present else ""

@@ -1,6 +1,8 @@
 """Derives a node's problems from the state of its pools, plugins, devices and claims.
 
 Each function takes what the agent has already collected, does no I/O, and yields ``Problem``s with advice.
+A problem's *facts* are its details in a form for programs. A *section* is a plugin's part of the settings, under the
+plugin's *settings key*. A *standard* manager is one of Dragoman's own packages.
 """
 
 from __future__ import annotations
@@ -42,6 +44,7 @@ PLUGIN_PROBLEMS: Mapping[PluginState, tuple[str, str]] = {
     PluginState.INCOMPATIBLE: ("PluginFailed", "install a version that supports this agent"),
     PluginState.DUPLICATE: ("PluginFailed", ""),
 }
+"""For each state of a plugin that is a problem: the problem's reason, and the advice."""
 
 
 def overlapping_pools(pools: Sequence[PoolConfig], decisions: Sequence[Decision]) -> Iterator[Problem]:
@@ -85,6 +88,8 @@ def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iter
     """Find plugins that do not work, and sections of the settings that no plugin reads."""
     yield from broken_plugins(plugins)
 
+    # NOT_AVAILABLE marks a section without a plugin. Only a plugin that was imported has a settings key, and only a
+    # device manager has a type.
     installed = [plugin for plugin in plugins if plugin.state is not PluginState.NOT_AVAILABLE]
     unimported = [
         plugin.name for plugin in installed if not plugin.settings_key and plugin.state is not PluginState.DUPLICATE
@@ -106,6 +111,7 @@ def _unread_sections(
         if key in read or key.lower() in of_unimported or is_disabled(section):
             continue
 
+        # The note names the standard package that reads this key. It is empty for any other key.
         package = package_note(part, key)
         advice = how_to_install(PACKAGES.get(f"{part}.{key}", ""), in_pod=bool(settings.pod_uid))
         advice += ", or correct the key"
@@ -120,7 +126,8 @@ def _unread_sections(
 def device_problems(devices: Sequence[DeviceView], origins: Mapping[str, str] | None = None) -> Iterator[Problem]:
     """Find devices that are unhealthy, or withheld for another reason than matching no pool.
 
-    ``origins`` has what the user wrote, by the name of each device that was generated from it.
+    ``origins`` has, by device name, the object that the user wrote and from which the device was generated. Messages
+    name that object instead, because the user never saw the generated name.
     """
     unhealthy, withheld = [], []
     for device in devices:
@@ -141,6 +148,7 @@ def device_problems(devices: Sequence[DeviceView], origins: Mapping[str, str] | 
 
 
 def _is_intended(device: DeviceView) -> bool:
+    """Return whether the device is unpublished for a reason that is no problem, such as matching no pool."""
     return isinstance(device.facts, Facts) and device.facts.reason in tuple(Intended)
 
 

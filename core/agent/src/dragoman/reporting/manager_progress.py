@@ -3,6 +3,10 @@
 Such a record is a *stop*: a step (such as "loaded" or "in a pool"), a cause and advice. ``chain`` uses the stops to
 explain empty pools, and ``dragoman_kit._chain`` defines the types. All of it is bounded in size, because every node
 writes it to the API server.
+
+A manager's *section* is its part of the settings, under its *settings key*. The settings are merged from *layers*, such
+as files, and a list in a later layer replaces that of an earlier one. A *standard* manager is one of Dragoman's own
+packages, whose names are known even if they are not installed. A *decision* says whether a device is published.
 """
 
 from __future__ import annotations
@@ -70,6 +74,7 @@ def bounded_stop(step: Step, cause: str, advice: str, values: Iterable[str] = ()
 
 
 def _published(text: str) -> str:
+    """Return a text as it may go to the API server: without secrets, shortened, and valid as UTF-8."""
     return redact_text(text)[:_MAX_TEXT].encode(errors="replace").decode()
 
 
@@ -90,16 +95,20 @@ def managers(facts: ManagerFacts) -> tuple[Manager, ...]:
 
 
 def _not_imported(facts: ManagerFacts, imported: Sequence[Manager]) -> Iterator[Manager]:
-    """Yield the managers whose code was not imported: standard ones, broken plugins, and sections without a reader.
+    """Yield the managers whose code was not imported: standard ones, broken plugins, and sections without a plugin.
 
     Without its code, the type and settings key are known only for a standard plugin. For any other plugin, they are
     assumed to equal its name.
     """
+    # A plugin has no ``kind`` if its import failed or was blocked, so any such plugin may be a manager.
     broken = [plugin for plugin in facts.plugins if not plugin.kind and plugin.state in _NOT_LOADED]
-    read = {manager.settings_key for manager in imported}
-    unread = {letters(key): key for key in facts.sections if key not in read and key not in MANAGER_TYPES}
+    imported_keys = {manager.settings_key for manager in imported}
+    # The keys of the sections that belong to neither an imported nor a standard manager. They are indexed in lower case
+    # and without separators, so that ``myManager`` is found for a plugin named ``my-manager``.
+    unread = {letters(key): key for key in facts.sections if key not in imported_keys and key not in MANAGER_TYPES}
 
     def stopped(type_: str, key: str, package: str, plugin: PluginStatus | None) -> Manager:
+        """Return a manager that does not run. ``plugin`` is its broken plugin, or None if it is not installed."""
         used = key in facts.sections and not is_disabled(facts.sections[key])
         stop = _not_loaded(plugin, facts) if plugin else not_installed(type_, package, in_pod=facts.in_pod)
         stops = (_for_section(stop, key, facts),) if plugin or used else ()
@@ -107,7 +116,7 @@ def _not_imported(facts: ManagerFacts, imported: Sequence[Manager]) -> Iterator[
 
     by_package = {plugin.distribution: plugin for plugin in broken}
     for key, type_ in MANAGER_TYPES.items():
-        if key not in read:
+        if key not in imported_keys:
             package = PACKAGES[f"deviceManager.{type_}"]
             yield stopped(type_, key, package, by_package.get(package))
 
@@ -115,7 +124,8 @@ def _not_imported(facts: ManagerFacts, imported: Sequence[Manager]) -> Iterator[
         if plugin.distribution not in PACKAGES.values():
             yield stopped(plugin.name, unread.pop(letters(plugin.name), ""), plugin.distribution, plugin)
 
-    # Beside a broken third-party plugin, a section without a reader may be that plugin's.
+    # Report the remaining sections as managers that are not installed. But not if a third-party plugin is broken,
+    # because any of those sections may be that plugin's.
     if by_package.keys() <= set(PACKAGES.values()):
         yield from (stopped(key, key, "", None) for key in unread.values())
 
@@ -178,6 +188,7 @@ def _for_section(stop: Stop, key: str, facts: ManagerFacts) -> Stop:
 
 
 def _strings(value: object) -> Iterator[str]:
+    """Yield all strings in a JSON value, at any depth."""
     if isinstance(value, str):
         yield value
     elif isinstance(value, Mapping | list | tuple):
@@ -196,13 +207,15 @@ def leaving(facts: ManagerFacts) -> set[str]:
         if not stops:
             continue
 
-        lost = {value for stop in stops for value in stop.values}
+        named_by_stops = {value for stop in stops for value in stop.values}
         for decision in facts.decisions:
             if decision.manager != plugin.type or decision.device.name not in facts.unlisted:
                 continue
             # Hardware in a pod is unlisted anyway, because its manager cannot see it. So it counts as leaving only
             # if a stop names it.
-            if decision.device.effective_link_source is LinkSource.CREATED or not lost.isdisjoint(_values([decision])):
+            if decision.device.effective_link_source is LinkSource.CREATED or not named_by_stops.isdisjoint(
+                _values([decision])
+            ):
                 names.add(decision.device.name)
     return names
 
@@ -231,7 +244,8 @@ def _not_found(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
     warnings = facts.warnings.get(plugin.type, ())
     for problem in inventory_problems(warnings[:_MAX_STOPS]):
         links, entries = (problem.facts.links, problem.facts.entries) if problem.facts else ((), ())
-        # A pool or a class may have the right spelling of a link that the settings misspell.
+        # If the settings misspell a link, a pool or a class may still spell it correctly. So add the host's links with
+        # similar names to the stop's values.
         missing = [link for link in links if link not in facts.links]
         meant = [link for link in sorted(facts.links) if near_miss(link, missing)]
         yield bounded_stop(Step.FOUND, problem.message, problem.advice, [*links, *entries, *meant])
@@ -259,6 +273,7 @@ def _not_published(type_: str, decisions: Sequence[Decision]) -> Iterator[Stop]:
 
 
 def _left_out(step: Step, summary: str, values: Iterable[str]) -> Stop:
+    """Return one stop that stands for all those beyond ``_MAX_STOPS``."""
     cause = f"{summary}, and only the first {_MAX_STOPS} are checked here"
     return bounded_stop(step, cause, "run dragoman status on the node to see the others", values)
 

@@ -29,7 +29,9 @@ from dragoman_hookspecs import api_path, field_selector
 
 _PODS = "/api/v1/pods"
 _POD_TIMEOUT = 5.0
+"""Seconds for looking up one pod."""
 _FORBIDDEN_RETRY = 300.0
+"""Seconds until a watch that the server has forbidden is tried again."""
 
 Name: TypeAlias = tuple[str, str]
 """Namespace and name of a claim."""
@@ -117,6 +119,7 @@ class NodeClaimReader:
         """Follow the node's pods until cancelled. A watch that is open keeps working while requests are slow."""
 
         async def position() -> Position:
+            # A new watch begins, so the present map becomes the previous one. An empty one is not worth keeping.
             if self._watched.maps[0]:
                 self._watched = ChainMap({}, self._watched.maps[0])
             # From version 0, a watch begins with an event for each pod that exists.

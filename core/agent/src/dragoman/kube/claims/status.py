@@ -31,12 +31,14 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.timestamps import format_time
 
 GATE = "DRAResourceClaimDeviceStatus"
+"""The feature gate without which the API server silently drops device status."""
 _ENTRY = re.compile(r"status\.devices\[\d+\]")
 """The field path that the server names when it rejects an entry because its device is not allocated. For other errors,
 the path goes on to a part of the entry."""
 
 _NODES_OWN = "associated-node:patch and associated-node:update"
 _BOUND = "and a token that is bound to the node (arbitrary-node:… without one, or where the device is not local)"
+"""Parts of the message about the permissions that writing device status needs."""
 
 _FINAL = (HTTPStatus.BAD_REQUEST, HTTPStatus.REQUEST_ENTITY_TOO_LARGE, HTTPStatus.UNPROCESSABLE_ENTITY)
 """Statuses that reject the content. All others may be transient."""
@@ -45,7 +47,8 @@ _FINAL = (HTTPStatus.BAD_REQUEST, HTTPStatus.REQUEST_ENTITY_TOO_LARGE, HTTPStatu
 class StatusWriter:
     """Writes the device status of claims (``ClaimStatusSink``). The caller must not write one claim concurrently.
 
-    ``warning`` is set while the server drops device status. Nothing is written until ``Versions`` sees a new server.
+    ``warning`` is set while the server drops device status. In that case nothing is written until the next epoch.
+    ``times`` remembers the ``lastTransitionTime`` of each condition.
     """
 
     def __init__(
@@ -61,6 +64,7 @@ class StatusWriter:
         self._put: int | None = None
         """The ``Api.epoch`` in which server-side apply failed, so that all claims are written with PUT."""
         self._fallback = FallbackClaims()
+        """The claims that are written with PUT, because the server took their apply for a change of the allocation."""
         self.warning = ""
 
     async def write(self, status: ClaimStatus) -> int | None:
@@ -83,6 +87,7 @@ class StatusWriter:
             raise NotKept(self.warning)
 
         claim = status.claim
+        # Read the conditions that the claim has already, as after a restart, so that unchanged ones keep their times.
         if status.devices and not self._times.knows(claim.uid):
             await self._learn(api, claim)
 
@@ -131,7 +136,8 @@ class StatusWriter:
         except ApiError as error:
             if error.status != HTTPStatus.CONFLICT:
                 raise
-            # Either the UID precondition failed, or the server ran out of retries against other writers.
+            # Either the claim was recreated with another UID, or the server ran out of retries against other writers.
+            # ``_learn`` raises in the first case.
             await self._learn(api, claim)
             raise ServerUnavailable(f"conflicting writes to {claim}: {error.message}", status=error.status) from error
         return decode(path, raw, ClaimObject)
@@ -153,6 +159,7 @@ class StatusWriter:
         self._times.learn(claim.uid, (current.status.devices if current.status else None) or ())
 
     async def _still_allocated(self, api: Api, status: ClaimStatus) -> tuple[DeviceStatus, ...]:
+        """Read the claim, and return the entries whose devices it still has. Raises ``ApiError`` if recreated."""
         current = await get_claim(self._client, api, status.claim)
         if current.metadata.uid != status.claim.uid:
             raise replacement(status.claim)

@@ -30,6 +30,7 @@ RELOAD_SECONDS = 60.0
 _STATIC = {"token", "tokenFile", "username", "client-certificate", "client-certificate-data", "auth-provider"}
 """Keys of a kubeconfig user that supply credentials. If one is set, the user's exec plugin is not run."""
 _TOKEN_SOURCES = {"tokenFile": "the token file", "token": "the token", "auth-provider": "the auth-provider's token"}
+"""The keys of a kubeconfig user that supply a token, each with what error messages call it."""
 _LOG_IN = "log in again or use an exec plugin"
 
 
@@ -59,7 +60,7 @@ class _User(msgspec.Struct, rename="kebab"):
 
 def load(context: Context) -> Credentials:
     """Read the user's files or run its plugin, which may block for long. Raises ``AccessError``."""
-    convert(context.user, _User, "the user")
+    convert(context.user, _User, "the user")  # only to check the types of its values
     cluster, user, expires = dict(context.cluster), dict(context.user), time.time() + RELOAD_SECONDS
 
     # Of these two, the official client would prefer ``token``, which is never rotated. Prefer the file if it exists.
@@ -70,12 +71,13 @@ def load(context: Context) -> Credentials:
             if key in entry and f"{key}-data" not in entry:
                 _check_readable(key.replace("tokenFile", "token file"), entry[key])
 
+    # The certificate authority is passed on separately, as base64 text, whether the kubeconfig has it or names a file.
     authority: Any = FileOrData(cluster, "certificate-authority").as_data()
     cluster.pop("certificate-authority", None)
     plugin = user.pop("exec", None)
     if plugin and not _STATIC & user.keys():
         user, expires = exec_plugin.run(plugin, cluster | {"certificate-authority-data": authority})
-    # The official client would copy it to a temporary file, and the root file system may be read-only.
+    # The official client would copy this data to a temporary file, but the root file system may be read-only.
     cluster.pop("certificate-authority-data", None)
 
     configuration = _configure(Context(cluster, user, context.save), authority)
@@ -110,6 +112,7 @@ def impersonation_headers(entry: JsonObject) -> list[tuple[str, str]]:
 
 def _configure(context: Context, authority: str | None) -> Any:
     """Have the official client load a kubeconfig that holds only this context, and return its ``Configuration``."""
+    # The context, the cluster and the user each need a name, which does not matter: all are called "-".
     entries = {"context": {"cluster": "-", "user": "-"}, "cluster": context.cluster, "user": context.user}
     config = {f"{section}s": [{"name": "-", section: entry}] for section, entry in entries.items()}
     configuration = Configuration(proxy="", no_proxy="")
@@ -131,7 +134,10 @@ def _configure(context: Context, authority: str | None) -> Any:
 
 
 def _authorization(header: str, user: JsonObject) -> str:
-    """Trim the token, which the official client sends with the file's line break. Never fall back to anonymous."""
+    """Return the Authorization header with its token trimmed: the official client keeps the file's line break.
+
+    An empty token raises ``AccessError``, so that the client never falls back to anonymous requests.
+    """
     key = next((key for key in _TOKEN_SOURCES if key in user), None)
     if key is None:
         return header

@@ -27,6 +27,7 @@ from dragoman.kube.client.rest import KubeClient, decode
 from dragoman_hookspecs import JsonObject, api_path, field_selector
 
 _CHECKED_DELETIONS: Final = 3
+"""How many of the latest deletions are remembered for the spot check."""
 
 
 class Key(NamedTuple):
@@ -52,7 +53,7 @@ class Version(NamedTuple):
     @classmethod
     def of(cls, item: JsonObject) -> Version:
         """Return an object's version."""
-        # Events have these two keys, and the items of most lists do not.
+        # The object in a watch event has these two keys, but the items of most lists do not.
         content = [value for key, value in item.items() if key not in ("apiVersion", "kind")]
         uid, resource_version = (str(item["metadata"].get(key, "")) for key in ("uid", "resourceVersion"))
         return cls(uid, resource_version, hash(msgspec.json.encode(content)))
@@ -76,6 +77,7 @@ class KnownObjects:
         self._revision = 0
         """The revision up to which ``versions`` includes every change."""
         self._restores = client.continuity.restores
+        """How many restores had been noticed at the last list."""
         self._deletions: deque[tuple[Key, int]] = deque(maxlen=_CHECKED_DELETIONS)
 
     def note_list(self, version: str) -> None:
@@ -151,6 +153,7 @@ class KnownObjects:
         return version
 
     def _check_revision(self, version: str) -> None:
+        """Report a restore if the server is at an older revision than the one that it has shown before."""
         if 0 < _revision(version) < self._revision:
             self._report(f"it was at version {self._revision}, and is at {version}")
 

@@ -8,6 +8,10 @@ TCP keepalives do not reveal a server that hangs, because its kernel or a proxy 
 data for ``IDLE_TIMEOUT`` is ended. But a healthy server can be silent too, while its cache of a kind stays at the
 version where the watch began. Such a watch goes on as a series of short requests, each of which the server ends in
 time. So do all watches behind a load balancer that *cuts* idle connections (see ``balancer``).
+
+A *restore* means that etcd was reset to a backup, so that the server has lost changes which this process has seen. The
+client's ``continuity`` counts the restores that any watch has noticed, and its ``watch_failures`` lists the watches
+that do not work at present. A watch is *interrupted* if a request fails, or does not last as long as it asked for.
 """
 
 from __future__ import annotations
@@ -36,10 +40,11 @@ _MAX_DELAY: Final = 30.0
 MAX_DELAY_UNREACHABLE: Final = 5.0
 """The longest delay while no API server is reachable. It bounds how late its return is noticed."""
 _SHORTEST_WATCH: Final = 1.0
+"""Seconds. A request that ends sooner counts as having ended at once."""
 _WITHOUT_BOOKMARKS: Final = IDLE_TIMEOUT - 10.0
 """Seconds that a request lasts if only its end shows that the server is alive."""
 _SERVER_START: Final = 20.0
-"""Seconds after an outage in which a refusal says little: a server that is starting lacks its roles and caches."""
+"""Seconds after an outage in which a status in ``final`` may be temporary: a starting server lacks roles and caches."""
 RELIST_WINDOW: Final = (30, 300)
 """Range of seconds after which a watch that resumed after an interruption lists anyway. See ``continuity``."""
 
@@ -101,16 +106,19 @@ class Reflector:
         self._restores = 0
         """How many restores were known at the last list."""
         self._was_interrupted = False
+        """Whether the last watch was interrupted, so that a spot check must precede the next one."""
         self._was_resume_refused = False
         """Whether the server answered 410 to a watch that resumed after an interruption."""
         self._relist_at = math.inf
         """The monotonic time at which a watch that resumed after an interruption lists anyway."""
         self._unreachable_at = -math.inf
+        """The monotonic time at which a request last reached no API server."""
         self._interruptions: set[float] = set()
         """For each interruption since the last list, the seconds of silence before it (``silence_before_cut``)."""
         self._previous_silence = 0.0
         """The ``silence_before_cut`` of the previous request."""
         self._longest_request = math.inf
+        """The most seconds that a request may ask for. It is lowered if the server turns out to send no bookmarks."""
         self._silent_requests = 0
         """How many requests in a row have ended in silence."""
 
@@ -148,6 +156,8 @@ class Reflector:
 
     async def _list_if_needed(self) -> None:
         """Find where the next watch begins."""
+        # After a restart the server refuses to resume for all nodes at once, so spread their lists over time. But do
+        # not wait if a restore was noticed since the last list.
         if self._was_resume_refused and self._restores == self._continuity.restores:
             await self._continuity.wait_to_list(self._size())
         self._was_resume_refused = False
@@ -164,6 +174,7 @@ class Reflector:
         if self._was_interrupted and self._can_resume:
             if not await self._can_resume(version):
                 return True
+            # The spot check has passed, but it can miss a restore. So plan a list for later.
             delay = random.uniform(*RELIST_WINDOW)  # noqa: S311 - jitter
             self._relist_at = min(self._relist_at, self._clock.monotonic() + delay)
 
@@ -192,6 +203,8 @@ class Reflector:
             except ServerUnavailable as error:
                 if not timing.was_opened:  # It may have waited for the headers until its idle timeout.
                     self._continuity.watch_failures.add(self, self._what, str(error), seconds_ago=timing.duration)
+                # A connection that broke after a silence may have been cut by a load balancer. Anything else, such as
+                # an error status, is a failure of the server.
                 if error.status is not None or timing.silence_before_cut < _SHORTEST_WATCH:
                     raise
                 self._handle_cut(timing, error)
@@ -201,6 +214,7 @@ class Reflector:
                 self._handle_cut(timing)
                 return timing.has_events or timing.duration >= _SHORTEST_WATCH
 
+            # The request has ended as planned. Send the next one, unless the period is over or a list is needed.
             self._previous_silence = 0.0
             self._confirm()
             if self._clock.monotonic() >= ends_at - END_TOLERANCE or self._restores != self._continuity.restores:
@@ -219,7 +233,8 @@ class Reflector:
         assert self._next is not None
         path, query = self._next
         query = {**query, "timeoutSeconds": str(timing.seconds)}
-        # A watch without a version begins with the existing objects, whose versions are old and in no order.
+        # A watch without a version begins with the existing objects, whose versions are old and in no order. So its
+        # position advances only from the first bookmark on.
         has_version = query["resourceVersion"] not in ("", "0")
 
         async with self._client.watch(path, query, idle_timeout=self._idle_timeout, on_open=on_open) as events:
@@ -241,6 +256,8 @@ class Reflector:
 
     def _handle_silence(self, timing: WatchTiming, error: WatchSilent) -> None:
         """Handle a request that got no data for the idle timeout."""
+        # The silence is a fault if the server is known to send bookmarks, or should have ended the request by now.
+        # Otherwise the server may be healthy, so use short requests from now on.
         if timing.has_bookmarks or timing.seconds <= _WITHOUT_BOOKMARKS:
             logger.warning("the watch of {} was interrupted: {}", self._what, error)
         else:
@@ -278,12 +295,16 @@ class Reflector:
             self._continuity.watch_failures.discard(self)
         if status == 410:
             self._backoff.reset()  # An expired resourceVersion is routine.
+            # ``_must_list`` sets ``_relist_at`` when a spot check passes.
             has_passed_spot_check = self._next is not None and self._relist_at < math.inf
             self._was_resume_refused = has_passed_spot_check
         logger.log("DEBUG" if status == 410 else "WARNING", "the watch of {} was interrupted: {}", self._what, error)
+        # A final status gets here only if the server may be starting. The version is still good then, unlike after any
+        # other error.
         return status in self._final
 
     def _note_interruption(self, began: float, silence: float = 0.0) -> None:
+        """Note that the request which ``began`` at that time was interrupted, after ``silence`` idle seconds."""
         self._was_interrupted = True
         self._previous_silence = silence
         self._interruptions.add(silence)

@@ -57,8 +57,8 @@ class KubeClient:
     """An asynchronous client for raw API requests. Call ``connect`` first.
 
     ``timeout`` limits each request in seconds, including the wait for a thread. A request raises ``ApiError`` if it is
-    rejected, and ``ServerUnavailable`` if a retry may help. A second client of a process takes the ``continuity`` of
-    the first.
+    rejected, and ``ServerUnavailable`` if a retry may help. ``continuity`` collects what is known about outages of the
+    server. A second client in the same process should be given that of the first.
     """
 
     def __init__(
@@ -72,6 +72,7 @@ class KubeClient:
         self._threads = DaemonThreads("kube", threads)
         self._streams: set[WatchStream] = set()
         self._lock = threading.Lock()
+        """Protects ``requests``, which several threads increment."""
         self._closed = False
         self.requests = 0
         """How many requests were sent."""
@@ -135,12 +136,12 @@ class KubeClient:
         """Send one request and return the response body. ``body`` is bytes only if it is not JSON.
 
         It is repeated after a 429 or 5xx with Retry-After, if that wait fits into the timeout. Within
-        ``caller_retries`` it is sent only once.
+        a block ``with caller_retries()``, whose caller has retries of its own, it is not repeated in that way.
         """
         if self._closed:
             raise ServerUnavailable(f"{method} {path}: the connection to the API server was closed")
 
-        timeout = min(_CONNECT_SECONDS, self._timeout), self._timeout
+        timeout = min(_CONNECT_SECONDS, self._timeout), self._timeout  # to connect, and to read
         what = f"{method} {path}"
         headers = {"Accept": accept} | ({} if body is None else {"Content-Type": content_type})
 
@@ -228,6 +229,7 @@ def _encode(body: object) -> bytes:
 def _check_path(method: str, target: str) -> None:
     """Refuse a path that a plugin joined without ``api_path``, if a name in it would change what it addresses."""
     path = target.partition("?")[0]
+    # ``first`` is what precedes the first slash, so it is empty in a valid path.
     first, *segments = map(unquote, (path.removesuffix("/") if _DISCOVERY.fullmatch(path) else path).split("/"))
     if first or "#" in target or any(name in ("", ".", "..") or "/" in name or "%" in name for name in segments):
         why = "a name in it is empty, '.' or '..', or has '/', '%' or '#'; build it with api_path"

@@ -32,6 +32,7 @@ Timeouts: TypeAlias = tuple[float, float]
 """Seconds to connect, and to wait for data."""
 
 _TCP = {"TCP_KEEPIDLE": 30, "TCP_KEEPINTVL": 10, "TCP_KEEPCNT": 3, "TCP_USER_TIMEOUT": 60_000}
+"""Probe after 30 idle seconds, three times 10 s apart, and give up on unacknowledged data after 60,000 ms."""
 _SOCKET_OPTIONS = [
     *HTTPConnection.default_socket_options,
     (socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1),
@@ -53,6 +54,7 @@ class Transport:
         self._server = _without_userinfo(_parse(context.cluster["server"], "the server's address", ("https", "http")))
         proxy_url = context.cluster.get("proxy-url") or proxy.from_environment(self._server, os.environ)
         self._socket = context.socket
+        """A Unix socket through which all connections go instead of TCP, if the context has one."""
         self._proxy, self._proxy_headers = _proxy(proxy_url) if proxy_url and not self._socket else ("", {})
         peer = urlsplit(self._proxy or self._server)
         # 1080 is the default port of a SOCKS proxy.
@@ -102,13 +104,15 @@ class Transport:
         try:
             response = attempt(used)
         except SSLError:
-            # The authority may have been rotated, and an exec plugin's credentials may never expire.
+            # The certificate authority may have been rotated. Credentials from an exec plugin may never expire, so
+            # reload them now. Repeat only a GET, and only if the authority has changed.
             distrusted = used.authority
             used = self._renew_or_keep(used)
             if used.authority == distrusted or method != "GET":
                 raise
             response = attempt(used)
 
+        # After a 401, reload the credentials, and repeat the request if they have changed.
         if response.status == HTTPStatus.UNAUTHORIZED:
             response.read(cache_content=True)  # Frees the connection.
             rejected, used = used, self._renew(used)
@@ -117,12 +121,13 @@ class Transport:
         if 200 <= response.status < 300:
             return response
 
-        # The error page of a proxy may echo the request's headers.
+        # The error page of a proxy may echo the request's headers, so remove the secret that follows Bearer or Basic.
         secrets = [used.authorization, *self._proxy_headers.values()]
         text = redact(response.data or b"", (secret.partition(" ")[2] for secret in secrets))
         raise failure(f"{method} {target.partition('?')[0]}", response.status, response.headers, text)
 
     def _renew_or_keep(self, old: Credentials) -> Credentials:
+        """Return renewed credentials. If that fails, return the old ones, to be used for ``RELOAD_SECONDS`` more."""
         try:
             return self._renew(old)
         except AccessError as error:
@@ -134,7 +139,7 @@ class Transport:
                 return self._credentials
 
     def _renew(self, old: Credentials) -> Credentials:
-        """Reload once for all requests that used ``old``."""
+        """Return the credentials that replace ``old``. If several requests ask for that, only the first one reloads."""
         with self._lock:
             if self._credentials is old:
                 new = self._reload()
@@ -149,7 +154,8 @@ class Transport:
         """Return an ``ApiClient`` of the official client for these credentials, with our TLS context and proxy."""
         uses_tls = self._server.startswith("https:") or self._proxy.startswith("https:")
         context = tls.create_context(configuration) if uses_tls else None
-        # urllib3 would load them into the context again for each connection, while other threads use it.
+        # The TLS context has the certificates now. If they stayed here, urllib3 would load them into it again for each
+        # connection, while other threads use it.
         configuration.ca_cert_data = configuration.cert_file = configuration.key_file = None
         configuration.proxy_ssl_context = context
         configuration.host = self._server
@@ -174,7 +180,8 @@ def _proxy(address: str) -> tuple[str, dict[str, str]]:
     """Return the proxy's URL and headers. The official client ignores a user and password in the URL."""
     url = _parse(address, "the proxy's address", ("http", "https", "socks5", "socks5h"))
     if url.scheme.startswith("socks"):
-        return url._replace(scheme="socks5h").geturl(), {}  # Go always lets the proxy resolve names.
+        # With socks5h the proxy resolves host names, as it always does for Go clients such as kubectl.
+        return url._replace(scheme="socks5h").geturl(), {}
     encoded = base64.b64encode(unquote_to_bytes(f"{url.username}:{url.password or ''}")).decode()
     return _without_userinfo(url), {"Proxy-Authorization": f"Basic {encoded}"} if url.username else {}
 

@@ -27,7 +27,7 @@ def comparable(spec: Mapping[str, Any]) -> JsonObject:
 
 
 def flat(device: Mapping[str, Any]) -> JsonObject:
-    """Return a device in the shape of v1."""
+    """Return a device in the shape of API version v1. In v1beta1, most of its fields are nested under ``basic``."""
     return {key: value for key, value in device.items() if key != "basic"} | (device.get("basic") or {})
 
 
@@ -41,6 +41,7 @@ def within(part: Any, whole: Any) -> bool:
 
 
 def _device(device: JsonObject) -> JsonObject:
+    """Return a device's comparable form, apart from the removal of empty values."""
     result = dict(device)
     result["taints"] = [_without(taint, "timeAdded") for taint in device.get("taints") or ()]
     result["consumesCounters"] = [_counted(taken) for taken in device.get("consumesCounters") or ()]
@@ -61,6 +62,7 @@ def _capacity(capacity: JsonObject) -> JsonObject:
 
 
 def _counted(entry: JsonObject) -> JsonObject:
+    """Parse the quantities of a counter set, or of what a device consumes from one."""
     counters = entry.get("counters") or {}
     return {
         **entry,
@@ -69,6 +71,7 @@ def _counted(entry: JsonObject) -> JsonObject:
 
 
 def _allocatable(entry: JsonObject) -> JsonObject:
+    """Parse the quantities of an entry in ``nodeAllocatableResources``. Only ``capacityKey`` is a name instead."""
     return {
         part: {name: text if name == "capacityKey" else _value(text) for name, text in (members or {}).items()}
         for part, members in entry.items()

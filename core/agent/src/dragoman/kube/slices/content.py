@@ -22,6 +22,7 @@ from dragoman_hookspecs import JsonObject
 
 _LIST_GATE = "DRAListTypeAttributes"
 _DEVICE_PATH = re.compile(r"^spec\.devices\[(\d+)\]")
+"""Captures the device's index from the field path of a server's error."""
 _HEAD = ("driver", "nodeName", "pool")
 """The keys of a slice's spec that say whose it is. All others are its content."""
 
@@ -52,7 +53,9 @@ class DesiredSlices:
         self._forms: dict[int, JsonObject] = {}
         self.behaviour: ServerBehaviour = previous.behaviour if previous else ServerBehaviour()
         self._omissions: list[SliceWarning] = []
+        """Warnings about what was left out before sending, because this server cannot take it."""
         self._refused: dict[int, str] = {}
+        """Why the server has rejected a slice, by its index."""
 
     def render_for(self, api: Api) -> None:
         """Render the slices for a server. A new server may accept what the last one rejected or dropped."""
@@ -108,6 +111,7 @@ class DesiredSlices:
             self._strip_lists()
         else:
             causes = ", ".join(self._explain(index, cause) for cause in error.causes) or error.message
+            # If the slice was rejected before, its fallback has failed too, so the slice is left out.
             fallback = None if index in self._refused or stored is None else self._still_wanted(index, stored)
             self._refused.setdefault(
                 index,
@@ -129,6 +133,7 @@ class DesiredSlices:
         return [*self._omissions, *self._drops()]
 
     def _drops(self) -> Iterator[SliceWarning]:
+        """Yield a warning for each part of the present content that the server has dropped or changed."""
         for index, (wanted, stored) in sorted(self.behaviour.adopted.items()):
             if self._forms.get(index) == wanted:
                 why = f"slice {index} of pool {self.pool.name}: the API server keeps other values than sent"
@@ -144,6 +149,7 @@ class DesiredSlices:
     def _strip_lists(self) -> None:
         for content in self._contents.values():
             for device in content.get("devices") or ():
+                # API version v1beta1 nests a device's fields under ``basic``.
                 attributes: JsonObject = device.get("basic", device).get("attributes") or {}
                 for name in [name for name, value in attributes.items() if _is_list(value)]:
                     del attributes[name]

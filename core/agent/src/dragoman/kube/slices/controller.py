@@ -2,6 +2,8 @@
 
 ``publish`` sets the desired slices (``content``) and writes what differs (``sync``). A watch keeps the ``cache`` of the
 stored slices current, and each change by another client schedules a repair.
+
+Here the *pool* is the node's DRA pool: all devices that the driver publishes for the node.
 """
 
 from __future__ import annotations
@@ -58,11 +60,13 @@ class SlicePublisher:
         idle_timeout: float = IDLE_TIMEOUT,
     ) -> None:
         self._clock, self._recreate_delay = clock, recreate_delay
+        # The growing pause for slices that are deleted again and again, and the time of the planned recreation.
         self._recreations, self._recreate_at = RepairBackoff(), float("-inf")
         self._lock = asyncio.Lock()
         self._wanted: DesiredSlices | None = None
         self._backoff = Backoff()
         self._reported: tuple[Sequence[str], Sequence[SliceWarning]] | None = None
+        """The rejections and warnings that ``publish`` or the listeners last reported."""
         self._listeners: list[Callable[[], None]] = []
 
         self._versions = versions

@@ -1,6 +1,9 @@
 """Brings the node's ResourceSlices to the desired state: lists, plans and writes until they match.
 
 If a write shows that the cache was stale, or the server rejects a slice, the plan is made again.
+
+The *cache* has the slices as they are stored on the server. A slice's *header* is its ``spec.pool``, with the pool's
+generation and number of slices. An *epoch* (``Api.epoch``) lasts until the API server's next outage or upgrade.
 """
 
 from __future__ import annotations
@@ -34,6 +37,7 @@ class SliceSync:
         self._versions = versions
         self._names = (driver, node)
         self._listed: tuple[Api, str] | None = None
+        """See ``position``."""
         self._attempts: dict[int, int] = {}
         """By slice index, how many names were found to be taken."""
         self._probed: int | None = None
@@ -62,7 +66,7 @@ class SliceSync:
         except ApiError as error:
             raise _failed(error) from error
         if not self.cache.all():
-            self.invalidate()  # The first write may be much later.
+            self.invalidate()  # The first write may come much later, when this list is out of date.
             return False
         return True
 
@@ -118,6 +122,7 @@ class SliceSync:
     async def _probe(self, api: Api, wanted: DesiredSlices) -> None:
         """Find out, once per server, whether it drops the fields that stored slices lack.
 
+        Each such slice is written again under its present generation, and the answer shows what the server keeps.
         Otherwise every restart with a feature gate off would rewrite all slices under a new generation.
         """
         for index, stored in match(wanted.pool.name, wanted.indices(), self.cache.all()).items():

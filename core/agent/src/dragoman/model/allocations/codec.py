@@ -72,6 +72,7 @@ def _layout(type_: Any) -> tuple[type[msgspec.Struct], Mapping[str, _Form]]:
     hints = get_type_hints(type_)
     names = [field.name for field in dataclasses.fields(type_)]
     forms = {name: _FORMS[hints[name]] for name in names if hints[name] in _FORMS}
+    # The default UNSET marks a key that the document lacks, so that the dataclass's own default applies.
     fields = [(name, Any if name in forms else hints[name], msgspec.UNSET) for name in names]
     return msgspec.defstruct(type_.__name__, fields), forms
 

@@ -1,6 +1,10 @@
 """Builds the descriptions of a prepared device from its ledger rows: its metadata, CDI edits and claim status entry.
 
 ``reconcile.describe`` collects the plugins' contributions and writes the results.
+
+A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
+*Edits* are what the runtime adds to a container, such as mounts. A device with ``device_nodes_only``, as under vfio,
+has no link and is never attached.
 """
 
 from __future__ import annotations
@@ -27,6 +31,7 @@ from dragoman_hookspecs import (
 )
 
 _MAX_WARNINGS, _MAX_TEXT = 4, 400
+"""How many warnings a status entry lists, and the most characters of each message and advice."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -102,7 +107,8 @@ def device_status(
     conditions = [_ready(row, findings)]
     if not row.admin_access:
         conditions.append(_network_ready(row, attachment, findings))
-    # With drift, the key is written even if its list is empty. A missing key means an agent of 0.1.2, which lacks it.
+    # After a failed repair, the key is written even if its list is empty. So a reader can tell that no link plugin is
+    # affected, whereas a missing key means an agent of release 0.1.2, which does not write it.
     unrepaired = {"unrepairedLinkPlugins": list(findings.link_plugins)} if findings.drifted else {}
     return DeviceStatus(
         driver=row.key.driver,
@@ -118,7 +124,8 @@ def device_status(
 def _warnings(findings: Findings) -> JsonObject:
     """Return the warnings as a part of the entry's ``data``.
 
-    They are not written as conditions, because the commands of every release would take those for failures.
+    They are not written as conditions, because Dragoman's commands, also those of earlier releases, would show such
+    conditions as failures.
     """
     listed = [
         {"reason": warning.reason, "message": warning.message[:_MAX_TEXT], "advice": warning.advice[:_MAX_TEXT]}
@@ -128,6 +135,7 @@ def _warnings(findings: Findings) -> JsonObject:
 
 
 def _ready(row: AllocationRow, findings: Findings) -> Condition:
+    """Return the condition ``Ready``: whether the device is prepared and still as its parameters say."""
     if row.failure:
         return Condition(type="Ready", status="False", reason="Failed", message=row.failure)
     if findings.drifted:
@@ -136,6 +144,7 @@ def _ready(row: AllocationRow, findings: Findings) -> Condition:
 
 
 def _network_ready(row: AllocationRow, attachment: AttachmentRow | None, findings: Findings) -> Condition:
+    """Return the condition ``NetworkReady``: whether the pod can use the device."""
     problem = findings.problem
     if row.device_nodes_only and row.failure:
         return Condition(type="NetworkReady", status="False", reason="DeviceLost", message=row.failure)

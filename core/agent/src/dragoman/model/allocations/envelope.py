@@ -4,6 +4,9 @@ This copy, the *envelope*, is the value of ``status.devices[].data``. It is the 
 two changes: its fields are renamed to the keys that the status publishes, and what the claim itself says is left out.
 Decoding ignores unknown keys, and refuses another ``apiVersion``.
 
+Below, a *document* has the codec's field names, and an *entry* is the envelope, with the status's keys. A row's
+``target`` is what gets attached to the pod: a link, or an interface that the pod already has (``inPlace``).
+
 Only the rebuild decodes the envelope here. Other code reads it with ``dragoman_kit.claims.StatusData``.
 """
 
@@ -45,6 +48,7 @@ _ROW = {
     "parameters": "config",
 }
 _ROW_IF_SET = {"addresses": "addresses", "logical_pool": "pool", "single_spec": "singleCdiSpec"}
+"""Fields of the row that the entry has only if they are set."""
 _DEVICE = {"identity": "identity", "link": "hostLink"}
 _UNPUBLISHED = {
     name: json_key(name)
@@ -63,6 +67,7 @@ _ADVERTISED = {
         "binding_failure_conditions",
     )
 }
+"""Fields of the device that its ResourceSlice has too. The entry has them under ``advertised``."""
 _LINK = {"name": "link"} | {
     name: json_key(name) for name in ("identity", "companions", "created_in_pod", "redundant_ports")
 }
@@ -97,7 +102,7 @@ class Envelope:
 
 
 def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id: str = "") -> JsonObject:
-    """Return the data of a row's entry, with the attachment in which its device is."""
+    """Return the envelope of a row. ``attachment`` is given if the device is in a pod."""
     document = msgspec.json.decode(codec.dump(row))
     device = document["device"]
     attributes = {name: attribute_json(value) for name, value in row.device.attributes.items()}
@@ -122,7 +127,7 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
 
 
 def decode(data: object, claim: Claim, result: AllocationResult, position: int) -> Envelope:
-    """Decode the entry of one allocation result.
+    """Decode the entry of one allocation result. ``position`` is the device's place among those of the claim.
 
     Raises ``UnknownVersion``, or ``BadEnvelope`` if it is malformed, or lacks a part that nothing else can supply.
     """
@@ -145,6 +150,7 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
     if lost := cut.difference(DISPENSABLE):
         raise BadEnvelope(f"the status entry of device {device} was too large and lost {', '.join(sorted(lost))}")
 
+    # ``codec.load`` decodes the document, and takes the keyword arguments as further fields that are already decoded.
     prepared = {"state": data["device"], "target": _nested_target(_of(data["target"], JsonObject | None))}
     row = codec.load(
         AllocationRow,
@@ -206,6 +212,7 @@ def _from_entry(entry: JsonObject, keys: Mapping[str, str], *required: str) -> J
 
 
 def _flat_target(target: JsonObject | None) -> JsonObject | None:
+    """Return a target as the entry has it. The document nests its fields under its kind, ``link`` or ``inPlace``."""
     if target is None:
         return None
     link = target.get("link")
@@ -217,6 +224,7 @@ def _flat_link(link: JsonObject) -> JsonObject:
 
 
 def _nested_target(target: JsonObject | None) -> JsonObject | None:
+    """Undo ``_flat_target``."""
     if target is None:
         return None
     if "inPlace" in target:
@@ -229,6 +237,7 @@ def _if_set(values: JsonObject) -> JsonObject:
 
 
 def _without_empty(item: Any) -> Any:
+    """Remove the keys whose value is None or an empty list, at any depth."""
     if isinstance(item, dict):
         return {key: _without_empty(value) for key, value in item.items() if value not in (None, [])}
     return [_without_empty(value) for value in item] if isinstance(item, list) else item

@@ -1,6 +1,9 @@
 """Plans the prepare of a claim: finds its devices on this node, their managers and their effective parameters.
 
 Nothing here touches the node; everything that can be refused without looking at hardware is refused here.
+
+A *result* is one entry of the claim's allocation: a device for one of its requests. ``pool`` is the node's DRA pool.
+*Effective* parameters are those of the class and the claim, merged. A *row* is the ledger's entry for one device.
 """
 
 from __future__ import annotations
@@ -50,6 +53,7 @@ class Known:
     version: str
     """The version of that distribution."""
     logical_pool: str | None = None
+    """The device pool from the settings that the device is in."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -122,7 +126,7 @@ def plan_claim(
 
     Raises ``UnusableClaim`` naming a device that this node does not have, or ``InvalidConfig`` naming the fields.
     """
-    # Anyone may set this annotation, and it becomes part of a path.
+    # Anyone may set this annotation, and it becomes part of a path. ``dns_label`` returns a text if it is invalid.
     if claim.pod_claim_name is not None and (message := rules.dns_label(claim.pod_claim_name)):
         raise UnusableClaim(
             f"annotation resource.kubernetes.io/pod-claim-name of {claim.ref} is {claim.pod_claim_name!r}: {message}"
@@ -210,7 +214,10 @@ def with_numbered_names(rows: Sequence[AllocationRow], beside: Sequence[Allocati
 
 
 def _names_a_new_link(row: AllocationRow) -> bool:
-    """Return whether ``podIfName`` is for a new link. Devices without a link may all name one that the pod has."""
+    """Return whether ``podIfName`` is the name for a new link in the pod.
+
+    For a device without a link it names an interface that the pod already has, which several devices may do.
+    """
     name = row.parameters.get("podIfName") or ""
     return link_names.NUMBER in name or (bool(name) and row.device.effective_link_source is not LinkSource.NONE)
 

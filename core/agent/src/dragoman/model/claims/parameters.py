@@ -2,6 +2,9 @@
 
 The entries are merged, normalised, checked against the class's rules (see ``policy``), and decoded. ``effective`` does
 all of that. Which keys a device takes depends on its manager, and is described by a ``Kind``.
+
+The *common* parameters are the fields of ``Parameters``, of which each manager declares the ones that apply to it.
+A manager's *own* parameters are those that it adds. ``of_class`` and ``of_claim`` are the entries from each source.
 """
 
 from __future__ import annotations
@@ -29,6 +32,7 @@ from dragoman_kit.schema import close_keys
 T = TypeVar("T")
 
 COMMON_KEYS = frozenset(schema.keys(Parameters)) - {"own"}
+"""The JSON names of the common parameters. The field ``own`` only holds a manager's own parameters."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -87,6 +91,7 @@ def merge(configs: Sequence[OpaqueConfig], driver: str, request: str, own: Colle
 
 
 def _merge(of_class: Sequence[JsonObject], of_claim: Sequence[JsonObject], own: Collection[str]) -> JsonObject:
+    """Merge the class's entries and then the claim's, and leave out the keys of the class's rules."""
     for entry in (*of_class, *of_claim):
         if faults := schema.json_errors(entry):  # first, because normalising and decoding recurse
             raise InvalidConfig(faults)
@@ -121,12 +126,14 @@ def effective(
     plugin_schema, own_keys = link_plugins.schema_of(plugins), schema.keys(kind.own) if kind.own else ()
     schemas = [*_schemas(kind, *others, *(item for item in installed if isinstance(item, Kind))), plugin_schema]
 
+    # Merge the entries, and find the keys that no device of the claim takes.
     of_class, of_claim = _select(configs, driver, request)
     merged = _normalise(_merge(of_class, of_claim, own_keys), schemas)
     known_keys = kind.keys.union(*(other.keys for other in others))
     faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known_keys)]
     faults += link_plugins.errors(merged, plugins) if link_plugins.KEY in kind.applies else []
 
+    # Enforce the class's rules, by comparing the result with what the class alone would give (``defaults``).
     try:
         policies = policy.parse(of_class, schemas, policy.KEYS.difference(own_keys))
         faults += policy.namespace_violations(policies, namespace) if namespace else []
@@ -139,6 +146,7 @@ def effective(
     except InvalidConfig as error:
         faults += error.faults
 
+    # Decode the keys that this device takes.
     values = {key: value for key, value in merged.items() if key in kind.keys}
     try:
         # ``complete`` adds the checks that need all parameters, such as that a gateway has an address. They are
@@ -206,11 +214,12 @@ def _split(values: JsonObject, own: Schema | None) -> tuple[JsonObject, JsonObje
     common = {key: value for key, value in values.items() if key in keys}
     rest = {key: value for key, value in values.items() if key not in keys}
     if not (own and link_plugins.KEY in schema.keys(own)):
-        rest.pop(link_plugins.KEY, None)  # each link plugin gets its own
+        rest.pop(link_plugins.KEY, None)  # not the manager's: each link plugin's entry is decoded for that plugin
     return common, rest
 
 
 def _decode(class_: type[T], values: JsonObject, faults: list[Fault]) -> T | None:
+    """Return the decoded values. If they are invalid, append the errors to ``faults`` and return None."""
     try:
         return schema.decode(class_, values)
     except InvalidConfig as error:

@@ -7,6 +7,9 @@ The rules are checked by comparing the merged parameters of class and claim with
 cannot get around a rule with ``null`` or by replacing the enclosing object. A rule names a parameter by a dotted path,
 such as ``routes.gateway``, which applies to every item of a list. Values are normalised before they are compared, so
 their spelling makes no difference.
+
+Throughout, ``of_class`` are the parameters that the class alone sets, and ``merged`` those with the claim's on top.
+``schemas`` are the dataclasses that define the parameters, and a *hint* is the type annotation of one of their fields.
 """
 
 from __future__ import annotations
@@ -46,10 +49,12 @@ _ALTERNATIVES = (
 )
 """Groups of parameters with the same effect. A rule for one member locks the others that have no rule of their own."""
 _MOVE_DEFAULT = ("removeDefaultRoute", "dhcpDefaultRoute")
+"""Parameters that remove or replace the pod's default route."""
 _DERIVE_ROUTES = ("sourceRouting", "keepClusterRoutes", "clusterNetworks", "confineRoutes", *_MOVE_DEFAULT)
 """Parameters that create or remove routes. A rule for ``routes`` or ``rules`` locks those that have no rule of their
 own. A rule for one of them does not lock ``routes`` or ``rules``."""
 _SYSCTLS = {"interfaceSysctlIPv4": "IPv4", "interfaceSysctlIPv6": "IPv6"}
+"""The parameters whose keys are names of sysctls, each with its address family."""
 _LOCKED = "is locked by the device class and cannot be changed by the claim"
 
 
@@ -104,6 +109,7 @@ class Policy:
     namespaces: tuple[str, ...] | None = None
 
     def __post_init__(self) -> None:
+        # ``dns_label`` returns an error text for an invalid name, and nothing for a valid one.
         errors = enumerate(map(dns_label, self.namespaces or ()))
         if faults := [Fault(f"namespaces[{index}]", message) for index, message in errors if message]:
             raise InvalidConfig(faults)
@@ -149,6 +155,7 @@ def _by_meaning(parameters: JsonObject) -> JsonObject:
 def _violations(
     policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, own: Sequence[type | None]
 ) -> list[Fault]:
+    """Return the errors of one comparison. The arguments are those of ``violations``."""
     limits = [item for policy in policies for item in policy.allowed.items()]
     locked = {name for policy in policies for name in policy.locked}
     allowed = {name for name, _ in limits}
@@ -157,6 +164,7 @@ def _violations(
         # class need not list these parameters, because older agents do not know them and would refuse the class.
         allowed.update(_MOVE_DEFAULT)
 
+    # Locked parameters must keep the class's values. So must those that a rule for another parameter locks too.
     changed = list(_changes(of_class, merged)) if policies else []
     faults = [Fault(name, _LOCKED) for name in sorted(locked) if _values(merged, name) != _values(of_class, name)]
     unruled = [name for name in changed if not _covered(name, allowed | locked)]
@@ -165,6 +173,7 @@ def _violations(
     for name, limit in limits:
         faults += _outside(name, limit, _values(of_class, name), _values(merged, name))
 
+    # Reserved values (see ``CLASS_ONLY``) need the class's consent, even if the class has no rules at all.
     for name, reserved in _class_only([*own, Parameters], merged):
         faults += [
             Fault(path, f"can be {json.dumps(value)} only if the device class sets it or lists {name} under allowed")
@@ -185,7 +194,11 @@ def _leaves_routes_open(limits: Sequence[tuple[str, Limit]], locked: Iterable[st
 def link_plugin_violations(
     policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, locked: Iterable[str]
 ) -> list[Fault]:
-    """Return how the claim departs from the class's entries of the link plugins whose descriptors are ``locked``."""
+    """Return the errors of a claim that removes or changes the class's entry for a locked link plugin.
+
+    ``locked`` are the types of the link plugins that declare themselves locked. A claim may change such an entry only
+    where ``allowed`` names the entry or a parameter in it.
+    """
     faults = []
     for type_ in sorted(link_plugins.named(of_class).keys() & set(locked)):
         entry = schema.below(link_plugins.KEY, type_)
@@ -193,7 +206,7 @@ def link_plugin_violations(
             faults.append(Fault(entry, "is demanded by the device class and cannot be removed by the claim"))
             continue
 
-        # A rule for linkPlugins as a whole is meant for other plugins.
+        # Only rules within this plugin's entry count. Allowing linkPlugins as a whole does not unlock a locked plugin.
         allowed = [name for policy in policies for name in policy.allowed if _covered(name, [entry])]
         changed = (name for name in _changes(of_class, merged) if _covered(name, [entry]))
         faults += [Fault(name, _LOCKED) for name in changed if not _covered(name, allowed)]
@@ -215,6 +228,7 @@ def _normalise_rules(rules: JsonObject, schemas: Sequence[type]) -> JsonObject:
 
 
 def _normalise_limit(name: str, limit: Any, schemas: Sequence[type]) -> Any:
+    """Return the limit of the parameter ``name``, with its values spelled as that parameter's normalised values are."""
     if not isinstance(limit, dict):
         return limit
 
@@ -232,6 +246,7 @@ def _normalise_limit(name: str, limit: Any, schemas: Sequence[type]) -> Any:
 
 def _normalise_item(cls: type, name: str, value: Any) -> Any:
     """Normalise one of the values that a dotted name reaches."""
+    # A dotted name has no list indexes, but the schema's paths need them, so add the index 0 after each list.
     path: list[schema.Segment] = []
     for key in name.split("."):
         path.append(key)
@@ -245,6 +260,8 @@ def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
     if EVERYTHING in ruled:
         return _LOCKED
 
+    # A parameter is locked if it belongs to a group in which some rule names a member, a part of a member, or an
+    # object that contains a member.
     groups = [("routes", "rules", name)] if name in _DERIVE_ROUTES else _ALTERNATIVES
     for group in groups:
         rules = sorted(
@@ -291,6 +308,7 @@ def _changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
     """Yield the dotted names of the innermost values that differ."""
 
     def leaves(value: Any, name: str, path: tuple[schema.Segment, ...]) -> Iterator[tuple[str, object, str]]:
+        """Yield each innermost value as its dotted name (without list indexes), its full path and its text."""
         if isinstance(value, list):
             for index, item in enumerate(value):
                 yield from leaves(item, name, (*path, index))
@@ -331,6 +349,7 @@ def _mistakes(policy: Policy, schemas: Sequence[type]) -> Iterator[Fault]:
             yield Fault(path, f"min and max need a number, which {name} is not: use values")
         elif limit.within is not None and not {str, Any} & set(resolved):
             yield Fault(path, f"within needs an address, which {name} is not")
+        # Last, for a parameter of a simple type, check that the listed values have that type.
         elif set(resolved) <= {bool, int, str, type(None)}:
             wrong = [value for value in limit.values or () if type(value) not in resolved]
             yield from (Fault(f"{path}.values", f"{json.dumps(value)} has the wrong type") for value in wrong)
@@ -365,12 +384,13 @@ def _class_only(hints: Iterable[Any], merged: JsonObject, parent: str = "") -> I
     The search follows the parameters and not the classes, because a class may contain itself.
     """
     nested: dict[str, list[Any]] = defaultdict(list)
+    """The types of each parameter at this level that has a value, by its dotted name. They are searched next."""
     classes: Iterable[Any] = dict.fromkeys(filter(dataclasses.is_dataclass, hints))
     for cls in classes:
         for class_field in dataclasses.fields(cls):
             key = json_key(class_field.name)
             name = schema.below(parent, key)
-            # A manager's own parameter hides the common one of that name.
+            # At the top level, a manager's own parameter hides the common one of that name, whose class comes later.
             if _values(merged, name) and (parent or name not in nested):
                 if CLASS_ONLY in class_field.metadata:
                     yield name, [_normalise_item(cls, key, value) for value in class_field.metadata[CLASS_ONLY]]

@@ -5,6 +5,9 @@ It is the same for every manager, and applies when devices are published, prepar
 A device *takes* the host link that it moves into a pod and those in ``takes_over``. It *needs* the links in
 ``depends_on`` and ``takes_over``, and everything these are built on. No device may take a link that the host uses, and
 two devices cannot be in use together if one takes a link that the other needs.
+
+An *uplink* is a link that carries a default route of the host, or is part of one that does. A link's *identity* stays
+the same when the link is renamed or moved. "API 0.1.0" is the first version of the plugin API.
 """
 
 from __future__ import annotations
@@ -77,12 +80,14 @@ class LinkUsage:
     def __init__(self, in_use: Iterable[Device], topology: Topology) -> None:
         self._topology = topology
         self._taken_by: dict[str, set[str]] = {}
+        """For each link, the names of the devices that take it. ``_needed_by`` has those that need it."""
         self._needed_by: dict[str, set[str]] = {}
         for device in in_use:
             self.add(device)
 
     def add(self, device: Device) -> None:
         """Count a device as in use."""
+        # If the device's link is in a pod and a new host link has got its name, the device does not take the new one.
         for name in _taken_over(device) if _name_was_reused(device, self._topology) else taken(device):
             self._taken_by.setdefault(self._topology.primary_name(name), set()).add(device.name)
         for name in self._topology.with_lower(_needed(device)):
@@ -197,6 +202,7 @@ def _taken_over(device: Device) -> tuple[str, ...]:
 
 
 def _needed(device: Device) -> tuple[str, ...]:
+    """Return the links that must stay on the host for the device, including its own link if that does not move."""
     staying = (device.link,) if device.link and not moved_link(device) else ()
     return (*dependencies(device), *device.takes_over, *staying)
 

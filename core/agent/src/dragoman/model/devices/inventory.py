@@ -3,6 +3,8 @@
 A device is *held* while a prepared claim has it. The ledger is needed because a manager may not see a held device while
 it is in a pod. A device is withheld if another manager has its name or its hardware, or if it breaks the *host-link
 rule*: it would take a link that the node or another device needs (see ``host_links``).
+
+A *row* is the ledger's entry for a device of a prepared claim. The *topology* is the host's links and their relations.
 """
 
 from __future__ import annotations
@@ -65,11 +67,12 @@ def merge(lists: Mapping[str, Inventory], rows: Iterable[AllocationRow], topolog
     """Merge the managers' lists with the ledger and apply the host-link rule. ``topology`` is None while unknown."""
     held = _held(rows)
     devices = _resolve_owners(lists, held)
-    # The latest scan counts too: it has the new name of a parent that was renamed after prepare.
+    # Count held devices both as recorded and as last scanned: the scan has the new name of a parent that was renamed.
     in_use = [device for listing in lists.values() for device in listing.devices if device.name in held]
     usage = LinkUsage([*in_use, *(row.device for row in held.values())], topology) if topology else None
 
     def checked(item: NodeDevice) -> NodeDevice:
+        """Apply the host-link rule to a device that is not held, and note a problem with a link that it depends on."""
         withheld = item.withheld or ("" if item.device.name in held else _link_conflict(item.device, usage))
         problem = dependency_problem(item.device, topology) if topology else None
         return replace(item, withheld=withheld, link_problem=problem) if withheld or problem else item
@@ -109,6 +112,7 @@ def _assemble(lists: Mapping[str, Inventory], devices: Iterable[NodeDevice]) -> 
 
 def _resolve_owners(lists: Mapping[str, Inventory], held: Mapping[str, AllocationRow]) -> Iterator[NodeDevice]:
     """Give each name and piece of hardware to the manager that holds it, else to the first that lists it."""
+    # First the names. A device loses if another manager owns its name, or if its own manager has listed the name twice.
     by_name: dict[str, NodeDevice] = {}
     for manager, listing in lists.items():
         for device in listing.devices:
@@ -118,7 +122,7 @@ def _resolve_owners(lists: Mapping[str, Inventory], held: Mapping[str, Allocatio
             else:
                 by_name[device.name] = NodeDevice(device=device, manager=manager)
 
-    # Held devices come first, so that they keep their hardware.
+    # Then the hardware. Held devices come first, so that they keep theirs.
     owners: dict[tuple[str, str], NodeDevice] = {}
     for name, row in held.items():
         listed = by_name.pop(name, None)
@@ -129,6 +133,7 @@ def _resolve_owners(lists: Mapping[str, Inventory], held: Mapping[str, Allocatio
         yield item
 
     for item in by_name.values():
+        # ``setdefault`` makes this device the owner of hardware that has none yet.
         rivals = (owners.setdefault(key, item) for key in _hardware(item.device, moved_link(item.device)))
         if rival := next((other for other in rivals if other.manager != item.manager), None):
             reason = f"manager {rival.manager} offers the same hardware as {rival.device.name}; select it in only one"
@@ -160,6 +165,7 @@ def _held(rows: Iterable[AllocationRow]) -> dict[str, AllocationRow]:
 
 def _as_held(listed: NodeDevice | None, row: AllocationRow, listing: Inventory | None) -> NodeDevice:
     """Keep a device as it was recorded: while it is in a pod, its manager sees less of it or nothing."""
+    # A shared device stays on the host, so its manager's list is accurate. For others, take only what may change.
     if listed and row.key.share_id:
         return listed
 

@@ -2,6 +2,10 @@
 
 ``publication`` takes the devices of all managers and of the ledger. It assigns each to its pool, adds the agent's and
 the pool's attributes, fits the device to the API's limits, and spreads the result over slices.
+
+"Pool" has two meanings here. ``PoolConfig`` and ``Decision.pool`` are device pools from the settings, while
+``PoolSpec`` is the node's DRA pool with all its slices. A *counter set* is a budget that several devices draw on, such
+as the partitions of one card. A slice can name the attribute that gives each such device's *partition type*.
 """
 
 from __future__ import annotations
@@ -33,8 +37,11 @@ class Intended(enum.StrEnum):
     """The reasons for not publishing a device that are not a problem."""
 
     DRAINING = "Draining"
+    """See the constant ``DRAINING``."""
     NO_POOL = "NoPool"
+    """No device pool takes the device."""
     UNNEEDED = "Unneeded"
+    """See the class ``Unneeded``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -113,7 +120,10 @@ def publication(
     cache: DecisionCache | None = None,
     amend: Amend | None = None,
 ) -> Publication:
-    """Decide for every device. ``pinned`` are the pools of allocated devices, ``taints`` those of health, by name.
+    """Decide for every device whether and how it is published.
+
+    ``pinned`` has the device pools in which claims hold a device, which stays in its pool until it is free. ``taints``
+    has the taints of unhealthy devices. Both are by device name.
 
     Every claim causes publications. With the same ``cache`` each time, only devices that changed are decided again.
     """
@@ -160,26 +170,29 @@ class _PublicationBuilder:
         self._shared = merged.shared
         self.warnings: list[SliceWarning] = []
         self.sets = self._counter_sets(merged)
+        """The counter sets that can be published, by manager and then by name."""
         self._partition_types = {
             manager: name
             for manager, attribute in sorted(merged.partition_types.items())
             if (name := self._partition_type(manager, attribute))
         }
+        """The qualified name of each manager's partition type attribute."""
 
     def decide(self, item: NodeDevice, cache: DecisionCache) -> Decision:
         """Return the decision for a device, from the cache if its inputs are unchanged."""
-        name, earlier = item.device.name, len(self.warnings)
+        name, warnings_before = item.device.name, len(self.warnings)
         of_manager = self.sets.get(item.manager), self._partition_types.get(item.manager)
         inputs = (item, self._rules, self._pinned.get(name), self._taints.get(name), of_manager)
 
         try:
+            # A shared device that is held but no longer offered is withdrawn, so that no further claim gets a share.
             if name in self._shared and not item.withheld and not self._is_offered(item):
                 return self._refuse(item, DRAINING, Intended.DRAINING)
             if name in cache and cache[name].inputs == inputs:
                 self.warnings += cache[name].warnings
             else:
                 decision = self._decide(item)
-                cache[name] = _CachedDecision(inputs, decision, self.warnings[earlier:])
+                cache[name] = _CachedDecision(inputs, decision, self.warnings[warnings_before:])
             return cache[name].decision
         except (TypeError, ValueError, AttributeError) as error:
             # A value of the wrong type from a plugin must affect only that device.
@@ -190,6 +203,7 @@ class _PublicationBuilder:
         return item.seen and not assign(item.device, item.manager, self._rules.pools_for(item)).refusal
 
     def _decide(self, item: NodeDevice) -> Decision:
+        """Assign a device to its pool, add the attributes, and fit it to the API's limits."""
         device, rules, pools = item.device, self._rules, self._rules.pools_for(item)
         if item.withheld:
             return self._refuse(item, item.withheld)
@@ -199,6 +213,7 @@ class _PublicationBuilder:
             why = f"{assignment.ambiguity}; {assignment.pool or 'none'} is used"
             self._warn(device.name, "pool", why, WarningKind.SEVERAL_POOLS)
         if assignment.refusal:
+            # Having no pool is normal, except for a device that a claim holds.
             is_held = bool(self._pinned.get(device.name))
             return self._refuse(item, assignment.refusal, None if is_held else Intended.NO_POOL)
 
@@ -207,6 +222,7 @@ class _PublicationBuilder:
         attributes = with_core_attributes(
             own_attributes(device), manager=item.manager, pool=assignment.pool, driver=rules.driver, warn=warn
         )
+        # What the device costs of the node's own resources, such as CPU. The pool's values override the manager's.
         costs = {**device.node_allocatable, **pool.node_allocatable_resources}
         complete = replace(device, attributes=attributes, node_allocatable=costs)
 
@@ -239,6 +255,7 @@ class _PublicationBuilder:
         return Placed(device=device)
 
     def _counter_sets(self, merged: MergedInventory) -> dict[str, dict[str, CounterSet]]:
+        """Return each manager's counter sets, fitted to the API's limits. A name can be used by only one manager."""
         by_manager: dict[str, dict[str, CounterSet]] = {}
         for manager, sets in sorted(merged.counter_sets.items()):
             taken = {name for of_manager in by_manager.values() for name in of_manager}

@@ -21,8 +21,8 @@ _MOST_ZEROS = 1000
 def amount(text: object) -> Quantity:
     """Parse a manager's quantity. Raises ``InvalidQuantity``.
 
-    More than a thousand zeros are refused too. The API accepts them, but comparing such an amount can hang the
-    scheduler.
+    A power of ten above 1000, as in ``1e2000``, is refused too. The API accepts it, but comparing such an amount can
+    hang the scheduler.
     """
     if not isinstance(text, str):
         raise InvalidQuantity(f"{text!r} is not a quantity: a quantity is a text such as '4' or '1.5Gi'")
@@ -75,6 +75,7 @@ def _fault(name: str, item: Capacity) -> str:
 
 
 def _policy_error(value: Quantity, policy: RequestPolicy, shareable: bool) -> str:
+    """Return why the API would refuse this policy for a capacity of ``value``, or ""."""
     ranged = any(bound is not None for bound in (policy.minimum, policy.maximum, policy.step))
     if not shareable:
         return "only a shareable device can have one"
@@ -108,6 +109,7 @@ def _range_error(value: Quantity, default: Quantity, policy: RequestPolicy) -> s
         return "a range needs a minimum"
 
     minimum = amount(policy.minimum)
+    # The maximum and the step are optional, so each is a list of one value or none.
     maximum_if_set = [] if policy.maximum is None else [amount(policy.maximum)]
     step_if_set = [] if policy.step is None else [amount(policy.step)]
     ascending = [minimum, default, *maximum_if_set, value]
@@ -126,6 +128,7 @@ def _is_too_fine(numbers: Sequence[Quantity]) -> bool:
 
 
 def _step_error(value: Quantity, low: Quantity, step: Quantity, stops: Sequence[Quantity]) -> str:
+    """Return what is wrong with a range's step, or "". The ``stops`` must lie whole steps above the minimum ``low``."""
     if step.sign <= 0:
         return "the step is not positive"
     if any(number.sign < 0 or number > _LARGEST for number in (low, step, *stops)):

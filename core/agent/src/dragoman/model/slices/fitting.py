@@ -2,6 +2,9 @@
 
 Descriptive fields are truncated or dropped. If a field that restricts use is invalid (a taint, counter, binding
 condition or shared capacity), the device is left out.
+
+To *fit* is to change a value until the API accepts it. ``Unfit`` is raised if that is impossible. A *counter set* is a
+budget that several devices draw on. A *shareable* device can serve several claims at once.
 """
 
 from __future__ import annotations
@@ -78,6 +81,7 @@ def _fit(device: Device, driver: str, server: Server, first: Collection[str], wa
     if device.allow_multiple_allocations and not server.takes_shareable:
         raise Unfit(f"shareable devices need Kubernetes 1.{limits.SHAREABLE_SINCE}, this is 1.{server.minor}")
 
+    # Attributes and capacities share one limit. Capacities go first, but leave room for the agent's own attributes.
     room = limits.ENTRIES_PER_DEVICE - len(CORE_ATTRIBUTES)
     capacity = fit_capacity(device.capacity, shareable=device.allow_multiple_allocations, room=room, warn=warn)
     attributes = fit_attributes(
@@ -118,7 +122,7 @@ def _fit_conditions(device: Device, warn: Warn) -> tuple[tuple[str, ...], tuple[
 
 
 def _fit_taints(taints: Collection[Taint], own: Taint | None, warn: Warn) -> tuple[Taint, ...]:
-    """Sort taints by severity and drop those over the limit. The health taint always stays."""
+    """Sort taints by severity and drop those over the limit. ``own``, the agent's taint for health, always stays."""
     fitted = [_fit_taint(taint, warn) for taint in taints]
     fitted.sort(key=lambda taint: _EFFECTS.index(taint.effect))
     if own is not None:
@@ -152,6 +156,7 @@ def _check_counters(consumed: Collection[CounterConsumption], sets: Mapping[str,
 
 
 def _counters_error(name: str, counters: Mapping[str, str]) -> str:
+    """Return why the API would refuse a counter set with this name and these counters, or ""."""
     if not limits.is_dns_label(name):
         return "the name is not a DNS label"
     if not 0 < len(counters) <= limits.COUNTERS_PER_SET:
