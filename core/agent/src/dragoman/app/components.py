@@ -1,4 +1,11 @@
-"""Builds and connects the parts of an agent, and lets the built-ins extend them. Nothing is started here."""
+"""Builds and connects the parts of an agent, and lets the built-ins extend them. Nothing is started here.
+
+The *engine* is the reconcile loop over the claims. In an upgrade a node has two agents, and a *handover* makes the new
+one *active* and the old one *passive*. Only the active agent has an open ledger and an engine, so other parts reach
+these through ``ledger`` and ``current``. The *gate* holds back or forwards calls while this agent is not active.
+
+Built-ins are called through ``builtin_hooks``. ``first`` returns the first answer, and ``merged`` joins all answers.
+"""
 
 from __future__ import annotations
 
@@ -64,6 +71,7 @@ class Components:
         self.plugins = plugins
         self.side_client = side_client
         self.builtins = builtins = load_builtins(live.now)
+        # Warnings about what the settings have switched off with ``blockedPlugins``.
         self.block_effects = tuple(block_effects(live.now.blocked_plugins))
 
         self.clock = SystemClock()
@@ -124,6 +132,7 @@ class Components:
     def _build_handover(self, node: Node) -> None:
         """Build the handover between agents, and the control socket over which they talk."""
         settings, socket = self.live.now, wiring.control_socket(self.live.now)
+        # A built-in may replace the plain request for the lock with a procedure of its own.
         self.takeover = self.builtins.first(builtin_hooks.takeover)
         self.handover = Handover(
             node=node,
@@ -138,6 +147,7 @@ class Components:
             ),
         )
 
+        # ``current`` serves both the calls for claims and those for sandboxes.
         local = LocalServices(self.gate, self.current, self.current, self.devices.inventory.wait_first)
         self.control = ControlServer(
             socket,
@@ -228,9 +238,11 @@ class Components:
         self.builtins.notify(builtin_hooks.claim_reconciled, uid=uid)
 
     def _check_status(self, since: float) -> None:
+        """After an interruption of the API server, check whether it has lost status writes made around ``since``."""
         with contextlib.suppress(Unavailable):
             self.current.engine.status_check.request(since)
 
     def _retry_status(self) -> None:
+        """Retry the pending writes of claim status, because the API server is back or was upgraded."""
         with contextlib.suppress(Unavailable):
             self.current.engine.context.status.retry_now()

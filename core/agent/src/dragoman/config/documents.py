@@ -2,6 +2,9 @@
 
 ``dragoman config check`` and the cluster controllers use it. The checks are those of ``verdict``. This module sorts
 their errors by layer, and adds notes on what cannot be checked away from the node.
+
+A *layer* is one source of a node's settings: a file, its NodeConfig or the environment. A *section* is one plugin's
+part of the settings.
 """
 
 from __future__ import annotations
@@ -26,6 +29,7 @@ from dragoman_kit.schema import MISSING_KEY, below, unknown_key
 
 _OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec", "status")
 _NO_ENVIRONMENT = Source(DEFAULT_FILE, environ={})
+"""Stands in for a node whose files and environment are not known."""
 
 
 @dataclass(slots=True)
@@ -50,7 +54,10 @@ def check_files(source: Source, files: Files, installed: Installed) -> Report:
 
 
 def is_cluster_object(document: Any) -> bool:
-    """Return whether a document is meant for the API server, which takes a NodeConfig in one version only."""
+    """Return whether a document is meant for the API server, and is not just a settings file.
+
+    A settings file may look like a NodeConfig too. It counts as an object only if it has the right ``apiVersion``.
+    """
     if not isinstance(document, Mapping) or "kind" not in document:
         return False
     return bool(document["kind"] != NODE_CONFIG or document.get("apiVersion") == API_VERSION)
@@ -66,6 +73,7 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
         spec = (document.get("spec") or {}) if is_whole else document
         if not isinstance(spec, Mapping):
             return Report([Fault("", "must hold an object with settings")])
+        # Check it as the only file of a node. All errors are then its own.
         report = check_files(_NO_ENVIRONMENT, Files((Layer("", spec),)), installed)
         report.faults, report.other_layers = [Fault(fault.path, fault.message) for fault in report.other_layers], []
         return report
@@ -80,6 +88,7 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
             schema.decode(ClusterConfigSpec, spec, prefix)
         except InvalidConfig as error:
             faults += error.faults
+        # A ClusterConfig has the settings for its nodes one level deeper.
         node_spec = spec.get("spec") if isinstance(spec, Mapping) else None
         spec = node_spec if isinstance(node_spec, Mapping) else {}
         prefix = "spec.spec"
@@ -110,8 +119,8 @@ def _check_spec(spec: Any, installed: Installed, on: tuple[Source, Files] | None
         elif on or not _left_to_files(fault):
             report.faults.append(fault)
 
-    # An agent only reports a filter that matches nothing. The controller refuses to send it to many nodes, unless a
-    # third-party manager, whose type can be anything, is configured.
+    # A filter with an unknown manager is only a note for one node. In a ClusterConfig it is an error, so that it does
+    # not reach many nodes, unless a third-party manager is configured, whose type can be anything.
     third_party = sections_of(verdict.raw, MANAGER_PART).keys() - spelling.section_keys(installed)[MANAGER_PART]
     unknown = _unknown_managers(verdict.raw, installed)
     if for_many_nodes and not third_party and "pools" in spec:

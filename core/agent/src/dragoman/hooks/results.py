@@ -49,7 +49,7 @@ _TYPES: dict[str, Any] = {
 }
 """Required result types. The other hooks return nothing or are checked separately."""
 _ONE_FOR_EACH = {"verify_links": ("links", str), "describe_claim": ("devices", DeviceDescription)}
-"""The request's list, and the type of the answer for each of its items."""
+"""For the hooks that answer each item of a list: the name of that list in the request, and the type of an answer."""
 
 
 def result_errors(hook: str, request: Any, result: Any) -> list[str]:
@@ -130,6 +130,7 @@ def _field_errors(expected: type, result: object) -> Iterator[Fault]:
 
 
 def _state_errors(path: str, result: object) -> Iterator[Fault]:
+    """Yield an error if the ``state`` in a result, which the ledger stores, is not JSON."""
     if isinstance(result, (Prepared, Attached, AssignedAddresses)) and isinstance(result.state, dict):
         yield from _json_errors(f"{path}.state" if path else "state", result.state)
 
@@ -158,6 +159,7 @@ def _count_errors(asked: Sequence[object], result: Sequence[object], what: str) 
 
 
 def _listed(result: object, expected: type) -> Sequence[Fault]:
+    """Return the errors in a result that must be a list of ``expected``."""
     if not isinstance(result, (list, tuple)):
         return [Fault("", f"must be a list of {expected.__name__}, not {type(result).__name__}")]
     return type_errors(list[expected], list(result))  # type: ignore[valid-type]  # a type that is chosen at run time

@@ -21,6 +21,7 @@ from dragoman.model.slices.limits import SliceWarning
 from dragoman.model.slices.slice import PoolSpec
 
 _DEBOUNCE_SECONDS, _MAX_DEBOUNCE_SECONDS = 0.1, 1.0
+"""The shortest and the longest pause between two publications, in which further changes are collected."""
 _CPU_SHARE = 0.03
 """The share of the time that computing publications may take during a burst. Every claim requests a publication, whose
 cost grows with the inventory, so the pause between two of them grows with that cost."""

@@ -84,6 +84,7 @@ class KubeCluster:
             await asyncio.wrap_future(reached)
 
         watching = self._submit(follow(self._client, self._clock, path, emit, drain))
+        # If the watch fails, the caller's thread calls ``result``, which raises the error there.
         watching.add_done_callback(lambda _: calls.put(watching.result))
         try:
             for call in until_stopped(calls, stopped):
@@ -125,7 +126,11 @@ class KubeCluster:
         return interruptible_result(self._submit(reported, work))
 
     def _submit(self, work: Coroutine[Any, Any, _T], *within: Coroutine[Any, Any, _T]) -> Future[_T]:
-        """Start ``work`` on the loop. If that has ended, close it and the coroutines ``within`` that it would await."""
+        """Start ``work`` on the event loop.
+
+        ``within`` are the coroutines that it would await. If the loop has ended, they are closed together with
+        ``work``, so that Python does not warn that they were never awaited.
+        """
         try:
             return asyncio.run_coroutine_threadsafe(work, self._loop)
         except RuntimeError as error:

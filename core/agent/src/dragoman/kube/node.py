@@ -1,4 +1,8 @@
-"""Follows what the cluster knows about this node: its labels, its addresses, and where the API server is."""
+"""Follows what the cluster knows about this node: its labels, its addresses, and where the API server is.
+
+The agent uses the addresses to find the links that the node needs, such as the one on the route to the API server, and
+does not give those to pods.
+"""
 
 from __future__ import annotations
 
@@ -90,7 +94,7 @@ class NodeReader:
     async def watch(self, seen: Callable[[], None]) -> None:
         """Run until cancelled, and call ``seen`` after each answer of the API server, even a refusal.
 
-        Without the right to watch nodes, the reflector's retries read the Node every 30 s.
+        Without the permission to watch nodes, each watch fails. The Node is then read at each retry, every 30 s.
         """
         threads = DaemonThreads("resolver", 1)
 
@@ -144,7 +148,7 @@ class NodeReader:
 
     async def _backends(self) -> Endpoints:
         try:
-            # The reflector goes on if this fails, and reads it again only when the watch ends.
+            # Let the client retry: after a failure, the endpoints would not be read again until the Node's watch ends.
             with client_retries():
                 body = await self._client.get(_API_ENDPOINTS)
             endpoint_slice = decode("the EndpointSlice kubernetes", body, _EndpointSlice)
@@ -166,9 +170,10 @@ def _with_port(addresses: Iterable[str], port: int) -> Endpoints:
 def _primary(addresses: Iterable[_Address]) -> tuple[str, ...]:
     """Return the first internal address of each family, else the first external one, as Kubernetes chooses host IPs.
 
-    Cloud providers list the addresses of secondary NICs after them.
+    Only the first counts, because cloud providers list the addresses of secondary NICs after it.
     """
     ranked = sorted(addresses, key=lambda entry: entry.type != "InternalIP")
+    # The key says whether the address is IPv6.
     by_family: dict[bool, str] = {}
     for address in _ip_addresses(entry.address for entry in ranked if entry.type in ("InternalIP", "ExternalIP")):
         by_family.setdefault(":" in address, address)

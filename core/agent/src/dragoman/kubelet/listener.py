@@ -1,8 +1,8 @@
 """A gRPC server on a unix socket whose file is under our own control.
 
-gRPC would bind with the mode of the umask and remove whatever is at its path when it stops. So it binds a hidden
-name, and the file gets its mode before it is renamed into place: watchers see it appear once and complete, a stale
-file of a dead process is replaced, and at the end only our own inode is removed.
+By itself, gRPC would create the file with the mode of the umask, and remove whatever is at its path when it stops. So
+here gRPC binds a hidden name, and the file gets its mode before it is renamed into place. That way the kubelet sees it
+appear once and complete, a stale file of a dead process is replaced, and at the end only our own file is removed.
 """
 
 from __future__ import annotations
@@ -21,10 +21,12 @@ from dragoman.kubelet.rpc import Handler
 from dragoman.kubelet.sockets import SocketFailed, create_folder, temporary_socket
 
 POLL_SECONDS: Final = 1.0
+"""Seconds between checks whether the socket file is still in place."""
 KEPT_SERVERS: Final = 4
 """How many servers may exist at once: the current one, and earlier ones that may still have connections."""
 
 Inode = tuple[int, int]
+"""The device and inode numbers, which identify a file."""
 
 
 class Listener:
@@ -42,6 +44,7 @@ class Listener:
         self._stopping: set[asyncio.Future[None]] = set()
         self._inode: Inode | None = None
         self._binds = 0
+        """How many hidden names have been used, which gives each server a new one."""
 
     async def open(self) -> None:
         """Bind and serve, in place of whatever file is there. Raises ``SocketFailed``."""

@@ -58,6 +58,7 @@ class NodeLock:
         if self.held:
             return True
 
+        # Take all lock files or none: ``undo`` releases the earlier ones unless ``pop_all`` is reached.
         taken: list[int] = []
         with ExitStack() as undo:
             for path in self._paths:

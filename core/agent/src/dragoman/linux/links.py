@@ -2,6 +2,8 @@
 
 The reconcile loop uses it to read a link's settings before a move, to find a link in its pod, and to return a link
 whose manager is missing. Netlink requests block, so they run on threads.
+
+A namespace's *cookie* identifies it even if its path is reused. A *snapshot* is a link's configuration on the host.
 """
 
 from __future__ import annotations
@@ -48,12 +50,13 @@ class HostLinks:
         self._threads = DaemonThreads("links", threads)
         self._view = HostView()
         self.held_namespaces = HeldNamespaces()
-        # The pods of a job start together, and a reading is the largest part of a claim's work with the kernel.
+        # Callers that ask at the same time share one reading of the host's links. The pods of a job start together, and
+        # that reading is the largest part of a claim's work with the kernel.
         self._topology = {
             everywhere: SharedReader(partial(self._run, read_topology, self._host.sys, other_namespaces=everywhere))
             for everywhere in (False, True)
         }
-        wire.load()  # now, and not during the first claim
+        wire.load()  # load the netlink code now, so that the first claim does not wait for it
 
     def close(self) -> None:
         """Let the threads exit after their current calls."""
@@ -140,7 +143,8 @@ class HostLinks:
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them. Raises ``DeviceError``.
 
-        ``other_namespaces`` includes the links that are stacked on them from there, at the cost of entering new ones.
+        With ``other_namespaces``, links in other network namespaces that are built on them are found too. That is
+        slower, because those namespaces have to be entered.
         """
         return await self._topology[other_namespaces].read()
 
@@ -163,6 +167,7 @@ def _find_attached(record: Record) -> LinkInPod:
     ):
         result = pod.find_attached(inside.links(), interface, record)
         seen = describe(inside, result.link) if result.link else None
+    # A placeholder in the link's stead shows that a virtual machine in the pod (the guest) has taken the link.
     return LinkInPod(seen=seen, taken_by_guest=result.placeholder is not None)
 
 

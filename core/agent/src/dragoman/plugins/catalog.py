@@ -85,6 +85,7 @@ class Catalog:
         return self._entries[-1]
 
     def _refused_images(self, known: Collection[tuple[str, str]]) -> Iterator[Entry]:
+        """Yield the plugins that come in container images of their own, and that could not be installed from there."""
         for plugin in image_plugins():
             if plugin.error and (plugin.name, plugin.distribution) not in known:
                 status = PluginStatus(name=plugin.name, distribution=plugin.distribution, state=PluginState.FOUND)
@@ -144,6 +145,7 @@ def is_named(status: PluginStatus, names: Iterable[str]) -> bool:
 
 
 def _names(status: PluginStatus) -> set[str]:
+    """Return the names by which the settings can refer to a plugin, in canonical form."""
     names = [status.name, status.distribution]
     if status.distribution and not canonicalize_name(status.distribution).startswith("dragoman-"):
         names.append(f"dragoman-{status.distribution}")  # the name under which the Helm chart blocks a plugin

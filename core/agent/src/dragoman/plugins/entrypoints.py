@@ -77,13 +77,16 @@ class PluginStatus:
 
 
 def installed() -> Sequence[EntryPoint]:
-    """List the entry points of all plugins here, also those in a misspelt group, which ``inspect`` rejects."""
+    """List the entry points of all installed plugins.
+
+    Those in a misspelt group are included, so that ``inspect`` can report the mistake.
+    """
     all_entries = importlib.metadata.entry_points()
     plugins = tuple(all_entries.select(group=GROUP))
 
     misspelt: list[EntryPoint] = []
     for group in filter(_is_misspelt, all_entries.groups):
-        # A plugin may have a similar group for a purpose of its own.
+        # A distribution that also has an entry point in the right group may use the similar one for its own purpose.
         working = set(map(_distribution, plugins))
         misspelt += [entry for entry in all_entries.select(group=group) if _distribution(entry) not in working]
     return (*plugins, *misspelt)
@@ -94,6 +97,7 @@ def _is_misspelt(group: str) -> bool:
 
     By pluggy's convention the group would be ``dragoman``. ``dragoman_x.plugins`` belongs to the plugin x.
     """
+    # Canonical names have "-" for "_" and ".", so this leaves out the groups with three or more words.
     if group == GROUP or canonicalize_name(group).count("-") > 1:
         return False
     return group.lower() == "dragoman" or bool(similar_names(group, [GROUP], cutoff=0.85))
@@ -102,7 +106,8 @@ def _is_misspelt(group: str) -> bool:
 def in_name_order(entry_points: Iterable[EntryPoint]) -> list[EntryPoint]:
     """Sort by name, then by distribution, so that every start finds the plugins in the same order.
 
-    Plugins from images of their own come last, so that they cannot take a name, type or command from ours.
+    Plugins that come in container images of their own are last, so that they cannot take a name, type or command from
+    those that are installed with Dragoman.
     """
     from_images = image_distributions()
 
@@ -185,7 +190,10 @@ def _api_version() -> str:
 
 
 def _api_range(entry: EntryPoint) -> Requirement | None:
-    """Find the requirement on the API that holds here, extras aside. Raises ``InvalidRequirement``."""
+    """Return the distribution's requirement on the plugin API, if any. Raises ``InvalidRequirement``.
+
+    One that applies only with an extra, or only on another platform, does not count.
+    """
     requires = _metadata(entry.dist).requires if entry.dist is not None else ()
     for requirement in map(Requirement, requires):
         applies = requirement.marker is None or requirement.marker.evaluate({"extra": ""})

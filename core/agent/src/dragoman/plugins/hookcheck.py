@@ -24,6 +24,7 @@ from dragoman_hookspecs.hooks import HOOKS, RESERVED_NAMES
 from dragoman_kit.wording import similar_names
 
 _MARK = f"{PROJECT}_impl"
+"""The attribute that pluggy's ``@hookimpl`` sets on a method. It holds the decorator's options."""
 KINDS: Mapping[type[Descriptor], str] = {
     DeviceManager: "manager",
     LinkPlugin: "link",
@@ -34,6 +35,7 @@ KINDS: Mapping[type[Descriptor], str] = {
     Commands: "commands",
 }
 _TOGETHER = frozenset({"attach_device", "detach_device"})
+"""Hooks of which a plugin must have both or neither."""
 
 
 def hook_errors(plugin: object, kind: str) -> Sequence[str]:
@@ -61,7 +63,9 @@ def _kinds_of(hook: str) -> set[str]:
 
 
 def _missing_hooks(hooks: set[str], kind: str) -> Iterator[str]:
+    """Yield a message for the hooks that a plugin of this kind needs, and that are not among its ``hooks``."""
     required = {name for name, hook in HOOKS.items() if hook.required and kind in _kinds_of(name)}
+    # The plugin's hooks that only its kind can have. A writer that only reports pods need not write metadata.
     specific = {name for name in hooks if _kinds_of(name) == {kind}}
     if kind == "writer" and specific == {"report_pod"}:
         required = set()
@@ -82,6 +86,7 @@ def _marked(plugin: object) -> Iterator[tuple[str, Callable[..., Any]]]:
     """Find the marked methods without evaluating properties, which would run plugin code."""
     for name in dir(plugin):
         static = inspect.getattr_static(plugin, name, None)
+        # A static method or class method keeps its function in ``__func__``.
         if hasattr(getattr(static, "__func__", static), _MARK):
             yield name, getattr(plugin, name)
 
@@ -114,7 +119,11 @@ def _is_async_or_generator(method: Callable[..., Any]) -> bool:
 
 
 def _parameters(method: Callable[..., Any]) -> list[str]:
-    """Write the parameters as pluggy sees them: it never fills in those that have a default, ``*`` or ``**``."""
+    """Return the names of a method's parameters.
+
+    pluggy never fills in one that has a default, ``*`` or ``**``. Such a parameter is returned with that decoration,
+    so that it matches none of the hook's.
+    """
     positional = {inspect.Parameter.POSITIONAL_ONLY, inspect.Parameter.POSITIONAL_OR_KEYWORD}
     parameters = inspect.signature(method).parameters.values()
     return [

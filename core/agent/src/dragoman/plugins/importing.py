@@ -1,5 +1,6 @@
 """Imports a plugin's entry point with a timeout, and validates the descriptors that it names.
 
+A *descriptor*, such as a ``DeviceManager``, declares the plugin's kind and its settings class, and creates the plugin.
 A plugin that hangs, raises or describes itself wrongly is ``Rejected``, and the agent goes on without it.
 """
 
@@ -29,6 +30,7 @@ from dragoman_kit.schema import UnusableSchema, check_schema, keys
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _PARAMETERS = LINK_PARAMETERS | {"vlan"}
+"""The common parameters that a manager may list in ``applies``."""
 
 
 class Rejected(DragomanError):
@@ -134,6 +136,7 @@ def _link_plugin_errors(plugin: LinkPlugin) -> Iterator[str]:
 
 
 def _schema_errors(what: str, cls: Any, taken: frozenset[str]) -> Iterator[str]:
+    """Yield the errors in a class of settings or parameters. ``taken`` are the keys that it must not have."""
     try:
         check_schema(cls)
     except UnusableSchema as error:

@@ -3,6 +3,9 @@
 A device has up to two CDI specs. Its own spec has its *edits*: the environment variables, device nodes and mounts that
 a container gets. Its *guard* is written only once the device is in the pod, which makes containers wait until then.
 With a *single spec*, the guard carries the edits too, and the device has no spec of its own.
+
+A *row* is the ledger's entry for one device of a claim, and its ``target`` is what gets attached. A *redundant port* is
+one of several ports of a link in the pod, such as a bond, that works without it.
 """
 
 from __future__ import annotations
@@ -59,6 +62,7 @@ async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Cont
         attachment = context.ledger.attached(row.key)
         record = context.record(row, attachment)
 
+        # Containers get nothing for admin access, nor for a redundant port that is not in the pod.
         if row.admin_access or (attachment is None and context.redundant_link(row)):
             edits[row.key] = _NO_EDITS
         elif not row.failure:
@@ -73,8 +77,9 @@ async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Cont
 def suits_single_spec(rows: Sequence[AllocationRow], content: Content) -> bool:
     """Return whether each device can do with one CDI spec, its guard's. That needs all of them to be plain links.
 
-    Releases before 0.1.3 drop the edits from a guard, so after a rollback a container would lack its device nodes. And
-    a redundant port has to lose its edits while its guard stays open.
+    Two cases need a separate spec. One is a device with device nodes or mounts: releases before 0.1.3 drop the edits
+    from a guard, so after a rollback a container would lack them. The other is a redundant port, which has to lose its
+    edits while its guard stays open.
     """
     are_links = all(isinstance(row.target, Link) and not row.target.redundant_ports for row in rows)
     return are_links and not any(edits.device_nodes or edits.mounts for edits in content.edits.values())
@@ -134,6 +139,7 @@ async def status(
 
 
 async def _metadata(context: EngineContext, row: AllocationRow, record: Record) -> Metadata:
+    """Return the manager's metadata. There is none for admin access, a lost device in no pod, or a missing manager."""
     if row.admin_access or (row.failure and record.attached is None):
         return Metadata()
     try:

@@ -2,7 +2,9 @@
 
 The kubelet prepares a claim once, for its first pod. Later pods, and all members of a PodGroup, arrive as sandboxes
 only. The pod object names every claim, and the kubelet has checked the reservation before it starts a sandbox. The
-pod-resources socket is only a fallback: it omits claims that no regular container references.
+kubelet's pod-resources socket is only a fallback, because it omits claims that no regular container references.
+
+A *row* is the ledger's entry for one device of a claim.
 """
 
 from __future__ import annotations
@@ -35,7 +37,10 @@ class PodLookup:
         self._started = Wakeup()
 
     async def run(self) -> None:
-        """Follow the node's pods until cancelled, from the first pod of a claim that further pods may name."""
+        """Watch the node's pods until cancelled, so that lookups need no request.
+
+        The watch starts only once a sandbox arrives while the node has a claim that further pods may use.
+        """
         while not any(row.expects_more_pods for row in self._context.ledger.allocations()):
             await self._started.wait(self._context.clock)
         await self._context.node_claims.watch_pods()

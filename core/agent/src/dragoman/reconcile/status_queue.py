@@ -122,6 +122,7 @@ class StatusQueue:
         return True
 
     async def _send(self, uid: str, slot: tuple[Build]) -> None:
+        """Build and write a status. ``slot`` is the entry of ``_pending`` that this write is for."""
         generation = self._server_generation
         (build,) = slot
         try:
@@ -131,6 +132,8 @@ class StatusQueue:
                 if revision and status.devices and uid in self._pending:
                     self.written[uid] = Write(status.claim, revision, self._clock.monotonic(), build)
         except NotKept:
+            # Keep the status for a later server, unless a newer one is due. If the server has changed during this
+            # write, try again at once.
             if self._pending.get(uid) is slot:
                 self._dropped[uid] = build
                 if generation != self._server_generation:

@@ -1,4 +1,7 @@
-"""Turns problems into Kubernetes events and status conditions, without flooding the API server."""
+"""Turns problems into Kubernetes events and status conditions, without flooding the API server.
+
+A problem's *reason* is a short name for its kind, such as ``EmptyPool``. Many problems can have the same reason.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +26,8 @@ _EVENT_INTERVAL: Final = 10.0
 
 
 class _Announced(NamedTuple):
+    """When events were last emitted for a reason, and the problems that it had then."""
+
     at: float
     problems: frozenset[Problem]
 
@@ -47,14 +52,18 @@ class ProblemEvents:
         self._emit = emit
         self._clock = clock
         self._seen: set[str] = set()
+        """The reasons in the previous call of ``announce``."""
         self._announced: dict[str, _Announced] = {}
 
     def announce(self, problems: Sequence[Problem], held_back: Sequence[Problem] = ()) -> None:
-        """Emit an event for each problem that lasts, and for each reason that neither list has any more."""
+        """Emit an event for each problem that lasts, and for each announced reason that has cleared.
+
+        The problems in ``held_back`` get no event, but their reasons do not count as cleared.
+        """
         for reason in self._announced.keys() - {problem.reason for problem in (*problems, *held_back)}:
             del self._announced[reason]
             self._emit(problem_event(self._subject, "ProblemResolved", f"{reason} has cleared", warning=False))
-        # An event cannot be taken back, so a problem must be seen twice.
+        # An event cannot be taken back, so its reason must be seen twice in a row. A claim's problem gets none here.
         self.warn(problem for problem in problems if problem.reason in self._seen and not problem.claim)
         self._seen = {problem.reason for problem in problems}
 

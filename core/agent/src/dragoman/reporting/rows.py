@@ -1,4 +1,8 @@
-"""Builds the rows of ``dragoman plugins``, ``devices`` and ``allocations`` from the state of a running agent."""
+"""Builds the table rows of ``dragoman plugins``, ``devices`` and ``allocations`` from the state of a running agent.
+
+Such a table row is a *view*. In the code, ``row`` is the ledger's entry for one device of a claim, an *attachment* is
+its entry for a device in a pod, and a *decision* says whether a device is published.
+"""
 
 from __future__ import annotations
 
@@ -76,7 +80,7 @@ def _note(decision: Decision, report: HealthReport, degraded: Degraded | None) -
     """Return the note of a device's row: why it is not published, or else what is known of its health."""
     of_health = Explanation(report.message, Facts.of(report.cause) if report.cause else NO_FACTS)
     if decision.intended is Intended.DRAINING and report.health is Health.UNHEALTHY:
-        return of_health  # its holders are affected
+        return of_health  # the device is no longer offered, but the claims that still use it are affected
     if decision.refusal:
         return Explanation(decision.refusal, Facts(reason=decision.intended.value) if decision.intended else NO_FACTS)
     return Explanation(degraded.reason) if degraded else of_health
@@ -87,6 +91,7 @@ def _device(
 ) -> DeviceView:
     device = decision.device
     report = report or HealthReport(device=device.name, health=Health.UNKNOWN)
+    # The names of the attributes that the device's pool has added. Only a published device has them.
     of_pool = () if decision.refusal else device.pool_attributes
     holders = [row for row in rows if not row.admin_access]
     shares, driver = [row.consumed_capacity for row in holders], holders[0].key.driver if holders else ""

@@ -28,7 +28,9 @@ PROTOBUF = "application/vnd.kubernetes.protobuf"
 _MAGIC = b"k8s\x00"
 """The prefix of every Kubernetes object in protobuf. An envelope (``Unknown``) with the object's bytes follows it."""
 _TRIES = 5
+"""How often a PUT is attempted while it conflicts with other writers."""
 _CLAIMS = 1024
+"""How many claims ``FallbackClaims`` remembers. The oldest is forgotten first."""
 _ESCAPED = "<>&\u2028\u2029"
 """Characters that Go escapes in JSON although JSON does not require it."""
 

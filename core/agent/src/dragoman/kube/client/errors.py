@@ -143,7 +143,7 @@ def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> 
     if status == HTTPStatus.UNAUTHORIZED:
         message = f"{message} ({_UNAUTHORIZED})".lstrip()
     kind = details.kind or ""
-    # The server's message names its subject only if it has a kind.
+    # If the status has a kind, the server's message names the object. Otherwise add the request to the message.
     subject = "" if kind else what
     return ApiError(status, parsed.reason or "", message, tuple(details.causes or ()), kind=kind, what=subject)
 

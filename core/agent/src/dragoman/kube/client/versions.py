@@ -150,6 +150,6 @@ class Versions:
             server = decode("/version", await self._client.get("/version"), _Server)
         except ApiError:
             return None, ""
-        # Distributions write "34+".
+        # Keep only the digits, because some Kubernetes distributions report a minor version such as "34+".
         major, minor = (int(re.sub(r"\D", "", text) or 0) for text in (server.major, server.minor))
         return (major, minor), server.git_version

@@ -46,7 +46,8 @@ class WatchStream:
     """The events of one watch request, until the server ends it or ``stop`` is called.
 
     Iterating raises ``ApiError`` (including 410) or ``ServerUnavailable``. ``on_open`` is called in the event loop
-    once the server has accepted the request.
+    once the server has accepted the request. ``connect`` sends the request and returns urllib3's response. The stream
+    keeps itself in the set ``running`` while it is open, so that the client can stop it.
     """
 
     def __init__(
@@ -57,6 +58,7 @@ class WatchStream:
         self._running = running
         self._on_open = on_open
         self._items: asyncio.Queue[WatchEvent | DragomanError | None] = asyncio.Queue()
+        """The events, followed by an error, or by None for a clean end."""
         self._loop = asyncio.get_running_loop()
         self._lock = threading.Lock()
         self._response: Any = None
@@ -81,7 +83,7 @@ class WatchStream:
     def stop(self) -> None:
         """End the watch; the thread closes the connection."""
         self._running.discard(self)
-        self._deliver(None)  # first, because the thread reports the shutdown as a broken stream
+        self._deliver(None)  # queue the clean end first, because the thread reports the shutdown as a broken stream
         with self._lock:
             if self._response is not None and not self._stopped:
                 # The stream may have ended by itself; then there is nothing to wake.
@@ -141,6 +143,7 @@ class WatchStream:
 
 
 def _lines(response: Any) -> Iterator[bytes]:
+    """Yield each complete line as soon as it has arrived. Each line is one event."""
     rest = b""
     while chunk := response.read1(1 << 16):
         *lines, rest = (rest + chunk).split(b"\n")

@@ -1,6 +1,9 @@
 """Rebuilds the rows of a lost ledger from the copies in the claims' status (see ``envelope``).
 
 This is the part without I/O. ``reconcile.rebuild`` reads the claims and looks for the links in their pods.
+
+A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
+A *result* is one device in the claim's allocation, and an *entry* is that device's item in ``status.devices``.
 """
 
 from __future__ import annotations
@@ -113,6 +116,7 @@ def _parameters(claim: Claim, result: AllocationResult, kind: Kind | None) -> Js
 
 
 def _device(stored: Device, known: Known | None) -> Device:
+    """Complete a stored device from the one that the node has now, if that is the same device."""
     if known is None or known.device.identity != stored.identity:
         return stored
     return replace(known.device, link=stored.link, link_source=stored.link_source, private=stored.private)

@@ -68,9 +68,13 @@ class AllocationRow:
     parameters: JsonObject = field(default_factory=dict)
     """The effective parameters."""
     consumed_capacity: Mapping[str, str] = field(default_factory=dict)
+    """What this share takes of each capacity of a shared device."""
     admin_access: bool = False
+    """Whether the claim only looks at the device, as for monitoring. It then neither holds nor changes it."""
     logical_pool: str | None = None
+    """The device pool from the settings. The key's ``pool`` is the DRA pool."""
     reserved_for: tuple[Consumer, ...] = ()
+    """The pods, or the group of pods, for which the claim is reserved."""
     pod_claim_name: str | None = None
     """The claim's name in the pod spec, if it was generated from a template."""
     plan: JsonObject = field(default_factory=dict)
@@ -82,6 +86,7 @@ class AllocationRow:
     failure: str = ""
     """Why the device is lost or, in a FREEING row, why it is not free yet."""
     device_class: str = ""
+    """The name of the request's DeviceClass. It is "" in rows that release 0.1.1 or an earlier one has written."""
     single_spec: bool = False
     """Whether the guard is the device's only CDI spec, and also carries its container edits and metadata.
 
@@ -164,6 +169,7 @@ class AttachmentRow:
     pod_name: str
     netns_path: str
     netns_cookie: str
+    """Identifies the network namespace itself, since its path may later lead to another one."""
     snapshot: JsonObject | None = None
     """The host side of the link before the move, or None for a device that is not moved."""
     attached: Attached | None = None
@@ -223,7 +229,10 @@ def are_prepared(rows: Sequence[AllocationRow]) -> bool:
 
 
 def unleased_addresses(row: AllocationRow, attachment: AttachmentRow | None) -> set[str]:
-    """Return a device's addresses that are not in its provider's answer, and those that its link has on the host."""
+    """Return a device's addresses that its address provider has not assigned.
+
+    They come from its parameters, from its link in the pod, and from what the link had on the host before the move.
+    """
     in_pod = attachment.attached.ips if attachment and attachment.attached else ()
     on_host = (attachment.snapshot or {}).get("addresses", ()) if attachment else ()
 

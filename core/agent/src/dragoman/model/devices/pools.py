@@ -15,6 +15,7 @@ from dragoman_hookspecs import Device, Fault, FilterValue, InvalidConfig, Match,
 from dragoman_hookspecs.values import PCI_ADDRESS, PCI_ID, PciAddress, PciId
 
 _FORMATS = {"pciAddrs": PCI_ADDRESS, "vendorIDs": PCI_ID, "deviceIDs": PCI_ID}
+"""The filter fields whose values have several spellings, each with the format that normalises them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,6 +126,10 @@ def _asked(pool_filter: PoolFilter) -> Iterable[tuple[str, tuple[str, ...]]]:
 
 
 def _matches_field(key: str, value: FilterValue, wanted: Collection[str]) -> bool:
+    """Return whether a device's ``value`` for one field of a filter is among the ``wanted`` ones.
+
+    A device has one value, a set of values, or a ``Match`` that always or never applies.
+    """
     if isinstance(value, Match):
         return value is Match.ALWAYS
     offered = {value} if isinstance(value, str) else value
