@@ -1,6 +1,9 @@
 """Finds the built-in plugins in ``dragoman.builtin`` and calls their hooks, which are private to this distribution.
 
 Unlike installed plugins, built-ins run on the caller's thread and may use the agent's internals.
+
+A hook is called by passing its specification, ``spec``, with keyword arguments only. ``*args`` is there for the type
+checker, and is ignored. A built-in implements hooks in its module ``agent``, and may add one object that has more.
 """
 
 from __future__ import annotations

@@ -30,6 +30,7 @@ CONTEXT = ("claim", "device", "plugin", "request")
 """Keys that every record has, empty where nothing is bound."""
 
 _PLUGINS = "dragoman.plugin"
+"""The parent of the standard library's loggers that plugins get."""
 _encode = msgspec.json.Encoder(enc_hook=str).encode
 
 

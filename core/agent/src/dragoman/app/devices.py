@@ -36,7 +36,7 @@ _REGISTRATION_OVERDUE = 10.0
 
 
 class NodeDevices:
-    """The components that find and publish the node's devices. They survive a handover.
+    """The components that find and publish the node's devices. They are kept while another agent is the active one.
 
     ``inventory`` holds what the managers have found, ``advertised`` decides what is offered, and ``publisher`` writes
     that to the ResourceSlices.
@@ -80,8 +80,8 @@ class NodeDevices:
     async def publish(self, wait_registered: Callable[[], Awaitable[None]]) -> None:
         """Keep the slices up to date until cancelled. A node without slices first waits for ``wait_registered``.
 
-        Otherwise a pod could be scheduled before the kubelet knows the driver, and a failed prepare is retried only
-        after 60 to 90 s. Slices that exist are offered anyway, so they are kept current from the start.
+        Without that wait, a pod could be scheduled before the kubelet knows the driver, and a failed prepare is retried
+        only after 60 to 90 s. If slices exist, the scheduler uses them anyway, so they are updated without waiting.
         """
         await self._discover_server()
         if not await self._has_slices():
@@ -125,10 +125,12 @@ class NodeDevices:
         self.publisher.republish()
 
     def _adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
+        """Let the settings extension, such as ConfigFragments, change the managers' lists of devices."""
         placement = self._live.placement()
         return placement.adjust(lists, rows, topology) if placement else lists
 
     def _rules(self) -> Publishing:
+        """Return the present inputs of publishing. The extension may give its devices pools of their own."""
         settings, labels, placement = self._live.now, self.facts.labels, self._live.placement()
         own_pools = placement.pools if placement else None
         return Publishing(

@@ -1,4 +1,9 @@
-"""The entry point of ``dragoman agent``: sets up logging and signals, chooses the settings, and runs the agent."""
+"""The entry point of ``dragoman agent``: sets up logging and signals, chooses the settings, and runs the agent.
+
+The plugins are first created from the node's files and environment alone. Once the API server is connected, they are
+created again if the NodeConfig changes their settings. A *section* is one plugin's part of the settings, and the
+*extension* adds entries to the sections, as ConfigFragments do.
+"""
 
 from __future__ import annotations
 
@@ -35,6 +40,7 @@ def main(source: Source, *, debug: bool) -> None:
     try:
         asyncio.run(_run(source, debug=debug))
     except DragomanError as error:
+        # Let the built-ins report the failure, if enough of the settings can be loaded for that.
         with contextlib.suppress(DragomanError):
             local = LocalLayers(source)
             asyncio.run(
@@ -62,7 +68,7 @@ async def _run(source: Source, *, debug: bool) -> None:
         loop.add_signal_handler(signal_number, stopped.set)
     loop.add_signal_handler(signal.SIGHUP, live.request_reload)
 
-    # A client of its own: the agent's is built from the driver name, which the NodeConfig may set.
+    # This needs a separate client: the agent's own clients depend on the driver name, which the NodeConfig may set.
     access = Access(server=live.now.kubernetes.server, kubeconfig=live.now.kubernetes.kubeconfig)
     continuity = Continuity(SystemClock(), runs_on_every_node=True)
     async with contextlib.aclosing(KubeClient(access, threads=2, continuity=continuity)) as client:
@@ -79,6 +85,8 @@ async def _run(source: Source, *, debug: bool) -> None:
         try:
             await Agent(live, plugins, client).run(stopped)
         except DriverChanged as error:
+            # The driver name differs from the one under which the ledger's claims were prepared. That is fatal, unless
+            # the change comes from the NodeConfig.
             in_node_config = "driverName" in (live.node_config or {}).get("spec", ())
             if not in_node_config and not error.origin.startswith(NODE_CONFIG):
                 raise
@@ -101,7 +109,10 @@ class _PluginLoader:
         self._loaded_for: tuple[Settings, Sections] | None = None
 
     def load(self, settings: Settings, removing: Iterable[str] = ()) -> None:
-        """Create the plugins, unless they exist with these settings. Raises ``StartupRefused``."""
+        """Create the plugins, unless they exist with these settings. Raises ``StartupRefused``.
+
+        ``removing`` are the paths of sections that the settings have taken back. See ``KeptSections``.
+        """
         sections = self._live.kept.sections(self._live.extend(settings), removing)
         if self._loaded_for != (settings, sections):
             self.plugins = wiring.plugin_set(settings, settings.node, sections)
@@ -111,6 +122,8 @@ class _PluginLoader:
         """Create the plugins. Raises ``DragomanError`` if one that worked refuses its new section, as at a reload."""
         self.load(settings)
 
+        # Find the plugins that refuse a section other than the one with which they last worked. That is an error,
+        # unless the new section only removes settings.
         configured, working = wiring.sections(self._live.extend(settings)).configured, self._live.kept.working
         reasons = {section_path(descriptor): status.reason for status, descriptor in self.plugins.refused}
         changed = [path for path in reasons if path in working and configured(path) != working[path]]

@@ -56,7 +56,7 @@ class Clients:
     def engine_context(
         self, ledger: Ledger, hooks: Hooks, node: str, find: Callable[[str], Known | None], events: EventSink
     ) -> EngineContext:
-        """Return the dependencies of an engine over this ledger, without listeners."""
+        """Return the dependencies of a reconcile loop over this ledger. The caller adds the callbacks."""
         return EngineContext(
             driver=self.settings.driver_name,
             pool=node,
@@ -93,12 +93,12 @@ def plugin_set(settings: Settings, node: str, with_sections: Sections | None = N
 
 
 def sections(settings: Settings) -> Sections:
-    """Return the plugins' sections."""
+    """Return the parts of the settings that belong to plugins."""
     return Sections(managers=settings.device_manager_configs, others=settings.plugin_configs)
 
 
 def limits(settings: Settings) -> Limits:
-    """Return the hook timeouts."""
+    """Return the hook timeouts. Those that the settings have no key for keep their defaults."""
     configured = settings.limits
     known = {field.name for field in fields(configured)}
     return Limits(**{field.name: getattr(configured, field.name) for field in fields(Limits) if field.name in known})

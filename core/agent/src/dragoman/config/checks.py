@@ -1,4 +1,7 @@
-"""Validators for single settings. Each returns an error message to follow the key, or None."""
+"""Validators for single settings. Each returns an error message to follow the key, or None.
+
+The checks in ``rules`` work the same way, so a true result means that the value is invalid.
+"""
 
 from __future__ import annotations
 
@@ -110,6 +113,7 @@ def pools(entries: Sequence[PoolConfig], driver: str) -> Iterator[Finding]:
 def _pool_name(name: str) -> str | None:
     if "/" in name:
         return f"must not contain '/', is {name!r}"
+    # The name becomes the value of an attribute, which the API limits to 64 bytes.
     size = len(name.encode("utf-8", "surrogatepass"))
     return None if 1 <= size <= 64 else f"must have 1–64 bytes, has {size}"
 

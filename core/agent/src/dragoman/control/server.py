@@ -34,7 +34,7 @@ class Peer:
         return self._lost.is_set() or self._reader.at_eof() or self._writer.is_closing()
 
     async def wait_lost(self) -> None:
-        """Wait until the connection has ended; handlers must have returned for that to be seen."""
+        """Wait until the connection has ended. That is noticed only once its running handler has returned."""
         await self._lost.wait()
 
     def end(self) -> None:

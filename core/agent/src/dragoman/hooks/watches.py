@@ -75,7 +75,7 @@ class Watch:
         self._thread.start()
 
     def run_once(self) -> None:
-        """Call the hook once on this thread, and report a failure."""
+        """Call the hook once on this thread, for tests. Only an exception counts as a failure."""
         reason = self._run()
         if reason != RETURNED:
             self._failed(reason)

@@ -96,6 +96,7 @@ class PodResourcesClient:
 
 
 def _has_no_answer(error: grpc.aio.AioRpcError) -> bool:
+    """Return whether the error only means that the kubelet has nothing to say about the pod."""
     # The pod is unknown, or the method Get is turned off (the default before Kubernetes 1.34). The kubelet has no
     # status code for either, so only its text tells.
     return error.code() is grpc.StatusCode.UNKNOWN and any(

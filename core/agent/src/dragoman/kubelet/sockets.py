@@ -83,7 +83,8 @@ def remove_dead_sockets(root: Path, driver: str, keep: Sequence[Path] = ()) -> N
     own_name = re.compile(re.escape(driver) + r"(-[0-9a-f-]{36})?-reg\.sock")
     with suppress(OSError, SocketPathTooLong):
         endpoints = list((root / "plugins" / driver).glob("*"))
-        # A shortened registration name cannot be told from another driver's, but follows from the DRA socket's name.
+        # A registration socket with a hash as its name may be another driver's. But each of our DRA sockets is named
+        # after a pod's UID, from which the name of that pod's registration socket can be computed.
         stems = [path.stem.removeprefix("dra").removeprefix("-") for path in endpoints]
         registrations = {registration_socket(registry, driver, stem) for stem in stems}
         registrations |= {path for path in registry.glob("*") if own_name.fullmatch(path.name)}

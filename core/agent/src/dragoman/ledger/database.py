@@ -18,7 +18,8 @@ _PRIMARY_CODE = 0xFF
 """SQLite puts the details of an error into the upper bits of its code."""
 _DAMAGE = frozenset({sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB})
 
-# NORMAL can lose the last WAL commits on power loss, which would leave a side effect without its row.
+# With NORMAL, a power loss can undo the last commits in the write-ahead log (WAL). A device could then stay changed
+# without a row that records it.
 _DURABLE = "PRAGMA synchronous=FULL"
 _UNSYNCED = "PRAGMA synchronous=NORMAL"
 

@@ -2,11 +2,11 @@
 
 A version is *major.minor*, kept in the header of the file (``user_version``) where any program can read it whatever
 the tables look like. Within a major number a step may only add: tables, indexes, columns with a default, keys of the
-documents with a default. So a program reads and writes a file of any minor number of its major number, an older
-release may follow a newer one, and two may hand over to each other during an update. What is not an addition gets a
-new major number, which older programs refuse.
+documents with a default. So a program can read and write a file of any minor number of its major number. That allows a
+rollback to an older release, and a handover between two releases during an update. Any other change gets a new major
+number, which older programs refuse.
 
-Documents hold the rows except for their key and their state, which are columns.
+A row's key and state are columns. All its other fields are one JSON *document*.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Finds the addresses that the kernel shows in the node's pods, and that the ledger does not explain.
 
-Address providers get them at their recovery, so that they do not assign one of them again.
+Address providers get these addresses when the agent starts, so that they do not assign one of them again.
 """
 
 from __future__ import annotations
@@ -64,6 +64,7 @@ class UnrecordedAddresses:
         return {address for pod in pods for address in pod.addresses}
 
     def _explained(self, sandbox: Sandbox) -> frozenset[str]:
+        """Return the pod's own cluster addresses, and those that providers have assigned to its devices."""
         ledger = self._context.ledger
         rows = (ledger.allocation(attachment.key.allocation) for attachment in ledger.attachments_in(sandbox.id))
         leased = (address for row in rows if row and row.addresses for address in row.addresses.addresses)

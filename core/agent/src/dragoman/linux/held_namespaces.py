@@ -24,10 +24,11 @@ class HeldNamespaces:
         """The open descriptor by cookie."""
 
     def hold(self, holder: Hashable, namespace: Netns) -> None:
-        """Keep the namespace alive, in place of any other of this holder. Raises ``DeviceError``."""
+        """Keep the namespace alive. A holder has only one, so an earlier one is released. Raises ``DeviceError``."""
         if self._cookies.get(holder) != namespace.cookie:
             self.release(holder)
         if namespace.cookie not in self._descriptors:
+            # ``step`` turns a failure into a ``DeviceError`` with this description.
             with step(f"open the network namespace {namespace.path}"), netns.opened(namespace) as handle:
                 self._descriptors[namespace.cookie] = os.dup(handle)
         self._cookies[holder] = namespace.cookie

@@ -20,7 +20,7 @@ RUNTIME_ID = 2
 """Connection on which the plugin calls the runtime."""
 
 MAX_PAYLOAD = (4 << 20) + 10
-"""Largest payload length in a header: one ttrpc message. Both ends close the connection on more."""
+"""Largest payload length in a header: one ttrpc message, 4 MiB and its 10-byte header. Both ends disconnect on more."""
 SAFE_PAYLOAD = 4096
 """Largest payload to send. Runtimes read each frame into a buffer of this size, and disconnect on overflow."""
 MAX_BURST = 255
@@ -72,6 +72,7 @@ class MuxReader:
         self._header = b""
         self._connection = 0
         self._left = 0
+        """How many bytes of the present frame's payload are still to come."""
 
     def receive(self, data: bytes) -> Iterator[Chunk]:
         """Feed any number of bytes. Raises ``MuxError``, and again for whatever follows it."""

@@ -18,8 +18,8 @@ _NOT_RUNNING = "the plugin is not running: Context.cluster works from the hook s
 class PluginCluster:
     """Implements ``Cluster`` between ``open`` and ``close``, and raises ``Unavailable`` at other times.
 
-    A plugin object may be created for settings that are then rejected, or belong to an agent that does not have the
-    node. Neither may write, and neither gets a ``stop`` in which to end its watches.
+    A plugin object may be created for settings that are then rejected, or belong to an agent that waits to take over
+    from another one. Such an object must not write, and gets no call of ``stop`` in which to end its watches.
     """
 
     def __init__(self) -> None:
@@ -112,6 +112,7 @@ class MetricsSource:
         self.render = lambda devices: checked(devices())
 
     def _checked(self, render: Callable[..., str]) -> Callable[..., str]:
+        """Return the function, wrapped so that its exceptions do not show the secrets in the plugin's settings."""
         if not callable(render):
             raise TypeError(f"metrics takes a function that returns Prometheus text, not {type(render).__name__}")
         return redacted_errors(self._settings)(render)

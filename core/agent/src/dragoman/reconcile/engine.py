@@ -51,6 +51,7 @@ class Engine:
         await self.context.links.watch(self._link_removed)
 
     def _link_removed(self, matches: Callable[[str], bool]) -> None:
+        """Have each attached link looked for in its pod, if ``matches`` accepts its identity."""
         for row in self.context.ledger.allocations():
             if (
                 isinstance(row.target, Link)

@@ -19,6 +19,7 @@ from typing import Any, Final, cast
 from loguru import logger
 
 _CONTENT_TYPE: Final = "text/plain; version=0.0.4; charset=utf-8"
+"""The content type of Prometheus' text format."""
 MAX_CONNECTIONS: Final = 64
 """Per listening socket; one more disconnects the oldest, so slow clients cannot lock out a probe."""
 
@@ -92,6 +93,7 @@ class _Handler(BaseHTTPRequestHandler):
     def __init__(self, connection: socket.socket, endpoints: Endpoints) -> None:
         self._endpoints = endpoints
         connection.settimeout(endpoints.timeout)
+        # The base class serves the request in its constructor. There is no client address or server object to give it.
         super().__init__(connection, ("", 0), cast("Any", None))
 
     def do_GET(self) -> None:

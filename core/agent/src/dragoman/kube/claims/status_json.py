@@ -43,7 +43,10 @@ def entry_json(device: DeviceStatus, times: Mapping[str, str]) -> JsonObject:
 
 
 def bounded_data(data: JsonObject) -> JsonObject:
-    """Cut the data to the limit: dispensable parts first, then the largest ones; ``truncated`` names them."""
+    """Cut the data to the limit by removing top-level keys, and list those under the key ``truncated``.
+
+    The *dispensable* ones go first, which a rebuild of the ledger can do without. After them go the largest.
+    """
     result, removed = dict(data), []
     while encoded_size(result) > DATA_BYTES:
         # Warnings go first, and are not listed as cut: an earlier release refuses an entry that has lost a part which
@@ -94,6 +97,7 @@ def _condition(condition: Condition, since: str) -> JsonObject:
 
 def _reason(text: str) -> str:
     """Replace characters that a condition's reason may not contain."""
+    # A reason must begin with a letter, and must not end in a comma or a colon.
     word = re.sub(r"[^A-Za-z0-9_,:]", "_", text).strip("_,:").lstrip("0123456789_,:")
     return word[:REASON_BYTES].rstrip(",:") or "Unspecified"
 

@@ -21,6 +21,7 @@ from dragoman.kube.client.watch import WatchEvent, watch_query
 from dragoman_hookspecs import JsonObject
 
 SYNCED: Final = "SYNCED"
+"""The type of our own event, which says that all existing objects have been emitted."""
 _BATCH: Final = 25
 """Objects of a list that are emitted before waiting for the caller to process them. Decoded objects take five times the
 memory of their JSON, so they must not pile up."""
@@ -105,6 +106,7 @@ class _Changes:
 
     def _update(self, item: JsonObject, version: Version) -> None:
         key, versions = Key.of(item), self.known.versions
+        # An object with another UID was deleted and recreated, so emit both.
         if key in versions and versions[key].uid != version.uid:
             self._forget(key)
         if (previous := versions.get(key)) != version:

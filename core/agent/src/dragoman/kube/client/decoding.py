@@ -84,6 +84,7 @@ def _is_deep(text: bytes) -> bool:
 def _flat(text: bytes) -> bytes:
     """Replace overly deep values with ``TOO_DEEP``."""
     kept: list[bytes] = []
+    # Copy the text from ``begin`` up to each bracket that opens too deep, and go on after the one that closes it.
     depth = begin = 0
     for token in _TOKEN.finditer(text):
         if token[0] in b"{[":
@@ -111,7 +112,7 @@ def _warn(text: bytes) -> None:
 
 @functools.lru_cache(maxsize=1024)
 def _warn_once(kind: str, namespace: str, name: str, _uid: str) -> None:
-    """Warn once per object."""
+    """Warn once per object: the cache skips repeated calls, and the UID is only a part of its key."""
     logger.warning(
         "{} {} is read without what is nested more than {} levels deep in it: parameters or data of devices have to be "
         "written flatter",

@@ -22,6 +22,7 @@ from dragoman_hookspecs import JsonObject
 T = TypeVar("T")
 
 PATH_KEYS = ("certificate-authority", "client-certificate", "client-key", "tokenFile")
+"""The keys of a cluster or a user whose values are paths, which may be relative to the kubeconfig."""
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -34,6 +35,7 @@ class Context:
     """Stores a renewed auth-provider token in the kubeconfig."""
     namespace: str = "default"
     socket: Path | None = None
+    """A Unix socket to connect to instead of the server's address."""
 
 
 class _Cluster(msgspec.Struct, rename="kebab"):
@@ -108,7 +110,7 @@ def _select(files: Sequence[_File], name: str | None) -> Context:
     user, user_file = _find(files, "user", context.get("user", ""))
     match user:
         case {"auth-provider": {"name": "oidc", "config": dict(config)}}:
-            # A public client has no secret, but the official client needs the key to renew a token.
+            # A public OIDC client has no secret, but the official Python client needs this key to renew a token.
             config.setdefault("client-secret", "")
     return Context(cluster, user, user_file.save if user_file else None, str(context.get("namespace", "default")))
 

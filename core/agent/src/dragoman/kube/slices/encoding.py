@@ -51,6 +51,7 @@ def slice_name(driver: str, node: str, index: int, attempt: int = 0) -> str:
     Another ``attempt`` yields another name, for when the first is taken.
     """
     digest = hashlib.sha256(f"{driver}\0{node}\0{attempt}".encode()).hexdigest()[:8]
+    # The cut keeps the name below the limit of 253 characters, and must not leave a separator at its end.
     readable = f"{index:05x}-{driver}-{node}".lower()[:200].rstrip("-.")
     return f"{readable}-{digest}"
 

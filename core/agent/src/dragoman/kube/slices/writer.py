@@ -1,6 +1,7 @@
 """Sends the API requests that list, create, update and delete the ResourceSlices of one node and driver.
 
-Slices are owned by the Node, so that Kubernetes deletes them with it.
+Slices are owned by the Node, so that Kubernetes deletes them with it. In the arguments, ``pool`` is a slice's
+``spec.pool``, and ``content`` is the part of its spec with the devices and counters.
 """
 
 from __future__ import annotations
@@ -119,6 +120,7 @@ def _with_times(content: JsonObject, spec: JsonObject) -> JsonObject:
 
 
 def _timed(device: JsonObject, times: dict[tuple[Any, ...], str]) -> JsonObject:
+    """Return the device with the known ``timeAdded`` in its taints. API version v1beta1 has them under ``basic``."""
     inner = device.get("basic", device)
     if not inner.get("taints"):
         return device

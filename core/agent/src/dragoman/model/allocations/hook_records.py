@@ -1,6 +1,9 @@
 """Turns ledger rows into the ``Record`` and ``Attachment`` objects that plugins get in their hooks.
 
 Plugins get copies, so nothing that they change in place reaches the ledger or another claim.
+
+A *row* is the ledger's entry for one device of a claim, or for its attachment to a pod. ``own`` is the class of the
+parameters that a plugin adds to the common ones.
 """
 
 from __future__ import annotations
@@ -54,6 +57,7 @@ def to_attachment(row: AllocationRow, attachment: AttachmentRow, record: Record,
     """Return a link as one link plugin sees it."""
     values = link_plugins.named(row.parameters).get(plugin.type)
     entry = attachment.link_plan(plugin.type)
+    # The attachment's id is a hash of the allocation's key and the sandbox, so it stays the same after a restart.
     key = " ".join((*msgspec.structs.astuple(row.key), attachment.key.sandbox_id))
     return Attachment(
         id=hashlib.sha256(key.encode()).hexdigest()[:32],
@@ -86,13 +90,17 @@ def _parameters(values: JsonObject, own: Schema | None) -> Parameters:
 
 @lru_cache(maxsize=128)
 def _cached(document: bytes, own: Schema | None) -> tuple[dict[str, Any], list[str]]:
-    """Return the decoded fields and the names of the mutable ones. Validation costs more than most hooks."""
+    """Return the decoded fields and the names of the mutable ones. Cached, because decoding costs more than most hooks.
+
+    ``document`` is the parameters as JSON, which unlike a dict can be a key of the cache.
+    """
     decoded = _decode(msgspec.json.decode(document), own)
     values = {field.name: getattr(decoded, field.name) for field in fields(decoded)}
     return values, [name for name, value in values.items() if not _is_immutable(value)]
 
 
 def _is_immutable(value: Any) -> bool:
+    """Return whether a value is made only of scalars, tuples and frozen dataclasses."""
     if getattr(getattr(value, "__dataclass_params__", None), "frozen", False):
         return all(_is_immutable(getattr(value, field.name)) for field in fields(value))
     return all(map(_is_immutable, value)) if isinstance(value, tuple) else isinstance(value, _SCALARS)

@@ -45,9 +45,13 @@ class WarningKind(enum.StrEnum):
     """What a ``SliceWarning`` is about."""
 
     ADJUSTED = enum.auto()
+    """Something was cut or left out to fit the API's limits."""
     WITHHELD = enum.auto()
+    """The device is not published."""
     SEVERAL_POOLS = enum.auto()
+    """The device matches the filters of several pools."""
     DROPPED_BY_SERVER = enum.auto()
+    """The API server has not stored a field, because its feature gate is off."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, order=True)
