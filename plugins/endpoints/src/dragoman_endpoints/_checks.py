@@ -22,7 +22,10 @@ def check_services(objects: Sequence[JsonObject]) -> list[list[Fault]]:
 
 
 def references(body: JsonObject) -> Iterator[Reference]:
-    """Yield an annotated Service's network and pod labels, and the Service of a StatefulSet with claims."""
+    """Yield the names by which an object refers to others, so that ``config check`` can find a misspelt one.
+
+    An annotated Service names a network, and values of pod labels. A StatefulSet with claims names its Service.
+    """
     namespace = text_at(body, "metadata", "namespace")
     if body.get("kind") == "StatefulSet" and list_at(body, "spec", "template", "spec", "resourceClaims"):
         service = text_at(body, "spec", "serviceName")
@@ -41,7 +44,7 @@ def references(body: JsonObject) -> Iterator[Reference]:
     try:
         selector = _selector.parse(text_at(body, "metadata", "annotations", SELECTOR))
     except ValueError:
-        return  # the check reports it
+        return  # ``check_services`` reports it
     path = dotted(("metadata", "annotations", SELECTOR))
     for condition in selector.match_expressions:
         for value in condition.values:

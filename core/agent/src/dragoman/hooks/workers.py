@@ -222,7 +222,7 @@ class Worker:
                 call.execute()
                 self._executing.discard(call)
                 _call_on_loop(loop, self._finish, call)
-            # Otherwise an idle thread would keep its last call, with the request and the result, in memory.
+            # Drop the references, or an idle thread would keep its last call, request and result in memory.
             del item, loop, call
 
 

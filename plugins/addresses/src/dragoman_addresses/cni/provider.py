@@ -109,6 +109,7 @@ class CniProvider:
             needs_link = invocation.config["ipam"]["type"] == "dhcp"
         if needs_link:
             return AssignedAddresses(needs_link=True, state=state)
+        # The journal records the invocation, and then runs the plugin's ADD.
         return replace(self._journal.add(invocation, NO_NETNS), state=state)
 
     @hookimpl

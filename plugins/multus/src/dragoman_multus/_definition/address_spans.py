@@ -1,6 +1,7 @@
 """Sets of IP addresses as intervals, because a range can have 2**64 of them.
 
-The controller uses them to compare a network's addresses with its namespace's rule, and with those of other networks.
+The controller uses them for two checks of a Multus network. Its addresses must be in the subnets that the administrator
+allows for its namespace (the setting ``multus.rules``), and they must not collide with those of other networks.
 """
 
 from __future__ import annotations

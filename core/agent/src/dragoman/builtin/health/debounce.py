@@ -175,7 +175,8 @@ class Debouncer:
             # Forget the older failures, or the update of ``last_failure`` below would make it flap again.
             history.failures, history.hold = 0, 0.0
 
-        # The delay of a recovery counts from the end of the outage.
+        # The delay of a recovery counts from the end of the outage. ``failing`` is from this observation, while
+        # ``history.failing`` is still from the previous one. ``settling`` lasts from a failure until that delay ends.
         if failing or history.failing:
             history.last_failure = now
         recent = report.health is Health.HEALTHY and now < history.last_failure + self._settle

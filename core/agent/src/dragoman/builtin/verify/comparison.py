@@ -31,8 +31,8 @@ class _Key(NamedTuple):
     namespace: str
     claim: str
     device: str
-    """The ID of the claim's share of a shared device, or ""."""
     share: str
+    """The ID of the claim's share of a shared device, or ""."""
 
 
 @dataclass(slots=True)
