@@ -21,7 +21,6 @@ KUSTOMIZATIONS: Final = ("kustomization.yaml", "kustomization.yml", "Kustomizati
 _TRANSFORMERS: Final = ("PatchTransformer", "PatchStrategicMergeTransformer", "PatchJson6902Transformer")
 _DIRECTIVES: Final = ("$patch", "$retainKeys", "$setElementOrder/", "$deleteFromPrimitiveList/")
 _LISTS: Final = ("patches", "patchesStrategicMerge", "patchesJson6902")
-_SIGNS_OF_WRONG_KEY: Final = ("is not a known key", "did you mean")
 
 
 class Patches:
@@ -82,7 +81,7 @@ def _without_directives(value: Any) -> Any:
 
 
 def is_certain(patch: JsonObject, fault: Fault) -> bool:
-    """Return whether a finding is an unknown key, or an error in a scalar or a list, that the patch sets."""
+    """Return whether a finding is an error in a scalar or a list that the patch sets."""
     if isinstance(fault, ConfigWarning):
         return False
     # The metadata is left out, because a patch for which the kustomization names a target may have any name.
@@ -91,8 +90,4 @@ def is_certain(patch: JsonObject, fault: Fault) -> bool:
         if not isinstance(value, dict):
             break
         value = value.get(key)
-
-    if isinstance(value, dict):
-        # An empty object may be what is left of `$patch: delete`, which removes the unknown key.
-        return bool(value) and any(sign in fault.message for sign in _SIGNS_OF_WRONG_KEY)
-    return value is not None
+    return not isinstance(value, dict | None)
