@@ -70,14 +70,18 @@ class Companions:
         if not self._movers:
             return target, {}
         companions = tuple(Companion(kind=mover.kind, name=name) for mover in self._movers for name in mover.find(link))
-        names = {companion.name for companion in companions if self._rdma and companion.kind == self._rdma.kind}
-        if self._rdma and not names and device.attributes.get("rdma") is True:
-            raise DeviceError(_no_rdma_device(link.name))
+        rdma_names = set()
+        if self._rdma:
+            rdma_names = {companion.name for companion in companions if companion.kind == self._rdma.kind}
+            if not rdma_names and device.attributes.get("rdma") is True:
+                raise DeviceError(_no_rdma_device(link.name))
 
         # Nothing needs to be stored if the link's identity already names the hardware of its RDMA devices.
-        instances = [instance for instance in rdma.instances(self._host.sys) if instance.name in names] if names else []
-        implied = all(instance.parent == hardware.name_of(target.identity, None) for instance in instances)
-        return replace(target, companions=companions), {} if implied else rdma.to_state(instances)
+        known = rdma.instances(self._host.sys) if rdma_names else []
+        instances = [instance for instance in known if instance.name in rdma_names]
+        is_implied = all(instance.parent == hardware.name_of(target.identity, None) for instance in instances)
+        state = {} if is_implied else rdma.to_state(instances)
+        return replace(target, companions=companions), state
 
     def before_move_in(self, record: Record, snapshot: LinkSnapshot, netns: Netns) -> LinkSnapshot:
         """Return the snapshot with which to move the link. If moving its RDMA device recreates the link, move that now.
@@ -97,8 +101,9 @@ class Companions:
                 multipath.withdraw(netlink, identity.require(netlink, snapshot["identity"], snapshot["name"]).index)
             for name in still_on_host:
                 self._rdma.move_in(name, netns)
-            # The new link has default settings. It is on the host, or since Linux 6.17 in the pod.
-            move_back(_in_passing(_recreated(snapshot)), netns, host=self._host)
+            # The new link has default settings. It is on the host, or since Linux 6.17 in the pod. This function of
+            # ``dragoman_kit.pod`` finds it in either place, puts it on the host, and applies the snapshot.
+            move_back(_without_networking(_recreated(snapshot)), netns, host=self._host)
         return _recreated(snapshot)
 
     def move_in(self, record: Record, netns: Netns) -> JsonObject:
@@ -106,8 +111,9 @@ class Companions:
         for mover, name in self._current(record):
             with self._keeping_settings(mover, name):
                 mover.move_in(name, netns)
-        expected = self._rdma and rdma.prepared_names(record)
-        return rdma.to_state(rdma.of_record(rdma.instances(self._host.sys), record)) if expected else {}
+        if not self._rdma or not rdma.prepared_names(record):
+            return {}
+        return rdma.to_state(rdma.of_record(rdma.instances(self._host.sys), record))
 
     def move_back(
         self, record: Record, snapshot: LinkSnapshot, netns: Netns | None, move_link: Callable[[LinkSnapshot], bool]
@@ -117,29 +123,36 @@ class Companions:
         ``move_link`` moves the link back and restores the snapshot that it is given. It returns False if the link is
         gone.
         """
-        # The RDMA mover if moving the RDMA device will recreate the link, else None.
-        recreating = (
-            self._rdma
-            if self._rdma and self._rdma_names(record) and self._rdma.recreates_link(dict(snapshot))
-            else None
-        )
-        if recreating or (netns is None and snapshot["kind"] == "ipoib"):  # A reboot recreates the link too.
+        recreates_link = self._recreates_link(record, snapshot)
+        # If the pod's namespace is gone, the node may have rebooted, which recreates an IPoIB link too.
+        may_have_rebooted = netns is None
+        if recreates_link or (may_have_rebooted and snapshot["kind"] == "ipoib"):
             snapshot = _recreated(snapshot)
-        if recreating and netns:
+        if recreates_link and netns:
             # Take the old link out of the pod before moving the RDMA device deletes it. Errors must not keep that
             # device in the pod, and the last call of ``move_link`` reports any that remain.
             with contextlib.suppress(DeviceError):
-                move_link(_in_passing(snapshot))
+                move_link(_without_networking(snapshot))
 
         for mover, name in reversed(self._current(record)):
             with self._keeping_settings(mover, name):
                 mover.move_back(name, netns)
-        if recreating and not all(map(recreating.is_on_host, self._rdma_names(record))):
+        if recreates_link and not self._is_rdma_on_host(record):
             raise DeviceError(f"the RDMA device of link {snapshot['name']} is not back on the host yet")
         return move_link(snapshot)
 
+    def _recreates_link(self, record: Record, snapshot: LinkSnapshot) -> bool:
+        """Return whether the link has RDMA devices whose move deletes the link and creates a new one."""
+        if not self._rdma or not self._rdma_names(record):
+            return False
+        return self._rdma.recreates_link(dict(snapshot))
+
+    def _is_rdma_on_host(self, record: Record) -> bool:
+        assert self._rdma is not None
+        return all(map(self._rdma.is_on_host, self._rdma_names(record)))
+
     def verify(self, records: Sequence[Record], results: Sequence[Verified]) -> list[Verified]:
-        """Add to each result what has become of the RDMA devices of an attached link."""
+        """Return the verification results, with any loss or change of an attached link's RDMA devices added."""
         watched = [bool(self._rdma and record.attached and rdma.prepared_names(record)) for record in records]
         known = rdma.instances(self._host.sys) if any(watched) else []
         return [
@@ -165,6 +178,7 @@ class Companions:
 
     @contextlib.contextmanager
     def _keeping_settings(self, mover: Mover, name: str) -> Iterator[None]:
+        """Keep an RDMA device's type of service while the block moves it. Other companions need nothing."""
         if mover is not self._rdma:
             yield
             return
@@ -176,7 +190,7 @@ class Companions:
 
     def _current(self, record: Record) -> list[tuple[Mover, str]]:
         """Return the mover and the present name of each of the record's companions."""
-        target = record.prepared and record.prepared.target
+        target = record.prepared.target if record.prepared else None
         prepared = target.companions if isinstance(target, Link) else ()
 
         current: list[tuple[Mover, str]] = []
@@ -205,7 +219,7 @@ def _recreated(snapshot: LinkSnapshot) -> LinkSnapshot:
     return snapshot | {"mac": None}
 
 
-def _in_passing(snapshot: LinkSnapshot) -> LinkSnapshot:
+def _without_networking(snapshot: LinkSnapshot) -> LinkSnapshot:
     """Return the snapshot for a link that is about to leave the host or to be recreated: down, and without routing."""
     return snapshot | {
         "up": False,

@@ -154,6 +154,7 @@ class InPodManager(Generic[S]):
     def setup_device(self, request: SetupDevice) -> Prepared:
         """Choose the link's tag, and the name that it has without ``podIfName``."""
         allocation = request.allocation
+        # A shared device has one link for each share, and each needs a name of its own.
         suffix = f"-{tags.digest(allocation.share_id, 6)}" if allocation.share_id else ""
         tag = tags.tag(tags.owner(self.context.driver_name, self.type), allocation)
         name = tags.fitting_name(allocation.device.name, suffix)
@@ -247,7 +248,8 @@ class InPodManager(Generic[S]):
             # What one pod does to its links must not stop the verification of all others.
             with contextlib.suppress(DeviceError, OSError), open_pod(record.netns) as pod:
                 links = pod.netlink.links() if pod else []
-                if link := identity.find(links, _prepared(record)[1].identity):
+                _, target = _prepared(record)
+                if link := identity.find(links, target.identity):
                     ports = self.__ports(links, record, record.netns)
                     current = readdressed or record.attached
                     # Report a MAC that the link has taken from a port. Any other MAC was set by the pod itself.
@@ -255,7 +257,7 @@ class InPodManager(Generic[S]):
                         current = replace(current, mac=link.mac)
                     return Verified(
                         attached=None if current == record.attached else current,
-                        drift=tuple(f"{port.name} is not a port of {link.name}" for port in _loose(ports)),
+                        drift=tuple(f"{port.name} is not a port of {link.name}" for port in _without_master(ports)),
                         problems=(*link_problems, *self.problems(record, link, ports)),
                     )
         return Verified(attached=readdressed, problems=link_problems)
@@ -277,15 +279,23 @@ class InPodManager(Generic[S]):
         return Recovered(outcome=Recovery.RESTORED, prepared=replace(prepared, target=complete))
 
     def __rejoin(self, pod: OpenPod, record: Record) -> None:
-        links, mac = pod.netlink.links(), record.allocation.parameters.mac
-        link = identity.find(links, _prepared(record)[1].identity)
-        if link and (loose := _loose(self.__ports(links, record, pod.target))):
-            self.__join(pod, link, loose)
-            if mac and link.mac != mac.lower():  # A bond forgets its MAC with its last port.
-                pod.netlink.set_link(link.index, address=mac)
+        """Make the ports that have no master join the record's link again."""
+        links = pod.netlink.links()
+        _, target = _prepared(record)
+        link = identity.find(links, target.identity)
+        if link is None:
+            return
+        loose_ports = _without_master(self.__ports(links, record, pod.target))
+        if not loose_ports:
+            return
+
+        self.__join(pod, link, loose_ports)
+        mac = record.allocation.parameters.mac
+        if mac and link.mac != mac.lower():  # A bond forgets its MAC with its last port.
+            pod.netlink.set_link(link.index, address=mac)
 
 
-def _loose(ports: Sequence[Port]) -> list[LinkInfo]:
+def _without_master(ports: Sequence[Port]) -> list[LinkInfo]:
     """Return the ports that are in the pod without a master. One that the pod has put elsewhere stays there."""
     return [port.link for port in ports if port.link and port.link.master is None]
 
@@ -293,7 +303,7 @@ def _loose(ports: Sequence[Port]) -> list[LinkInfo]:
 def _has_link(allocation: Allocation) -> bool:
     """Return whether the device brings a link into the pod.
 
-    For a PCI function, the parameter ``driver`` counts more than the driver that it has now.
+    If the parameter ``driver`` is set, a PCI function will be rebound to that driver, so its present one is ignored.
     """
     if driver := getattr(allocation.parameters.own, "driver", None):
         return not is_vfio(str(driver))

@@ -80,9 +80,12 @@ class NetdevManager(Generic[S]):
         self.settings = settings
         self._owner = tags.owner(context.driver_name, self.type)
         self._set_up: set[str] = set()
-        """The tags of the created links that are in use, and so must not be pruned."""
+        """The tags of the created links that are in use. A complete recovery deletes this manager's other links."""
         self.__recorded: set[str] = set()
-        """The tags of the records that ``recover_devices`` got. Others in ``_set_up`` may be too new to have one."""
+        """The tags of the records that ``recover_devices`` got.
+
+        A tag that is only in ``_set_up`` may belong to a setup that is too new to have a record.
+        """
         self.__movers = movers
         self.__leases = Leases(context.state_dir / "dhcp-leases", context.logger, wait=1.0)
 
@@ -212,7 +215,7 @@ class NetdevManager(Generic[S]):
         self.__recorded |= record_tags
         if request.complete:
             # Forget the tags whose records have disappeared without ``free_device``. That happens when the agent drops
-            # a record whose device another claim has in a pod by now.
+            # a record because another claim's pod now has the same device.
             self._set_up -= self.__recorded - record_tags
             self._set_up |= record_tags
             self.__recorded = record_tags
@@ -231,6 +234,7 @@ class NetdevManager(Generic[S]):
         """Report a link's new addresses, an ended lease, a route that could not be used, and changed RDMA devices."""
         results = []
         for record in request.records:
+            # ``attached`` is None unless DHCP or IPv6 autoconfiguration has changed the link's addresses.
             attached = _autoconfigured.updated(record, _links.current(record, self.__leases))
             problems = (*lease_problems(record, self.__leases), *route_problems(record))
             results.append(Verified(attached=attached, problems=problems))
@@ -259,16 +263,21 @@ class NetdevManager(Generic[S]):
 
     def _recover(self, record: Record, present: Mapping[str, LinkInfo]) -> Recovered:
         """Prepare a record's device again if it needs that. ``present`` are the host's links by name."""
-        # This thread cannot see a link that may be in a pod. The agent verifies those itself.
+        # A link in a pod cannot be seen from the host's namespace. The agent verifies such links itself.
         may_be_in_pod = record.attached is not None or record.snapshot is not None
-        device, is_on_host = record.allocation.device, _is_there(record, present)
-        if may_be_in_pod or device.effective_link_source is LinkSource.NONE or (is_on_host and _is_created(device)):
+        device = record.allocation.device
+        has_no_link = device.effective_link_source is LinkSource.NONE
+        is_on_host = _is_on_host(record, present)
+        created_link_exists = is_on_host and _is_created(device)
+        if may_be_in_pod or has_no_link or created_link_exists:
             return Recovered(outcome=Recovery.INTACT)
 
         try:
             if record.prepared and is_on_host:
+                # A host link is still there, but its MAC or its companions may have changed.
                 companions = Companions(self.context.host, self.__movers)
-                prepared, was_created = _host_link.refresh(device, record.prepared, present, companions), False
+                prepared = _host_link.refresh(device, record.prepared, present, companions)
+                was_created = False
             else:
                 prepared, was_created = self._prepare(record.allocation, record.plan)
         except DeviceError as error:
@@ -295,13 +304,15 @@ def _is_created(device: Device) -> bool:
     return device.effective_link_source is LinkSource.CREATED
 
 
-def _is_there(record: Record, present: Mapping[str, LinkInfo]) -> bool:
+def _is_on_host(record: Record, present: Mapping[str, LinkInfo]) -> bool:
     """Return whether the link is on the host under the name that was prepared."""
     prepared = record.prepared
     if prepared is None or not isinstance(prepared.target, Link) or "gone" in prepared.state:
         return False
     link = present.get(prepared.target.name)
-    return link is not None and link.name == prepared.target.name and identity.is_surely(prepared.target.identity, link)
+    if link is None or link.name != prepared.target.name:  # ``present`` also has links under their alternative names.
+        return False
+    return identity.is_surely(prepared.target.identity, link)
 
 
 def _prepared(record: Record) -> Prepared:

@@ -27,38 +27,66 @@ class _Use(NamedTuple):
 
 
 class Occupancy:
-    """The parents and VLANs that some devices use. Only devices of the managers macvlan, ipvlan and vlan count."""
+    """Records which parents and VLANs devices use, so that a conflicting device can be refused.
+
+    Only devices of the managers macvlan, ipvlan and vlan count. The first item of their ``depends_on`` is the parent.
+    """
 
     def __init__(self) -> None:
         self._users: dict[str, dict[_Use, str]] = {}
+        """For each parent's name: its uses, each with the name of the first device that uses it in that way."""
 
     def add(self, manager: str, device: Device, *, also_untagged: bool = False) -> None:
-        """Record a device. One with VLANs counts for these only, unless it must stay usable without a VLAN too."""
-        if use := _use(manager, device):
-            use = use._replace(vlans=use.vlans | _UNTAGGED) if also_untagged and manager != "vlan" else use
-            self._users.setdefault(device.depends_on[0], {}).setdefault(use, device.name)
+        """Record a device.
+
+        A device that offers VLANs occupies only those VLANs. With ``also_untagged``, a macvlan or ipvlan device
+        occupies the parent itself too, for claims that name no VLAN.
+        """
+        use = _use(manager, device)
+        if use is None:
+            return
+        if also_untagged and manager != "vlan":
+            use = use._replace(vlans=use.vlans | _UNTAGGED)
+        parent = device.depends_on[0]
+        self._users.setdefault(parent, {}).setdefault(use, device.name)
 
     def conflict(self, manager: str, device: Device, title: Callable[[str], str] = "device {}".format) -> str:
-        """Return why a device cannot be used beside the recorded ones, or "". ``title`` words a device's name."""
-        if use := _use(manager, device):
-            parent = device.depends_on[0]
-            for other, name in self._users.get(parent, {}).items():
-                if other.kind != use.kind and (common := other.vlans & use.vlans):
-                    where = f"VLAN {min(common)} on {parent}" if min(common) else f"parent {parent}"
-                    return f"{where} is used by {title(name)} for {other.kind}"
+        """Return why a device cannot be used beside the recorded ones, or "".
+
+        ``title`` turns the other device's name into the words by which the message refers to it.
+        """
+        use = _use(manager, device)
+        if use is None:
+            return ""
+        parent = device.depends_on[0]
+        for other, name in self._users.get(parent, {}).items():
+            if other.kind == use.kind:
+                continue
+            if common_vlans := other.vlans & use.vlans:
+                vlan = min(common_vlans)
+                where = f"VLAN {vlan} on {parent}" if vlan else f"parent {parent}"
+                return f"{where} is used by {title(name)} for {other.kind}"
         return ""
 
 
 def _use(manager: str, device: Device) -> _Use | None:
-    if manager not in ("macvlan", "ipvlan", "vlan") or not device.depends_on or has_shared_vlans(device):
+    """Return how the device uses its parent, or None if it cannot conflict with any other."""
+    if manager not in ("macvlan", "ipvlan", "vlan") or not device.depends_on:
         return None
-    own = device.attributes.get("vlan") if manager == "vlan" else None
-    vlans = frozenset({own}) if isinstance(own, int) else _vlans(tuple(device.private.get("vlans", ())))
+    if has_shared_vlans(device):  # This device offers every VLAN for Multus's networks, but reserves none.
+        return None
+
+    # A vlan device may stand for one fixed VLAN. Any other device lists the VLANs that its claims may choose from.
+    fixed_vlan = device.attributes.get("vlan") if manager == "vlan" else None
+    offered = tuple(device.private.get("vlans", ()))
+    vlans = frozenset({fixed_vlan}) if isinstance(fixed_vlan, int) else _vlans(offered)
+
     if manager == "vlan":
+        # The attribute ``entry`` names the item of the settings that the device comes from.
         return _Use(f"the vlan link of {device.attributes.get('entry', 'its entry')}", vlans)
-    return _Use(
-        f"ipvlan links of mode {device.attributes.get('mode')}" if manager == "ipvlan" else "macvlan links", vlans
-    )
+    if manager == "ipvlan":
+        return _Use(f"ipvlan links of mode {device.attributes.get('mode')}", vlans)
+    return _Use("macvlan links", vlans)
 
 
 @functools.lru_cache(maxsize=1024)

@@ -1,6 +1,8 @@
 """Reads and stores what a prepared link has from its parent: attributes and RDMA device nodes.
 
-A reboot or a rebind can change both, so ``StackedManager`` reads them again when it recovers or verifies a device.
+``StackedManager`` creates links such as macvlan on a parent. Their devices take over attributes of that parent, such as
+its NUMA node, and with the parameter ``parentRdma`` the containers get the parent's RDMA device. A reboot or a rebind
+can change both, so the manager reads them again when it recovers or verifies a device.
 """
 
 from __future__ import annotations
@@ -46,7 +48,7 @@ class ParentState:
 
     @classmethod
     def of(cls, prepared: Prepared | None) -> ParentState:
-        """Read what ``store`` added."""
+        """Read the state that ``store`` has put into a prepared device."""
         state = prepared.state if prepared else {}
         return cls(attributes=state.get(_ATTRIBUTES, {}), rdma_nodes=tuple(state.get(_SHARED_NODES_KEY, ())))
 
@@ -65,14 +67,17 @@ class ParentReader:
         self._states: dict[str, ParentState] = {}
 
     def state(self, allocation: Allocation) -> ParentState:
-        """Return the state that an allocation needs now. Raises ``DeviceError`` if it cannot have its RDMA device."""
+        """Return the state that an allocation needs now. Raises ``DeviceError`` if it cannot have its RDMA device.
+
+        It has only the attributes that differ from the published ones, and RDMA only if ``parentRdma`` is set.
+        """
         name, published = parent_name(allocation), allocation.device.attributes
         if name not in self._states:
             with step(f"read the parent of device {allocation.device.name}"):
                 self._states[name] = self._read(name)
 
         current = self._states[name]
-        changed = {key: value for key, value in current.attributes.items() if published.get(key, value) != value}
+        changed = {key: now for key, now in current.attributes.items() if key in published and published[key] != now}
         if not wants_rdma(allocation):
             return ParentState(attributes=changed)
         if not current.rdma_nodes:
@@ -109,7 +114,10 @@ class ParentReader:
 
 
 def parent_name(allocation: Allocation) -> str:
-    """Return the name by which ``parents.find`` finds an allocation's parent."""
+    """Return the name by which ``parents.find`` finds an allocation's parent.
+
+    If selectors chose the parent, the device privately has a name that survives a rename of the link.
+    """
     return str(allocation.device.private.get("parent") or allocation.device.attributes["parentIfName"])
 
 
@@ -120,6 +128,6 @@ def wants_rdma(allocation: Allocation) -> bool:
 
 
 def usable_rdma_devices(sys: Path, parent: LinkInfo) -> list[str]:
-    """Return the RDMA devices of a parent that a pod can open."""
+    """Return the RDMA devices of a parent that a pod can open. In exclusive mode, pods cannot see the host's."""
     names = [] if rdma.is_exclusive(sys) else rdma.of_parent(sys, parent.name)
     return [name for name in names if any("uverbs" in path for path in rdma.character_devices(sys, name))]

@@ -117,10 +117,13 @@ class StackedManager(NetdevManager[Settings[P]]):
         """Return a device named after its entry or parent and ``suffix``: the shared one, or one for a single link."""
         parent, entry = iface.parent_if_name, entry_name(iface)
         name = tags.device_name(entry or parent, suffix)
-        # ``fitting_name`` shortens a name with a short hash, which would collide among hundreds of entries with similar
-        # names. So these get a longer hash: 4 + 11 characters are the 15 that a link's name can have.
-        needs_long_hash = entry and len(name) > INTERFACE_NAME_BYTES
-        link = f"{name[:4]}{tags.digest(name, 11)}" if needs_long_hash else tags.fitting_name(entry or parent, suffix)
+        if entry and len(name) > INTERFACE_NAME_BYTES:
+            # ``fitting_name`` shortens a name with a short hash, which would collide among hundreds of entries with
+            # similar names. So these get a longer hash: 4 + 11 characters are the 15 that a link's name can have.
+            link = f"{name[:4]}{tags.digest(name, 11)}"
+        else:
+            link = tags.fitting_name(entry or parent, suffix)
+        # A shared device has many links, so it has no single name in the kernel.
         kernel_name = {} if iface.shared else {"kernelIfName": link}
         return Device(
             name=name,
@@ -128,6 +131,7 @@ class StackedManager(NetdevManager[Settings[P]]):
             attributes={"ifName": name, "parentIfName": parent, **attributes, **kernel_name},
             capacity=iface.capacity() if iface.shared else {},
             allow_multiple_allocations=iface.shared,
+            # What the filters of device pools compare with.
             filter_values={
                 "ifNames": frozenset({name, *kernel_name.values()}),
                 "pfNames": Match.ALWAYS,
@@ -138,7 +142,10 @@ class StackedManager(NetdevManager[Settings[P]]):
 
     def numbered_devices(self, iface: P, suffix: str, **attributes: AttributeValue) -> Iterator[Device]:
         """Yield the shared device, or ``link_count`` devices numbered from 0."""
-        for number in ("",) if iface.shared else range(iface.link_count):
+        if iface.shared:
+            yield self.device(iface, suffix, **attributes)
+            return
+        for number in range(iface.link_count):
             yield self.device(iface, f"{suffix}{number}", **attributes)
 
     def inventory(self) -> Inventory:
@@ -150,6 +157,7 @@ class StackedManager(NetdevManager[Settings[P]]):
         with step(f"look for the parents of {self.type} links"), Netlink() as netlink:
             links = host_links(netlink)
             self._kernel_support = self._kernel_support or _kernel_supports(self.type)
+            # ``resolution.chosen`` has one item for each pair of an entry and one of its parents.
             resolution = self.__resolver.resolve(netlink, links)
             by_index = {chosen.link.index: chosen.link for chosen in resolution.chosen}
             inherited = {index: _inherited(self.context, parent, links) for index, parent in by_index.items()}
@@ -163,11 +171,12 @@ class StackedManager(NetdevManager[Settings[P]]):
         causes = []
         for index, why in resolution.problems.items():
             iface = ifaces[index]
-            if iface.link_count and not (isinstance(iface, NamedParent) and iface.optional):
+            is_optional = isinstance(iface, NamedParent) and iface.optional
+            if iface.link_count and not is_optional:
                 headline = f"{self.type} devices on {parents.label(index, iface.choice)} are not offered"
                 link, entry = iface.parent_if_name, entry_name(iface)
                 causes.append(not_offered("NoParent", headline, why, link=link, entries=[entry]))
-        return Inventory(devices=tuple(_first_come(self.type, devices))).with_causes(causes)
+        return Inventory(devices=tuple(_with_conflicts_marked(self.type, devices))).with_causes(causes)
 
     def __devices_on(
         self, chosen: parents.Chosen, links: Sequence[LinkInfo], inherited: Mapping[str, AttributeValue]
@@ -177,7 +186,8 @@ class StackedManager(NetdevManager[Settings[P]]):
         if not iface.link_count:
             return
         problem = self._problem(iface, parent, links)
-        entry = {entries.ATTRIBUTE: name} if (name := entry_name(iface)) else {}
+        name = entry_name(iface)
+        entry = {entries.ATTRIBUTE: name} if name else {}
         for device in self.devices(_for_one_parent(iface, chosen), parent, links):
             placed = replace(
                 device,
@@ -197,18 +207,21 @@ class StackedManager(NetdevManager[Settings[P]]):
 
         handler = _RECEIVE_HANDLERS.get(self.type)
         for link in links:
-            # A port of a bridge can still carry vlan links, because they get their frames before the bridge does.
-            if link.index == parent.master and link.kind != "vrf" and (handler or link.kind != "bridge"):
-                return f"parent {parent.name} is a port of {link.kind} {link.name}; use {link.name} as the parent"
+            if link.index == parent.master and link.kind != "vrf":
+                # A port of a bridge can still carry vlan links, because they get their frames before the bridge does.
+                is_vlan_on_bridge_port = not handler and link.kind == "bridge"
+                if not is_vlan_on_bridge_port:
+                    return f"parent {parent.name} is a port of {link.kind} {link.name}; use {link.name} as the parent"
 
             # Only links directly on the parent compete for its receive handler, and only with kinds that need it.
             # Entries with VLANs are not checked: their links can sit on a VLAN link instead.
             if not handler or iface.vlans or link.lower != parent.index:
                 continue
-            # A link is foreign if Dragoman did not create it. Ours have a tag, or a staging name until they get one.
+            # A link is foreign if Dragoman did not create it. Ours have a tag, or a temporary name until they get one.
+            is_foreign = identity.tag_of(link) is None and not tags.is_staging_name(link.name)
+            has_other_handler = link.kind in _RECEIVE_HANDLERS and _RECEIVE_HANDLERS[link.kind] != handler
             # A macvlan link in passthru mode takes the parent for itself alone.
-            foreign = identity.tag_of(link) is None and not tags.is_staging_name(link.name)
-            if foreign and (link.passthru or _RECEIVE_HANDLERS.get(link.kind or "", handler) != handler):
+            if is_foreign and (link.passthru or has_other_handler):
                 return f"parent {parent.name} is taken by {link.kind} link {link.name}"
         return ""
 
@@ -345,7 +358,7 @@ def _for_one_parent(iface: P, chosen: parents.Chosen) -> P:
     return replace(iface, parent_if_name=chosen.name, selectors=(), **named)
 
 
-def _first_come(manager: str, devices: Sequence[Device]) -> Iterator[Device]:
+def _with_conflicts_marked(manager: str, devices: Sequence[Device]) -> Iterator[Device]:
     """Yield all devices, and mark as unhealthy each one that cannot share its parent with an earlier device."""
     occupancy = Occupancy()
     for device in devices:
@@ -371,7 +384,7 @@ def _on_selected(device: Device, chosen: parents.Chosen) -> Device:
 
 def _find_parent(context: Context, netlink: Netlink, allocation: Allocation) -> LinkInfo | None:
     name = parent_name(allocation)
-    if "parent" not in allocation.device.private:
+    if "parent" not in allocation.device.private:  # The entry names its parent, and has no selectors.
         return netlink.link(name)
     return parents.find(context.host.sys, host_links(netlink), name)
 
@@ -397,7 +410,8 @@ def _verified(reader: ParentReader, record: Record, result: Verified) -> Verifie
     except DeviceError as error:
         return replace(result, lost=str(error))
     if current.rdma_nodes != stored.rdma_nodes:
-        now, before = (", ".join(state.rdma_nodes) for state in (current, stored))
+        now = ", ".join(current.rdma_nodes)
+        before = ", ".join(stored.rdma_nodes)
         return replace(result, lost=f"the RDMA device nodes of its parent are now {now}, not {before}")
 
     # udev renames an RDMA device shortly after it appears. That concerns only the metadata.

@@ -1,4 +1,7 @@
-"""The settings that the managers of macvlan, ipvlan and vlan links have in common for each parent interface."""
+"""The settings that the managers of macvlan, ipvlan and vlan links have in common for each parent interface.
+
+Each of these managers has the setting ``ifaces``, a list of *entries*. An entry is a ``Parent``.
+"""
 
 from __future__ import annotations
 
@@ -59,8 +62,9 @@ class Parent:
             LINKS: Capacity(value=str(self.link_count), policy=RequestPolicy(default="1", valid_values=("1",)))
         }
         if self.bandwidth:
-            share = f"{max(bits_per_second(self.bandwidth) // self.link_count // _MIN_RATE, 1)}M"
-            policy = RequestPolicy(default=self.default_bandwidth or share, minimum="1M")
+            megabits_per_link = bits_per_second(self.bandwidth) // self.link_count // 10**6
+            equal_share = f"{max(megabits_per_link, 1)}M"
+            policy = RequestPolicy(default=self.default_bandwidth or equal_share, minimum="1M")
             capacities[BANDWIDTH] = Capacity(value=self.bandwidth, policy=policy)
         return capacities
 
@@ -94,11 +98,15 @@ def entry_name(parent: Parent) -> str:
 
 
 def numbered_names(parents: Sequence[Parent], suffix: str) -> list[str] | None:
-    """Return the names of the ``numbered_devices`` of these entries, or None if selectors choose a parent."""
+    """Return the names that ``StackedManager.numbered_devices`` gives the devices of these entries.
+
+    Return None if selectors choose a parent, because the names then depend on the node's links.
+    """
     if any(parent.selectors for parent in parents):
         return None
     names = []
     for parent in parents:
+        # An entry with ``shared`` has one device, without a number.
         numbers = ("",) if parent.shared and parent.link_count else range(parent.link_count)
         names += [
             tags.device_name(entry_name(parent) or parent.parent_if_name, f"{suffix}{number}") for number in numbers

@@ -1,9 +1,9 @@
 """VLAN links on the host that are created for their first macvlan or ipvlan link and deleted with the last.
 
 Deleting a VLAN link deletes the links on it, and those inside pods cannot be seen from the host. So a VLAN is deleted
-only when all its users are known: this object created it, or has been given all records of its manager. Even then a
-pod's record may have been lost, so the pods are searched first. The kernel does not mix macvlan and ipvlan on one link,
-so each VLAN belongs to one manager, which its tag names.
+only when all its users are known: ``OnDemandVlans`` has created it since the agent started, or has been given all
+records of its manager. Even then a pod's record may have been lost, so the pods are searched first. The kernel does not
+mix macvlan and ipvlan on one link, so each VLAN belongs to one manager, which its tag names.
 
 A *tag* is a text in a link's alias that says whose link it is. A new link has a temporary *staging name* until it has
 its tag. A *record* is what the ledger has stored about one prepared device.
@@ -23,7 +23,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink, step, sysctl
 
 
 class VlanKey(NamedTuple):
-    """A VLAN id on a parent, whose name is that of ``parents.Chosen``."""
+    """A VLAN id on a parent. ``parent`` is the name by which ``parents.find`` finds that link."""
 
     parent: str
     id: int
@@ -83,9 +83,11 @@ class OnDemandVlans:
             self._users.pop(user, None)
             self._recorded.discard(user)
             if key not in self._users.values():
-                # Keep a link that another user knows under a different name of the parent.
-                for tag in self._tags({key}) - self._tags(set(self._users.values())):
-                    if (self._all_known or tag in self._created) and tag not in self._under_pods():
+                # Two keys can mean one link, if they have different names for its parent. So compare tags.
+                unused_tags = self._tags({key}) - self._tags(set(self._users.values()))
+                for tag in unused_tags:
+                    are_users_known = self._all_known or tag in self._created
+                    if are_users_known and tag not in self._under_pods():
                         created_links.remove(tag)
                         self._created.discard(tag)
             self._remove_unfinished(key)
@@ -101,7 +103,8 @@ class OnDemandVlans:
                     del self._users[dropped]
                 self._recorded = set(users)
                 self._all_known = True
-                created_links.prune(self._owner, self._tags(set(self._users.values())) | self._under_pods())
+                in_use = self._tags(set(self._users.values())) | self._under_pods()
+                created_links.prune(self._owner, in_use)
 
     def _under_pods(self) -> set[str]:
         """Return the tags of the VLANs that carry one of our links in a pod."""
@@ -110,6 +113,7 @@ class OnDemandVlans:
             vlans = {
                 link.index: identity.tag_of(link) or "" for link in links if created_links.is_of(self._owner, link)
             }
+            # The tagged links in other namespaces that sit on a host link. ``lower`` is the index of that host link.
             uppers = _uppers.elsewhere(netlink, ours=True) if vlans else ()
         return {vlans[upper.lower] for upper in uppers if upper.lower in vlans}
 
@@ -127,10 +131,11 @@ class OnDemandVlans:
             with step("look for the VLAN links in use"), Netlink() as netlink:
                 links = host_links(netlink)
                 by_name = {name: parents.find(self._sys, links, name) for name in {key.parent for key in keys}}
-            vlans = (find_vlan(links, parent, key.id) for key in keys if (parent := by_name[key.parent]))
-            possible |= {
-                identity.tag_of(link) or "" for link in vlans if link and created_links.is_of(self._owner, link)
-            }
+            for key in keys:
+                parent = by_name[key.parent]
+                link = find_vlan(links, parent, key.id) if parent else None
+                if link and created_links.is_of(self._owner, link):
+                    possible.add(identity.tag_of(link) or "")
         return possible
 
     def _create(self, netlink: Netlink, parent: LinkInfo, key: VlanKey) -> LinkInfo:
