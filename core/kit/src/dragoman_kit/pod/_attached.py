@@ -1,7 +1,11 @@
 """Find an attached link again, after its pod has changed it or a virtual machine has taken it.
 
 KubeVirt's bridge binding renames the link ``podX`` to ``X-nic`` and makes it a port of the bridge ``k6t-X``, with that
-bridge's MAC. The guest gets the former MAC and addresses, and so does a placeholder that is named ``podX``.
+bridge's MAC. The guest gets the link's former MAC and addresses. KubeVirt also creates a *placeholder*: an unused link
+that has the name ``podX`` and the same former MAC and addresses.
+
+A *record* is what the ledger has stored about one prepared device. It has the link's *identity*, such as its PCI
+address, its MAC, or the tag that Dragoman put into the alias of a created link.
 """
 
 from __future__ import annotations
@@ -37,6 +41,7 @@ def find_attached(links: Sequence[LinkInfo], interface: str, record: Record | No
     named = by_name.get(interface)
     placeholder = None
     port = guest_port(by_name, interface)
+    # If a guest has taken the link, its name is free or belongs to the placeholder.
     if port and (named is None or _is_placeholder(named)):
         placeholder = named
         named = by_name.get(port)
@@ -71,11 +76,12 @@ def _of_record(links: Sequence[LinkInfo], named: LinkInfo | None, record: Record
     target = record.prepared.target if record.prepared else None
     if not isinstance(target, Link):
         return named
-    if record.snapshot:  # A stacked link has the MAC of its parent.
+    if record.snapshot:  # A link on top of ours, such as a VLAN link, has the same MAC but another kind.
         links = [link for link in links if link.kind == record.snapshot.get("kind")]
     if named is None:
         return identity.find(links, target.identity)
-    if named in links and identity.hangs_on_mac(target.identity, named):  # A bond passes its members' MACs around.
+    # If the identity is only a MAC, the name is more reliable, because a bond passes its members' MACs around.
+    if named in links and identity.hangs_on_mac(target.identity, named):
         return named
     try:
         return identity.find(links, target.identity) or named

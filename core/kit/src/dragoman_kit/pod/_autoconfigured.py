@@ -36,14 +36,15 @@ def updated(record: Record, changed: Attached | None) -> Attached | None:
     except OSError:  # The pod has ended, or the kernel has no IPv6.
         return changed
 
-    present = set(_addresses(lines, attached.interface)).difference(attached.ips)
+    present = set(_addresses(lines, attached.interface)).difference(attached.ips)  # ``ips`` are reported already.
     # A flood of advertisements must not displace an address that is in use.
     known = [address for address in attached.autoconfigured if address in present]
     addresses = (*known, *sorted(present.difference(known)))[:MAX_ADDRESSES]
     if addresses == attached.autoconfigured:
         return changed
 
-    # The advertisement has also brought routes, which must not take the replies of other links.
+    # The advertisement has also brought routes. Update the pod's policy rules, which keep the replies of other links
+    # off those routes.
     with contextlib.suppress(OSError), netns.opened(record.netns) as handle, Netlink.inside(handle) as inside:
         changes.refresh(inside)
     return replace(attached, autoconfigured=addresses)
@@ -52,7 +53,11 @@ def updated(record: Record, changed: Attached | None) -> Attached | None:
 def _addresses(lines: list[bytes], interface: str) -> Iterator[str]:
     """Yield the interface's usable autoconfigured addresses from the lines of ``if_inet6``."""
     for address, _, length, scope, flags, name in map(bytes.split, lines):
+        if name != os.fsencode(interface):
+            continue
         # Until duplicate address detection has passed, the address may be another host's.
-        is_own = name == os.fsencode(interface) and not int(flags, 16) & (_DAD_FAILED | _TENTATIVE | _PERMANENT)
-        if is_own and not int(scope, 16) & (_SCOPE_HOST | _SCOPE_LINK):
+        is_unconfirmed = int(flags, 16) & (_DAD_FAILED | _TENTATIVE)
+        is_static = int(flags, 16) & _PERMANENT
+        is_local = int(scope, 16) & (_SCOPE_HOST | _SCOPE_LINK)
+        if not (is_unconfirmed or is_static or is_local):
             yield str(ipaddress.IPv6Interface((int(address, 16), int(length, 16))))

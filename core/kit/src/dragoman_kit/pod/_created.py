@@ -1,4 +1,4 @@
-"""Create a link inside a pod, configure it as ``move_in`` does, and delete it.
+"""Create a link such as a bond inside a pod, apply the claim's parameters to it as to a moved link, and delete it.
 
 The link is recognized by the *tag* in its alias, which names its manager and its allocation.
 """
@@ -53,21 +53,20 @@ class OpenPod:
         """Apply the parameters. After ``AttachPending``, the next call continues with the DHCP lease."""
         created = self.require(link)
         pod_link = PodLink(
-            self.netlink,
-            created,
-            partial_snapshot(link, created),
-            parameters,
-            self.target,
-            self.handle,
-            host.proc,
-            None,
-            gateways,
-            pod_name,
+            netlink=self.netlink,
+            link=created,
+            former=partial_snapshot(link, created),  # The link has never been on the host.
+            parameters=parameters,
+            target=self.target,
+            handle=self.handle,
+            proc=host.proc,
+            probe_on=None,
+            gateways=gateways,
+            pod_name=pod_name,
         )
         waiting = leases.pending(link.identity, self.target)
-        return _links.describe(
-            self.netlink, pod_link.finish(leases, waiting.table) if waiting else pod_link.configure(leases)
-        )
+        configured = pod_link.finish(leases, waiting.table) if waiting else pod_link.configure(leases)
+        return _links.describe(self.netlink, configured)
 
     def delete(self, link: Link, parameters: Parameters | None) -> None:
         """Delete the link, also one that is not tagged yet, and undo what its parameters changed besides."""

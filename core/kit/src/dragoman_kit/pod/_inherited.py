@@ -18,10 +18,12 @@ _IFA_F_NOPREFIXROUTE = 0x200
 def address(entry: Entry, snapshot: LinkSnapshot, parameters: Parameters) -> Entry:
     """Return a host address for the pod."""
     # A label starts with the name that the link had on the host.
-    result = {"local": entry["address"]} | {key: value for key, value in entry.items() if key != "label"}
-    if "routes" not in parameters.inherit and any(
-        _configure.is_subnet_route(host_route, entry) for host_route in snapshot["routes"]
-    ):
+    result = {key: value for key, value in entry.items() if key != "label"}
+    result.setdefault("local", entry["address"])  # The kernel lists most IPv6 addresses without that key.
+    if "routes" in parameters.inherit:
+        return result
+
+    if any(_configure.is_subnet_route(host_route, entry) for host_route in snapshot["routes"]):
         # NetworkManager had told the kernel to add no subnet route, and added one itself. The pod does not inherit
         # that route, so the kernel must add its own.
         result["flags"] &= ~_IFA_F_NOPREFIXROUTE
@@ -35,7 +37,8 @@ def route(entry: Entry, former_index: int, local: Collection[str]) -> Entry:
     """
     result = {key: value for key, value in entry.items() if key != "prefsrc" or value in local}
     if entry["table"] == numbers.MAIN_TABLE and entry["proto"] not in owners.PROTOCOLS:
-        result["proto"] = numbers.STATIC  # With its own protocol, it would be mistaken for a route of the workload.
+        # Dragoman recognizes its routes in a pod by their protocol, and would take this one for the pod's own.
+        result["proto"] = numbers.STATIC
     if "multipath" in entry:
         result["multipath"] = [hop for hop in entry["multipath"] if hop["oif"] == former_index]
     return result
@@ -46,12 +49,16 @@ def rules(snapshot: LinkSnapshot, parameters: Parameters) -> list[Entry]:
     if "routes" not in parameters.inherit or parameters.vrf:
         return []
     tables = {entry["table"] for entry in snapshot["routes"]}
-    names = {"lo": "lo"} | dict.fromkeys(
-        (snapshot["name"], *snapshot.get("altnames", ())), parameters.pod_if_name or snapshot["name"]
-    )
-    return [
-        entry | {key: names[entry[key]] for key in ("iifname", "oifname") if key in entry}
-        for entry in snapshot["rules"]
+    # What a rule calls a link on the host, and what it must call that link in the pod.
+    pod_names = {"lo": "lo"}
+    for host_name in (snapshot["name"], *snapshot.get("altnames", ())):
+        pod_names[host_name] = parameters.pod_if_name or snapshot["name"]
+
+    inherited = []
+    for entry in snapshot["rules"]:
+        named_links = {key: entry[key] for key in ("iifname", "oifname") if key in entry}
         # The host's other links do not exist in the pod, or are different links of the same name.
-        if entry["table"] in tables and all(entry.get(key, "lo") in names for key in ("iifname", "oifname"))
-    ]
+        names_other_link = any(name not in pod_names for name in named_links.values())
+        if entry["table"] in tables and not names_other_link:
+            inherited.append(entry | {key: pod_names[name] for key, name in named_links.items()})
+    return inherited

@@ -21,7 +21,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink, parse_link, step
 from dragoman_kit.netlink._subscription import DELLINK, LINKS, Subscription
 from dragoman_kit.pod._attached import find_attached
 
-_FAMILY = 16
+_FAMILY_OFFSET = 16
 """The offset of the address family in a link message: the first byte after the 16-byte netlink header."""
 _MAX_EVENTS = 4096
 """More than the socket's queue holds, so only a pod that changes its links without pause reaches it."""
@@ -71,7 +71,7 @@ class LinkWatcher:
             with contextlib.suppress(PermissionError):
                 self._events = Subscription(LINKS, all_namespaces=True)
 
-        states = {key: self._read(key, record) for key, record in records.items() if key not in self._places}
+        readings = {key: self._read(key, record) for key, record in records.items() if key not in self._places}
         from_events = self._drain()
         if from_events is None:
             # Events were lost. Read all links now, and let the next poll subscribe again.
@@ -79,9 +79,8 @@ class LinkWatcher:
             return {key: LinkChanges(states=self._read(key, record), complete=False) for key, record in records.items()}
         # If a link was read above and also has events, only the events are reported. The reading may be newer than
         # the last event, but then the kernel sends a further event, which the next poll reports.
-        return {
-            key: LinkChanges(states=history, complete=was_subscribed) for key, history in (states | from_events).items()
-        }
+        histories = readings | from_events
+        return {key: LinkChanges(states=history, complete=was_subscribed) for key, history in histories.items()}
 
     def close(self) -> None:
         """Close the socket."""
@@ -106,14 +105,16 @@ class LinkWatcher:
 
     def _drain(self) -> dict[str, tuple[LinkInfo, ...]] | None:
         """Return the states in the queued events, or None if some were lost."""
+        if not self._events:
+            return {}
         keys = {place: key for key, place in self._places.items()}
         states: dict[str, tuple[LinkInfo, ...]] = {}
-        for event in itertools.islice(self._events.pending(), _MAX_EVENTS) if self._events else ():
+        for event in itertools.islice(self._events.pending(), _MAX_EVENTS):
             if event is None:
                 return None
             key = keys.get(_Place(event.namespace, link_index(event.message)))
             # A bridge sends messages of its own about its ports, with another family. They are no link states.
-            if key is None or event.message[_FAMILY] != socket.AF_UNSPEC:
+            if key is None or event.message[_FAMILY_OFFSET] != socket.AF_UNSPEC:
                 continue
             if event.type == DELLINK:
                 states[key] = ()

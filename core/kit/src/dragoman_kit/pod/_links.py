@@ -1,4 +1,4 @@
-"""Move a link into a pod's network namespace.
+"""Move a link into a pod's network namespace, and report the name, MAC and addresses that it has there.
 
 These functions run in the calling thread's namespace, the host's. ``snapshot`` records the link's state on the host,
 ``PodLink`` configures it in the pod, and ``move_back`` brings it back.
@@ -91,7 +91,8 @@ def move_in(
             return PodLink(inside, link, snapshot, parameters, target, handle, host.proc, probe_on, gateways, pod_name)
 
         # After AttachPending, the link is in the pod already.
-        if parameters.dhcp and leases and (waiting := leases.pending(snapshot["identity"], target)):
+        waiting = leases.pending(snapshot["identity"], target) if parameters.dhcp and leases else None
+        if waiting:
             with _undone_on_error(snapshot, parameters, target, host, leases):
                 return describe(inside, in_pod(waiting.probe_on).finish(leases, waiting.table))
 
@@ -105,7 +106,8 @@ def move_in(
                     outside.delete_altname(link.index, name)
                 outside.set_link(link.index, net_ns_fd=handle, ifname=name)
             # The answer to an ARP probe has no destination address, so only an ipvlan link's parent receives it.
-            return describe(inside, in_pod(link.lower if link.kind == "ipvlan" else None).configure(leases))
+            probe_on = link.lower if link.kind == "ipvlan" else None
+            return describe(inside, in_pod(probe_on).configure(leases))
 
 
 @contextlib.contextmanager
@@ -126,10 +128,10 @@ def _undone_on_error(
 
 
 def current(record: Record, leases: Leases) -> Attached | None:
-    """Return what the pod sees if its DHCP address is no longer the one in ``record.attached``, else None.
+    """Return the record's attached state with the present DHCP address, or None if the addresses have not changed.
 
     While the link has no valid lease, the result has no address from DHCP. This does not ask the kernel, so what the
-    workload did to its link is not reported.
+    pod itself did to its link is not reported.
     """
     parameters, attached = record.allocation.parameters, record.attached
     snapshot = as_snapshot(record.snapshot) if record.snapshot else None
@@ -174,7 +176,9 @@ def find_inside(link: Link, target: Netns) -> tuple[JsonObject, Attached] | None
             return None
         inside = stack.enter_context(Netlink.inside(handle))
         pod_link = identity.find(inside.links(), link.identity)
-        return (dict(partial_snapshot(link, pod_link)), describe(inside, pod_link)) if pod_link else None
+        if pod_link is None:
+            return None
+        return dict(partial_snapshot(link, pod_link)), describe(inside, pod_link)
 
 
 def _in_pod(inside: Netlink, name: str) -> LinkInfo:

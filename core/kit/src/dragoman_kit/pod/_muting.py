@@ -1,6 +1,7 @@
 """Mute a link: nftables drops what the pod's kernel sends on it.
 
-No sysctl stops the kernel's MLD reports and neighbour advertisements.
+This is for a link that must send nothing by itself. Sysctls are not enough for that, because none stops the kernel's
+MLD reports and neighbour advertisements.
 """
 
 from __future__ import annotations

@@ -56,7 +56,7 @@ def probe(target: Netns, index: int, addresses: Sequence[str], *, host_link: int
         target, index = netns.own(), host_link
     link = _ethernet_link(target, index)
     # Any answer is a conflict. The first is reported.
-    for address, mac in _answers(target, link, addresses, {}):
+    for address, mac in _answers(target, link, addresses, sources={}):
         raise AddressConflict(
             f"address {address} is already used by {mac} on the network of "
             f"link {link.name}; choose another address, or exclude this one from its pool"
@@ -66,7 +66,9 @@ def probe(target: Netns, index: int, addresses: Sequence[str], *, host_link: int
 def address_holders(
     target: Netns, name: str, addresses: Sequence[str], gateways: Sequence[str] = ()
 ) -> dict[str, list[str]]:
-    """Return the MACs of the other hosts that answer for a link's ``addresses``, for ``gateways`` and for its routers.
+    """Return the MACs of other hosts that answer for each address: the link's own ``addresses``, and its routers.
+
+    The routers are ``gateways`` and those in the link's routes.
 
     It waits for carrier, and then takes 0.6 s. Raises ``DeviceError`` or ``OSError``.
     """
@@ -84,14 +86,17 @@ def address_holders(
     reachable = [router for router in routers if len(ipaddress.ip_address(router).packed) in sources]
     asked_routers = sorted(reachable)[:_MAX_ADDRESSES]
 
-    prober = target, link
+    probe_netns, probe_link = target, link
     # The answer to an ARP probe has no destination address, so only an ipvlan link's parent receives it.
     if link.kind == "ipvlan" and link.lower_elsewhere:
-        # ``lower_elsewhere`` is the namespace and the index of the parent.
-        prober = netns.own(), _ethernet_link(netns.own(), link.lower_elsewhere[1])
+        _, parent_index = link.lower_elsewhere
+        probe_netns = netns.own()
+        probe_link = _ethernet_link(probe_netns, parent_index)
 
+    answers = _answers(probe_netns, probe_link, own, sources={})
+    answers += _answers(target, link, asked_routers, sources)
     holders: dict[str, list[str]] = {address: [] for address in (*own, *asked_routers)}
-    for address, mac in _answers(*prober, own, {}) + _answers(target, link, asked_routers, sources):
+    for address, mac in answers:
         if mac != link.mac:
             holders.setdefault(address, []).append(mac)
     return holders
@@ -109,7 +114,7 @@ def _ethernet_link(target: Netns, index: int) -> LinkInfo:
 def _answers(
     target: Netns, link: LinkInfo, addresses: Sequence[str], sources: Mapping[int, bytes]
 ) -> list[tuple[str, str]]:
-    """Ask for the addresses by ARP or neighbour solicitation, and return each with each MAC that claims it.
+    """Ask for the addresses by ARP or neighbour solicitation. Return a pair of address and MAC for each who answers.
 
     ``sources`` has the sender's packed address for each family, by its length in bytes. Without one, the request is a
     probe, which has only zeros as its source.
@@ -122,6 +127,7 @@ def _answers(
                 if socket.protocol == ARP:
                     socket.send(_ARP_REQUEST + socket.mac + source + bytes(6) + ip, BROADCAST)
                 else:
+                    # A probe must not name its sender's MAC (RFC 4861, section 4.3).
                     option = _SOURCE_MAC_OPTION + socket.mac if any(source) else b""
                     _send_icmp(socket, source, _SOLICITED_NODES + ip[13:], _SOLICITATION, bytes(4) + ip + option)
 
@@ -189,7 +195,9 @@ def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterato
 
 
 def _send_icmp(socket: PacketSocket, source: bytes, group: bytes, type_: int, body: bytes) -> None:
-    length, start = 4 + len(body), bytes([type_, 0])
+    """Send an ICMPv6 message of code 0 to a multicast group."""
+    start = bytes([type_, 0])
+    length = 4 + len(body)  # with the type, the code and the checksum
     check = checksum(source + group + struct.pack("!II", length, _ICMPV6) + start + body)
     # IP version 6, and the hop limit 255 that neighbour discovery requires.
     header = struct.pack("!IHBB", 6 << 28, length, _ICMPV6, 255) + source + group

@@ -1,4 +1,8 @@
-"""Find the link of a link plugin's request, wherever it is."""
+"""Find the link that a link plugin is asked to act on. It may be in the pod, or already back on the host.
+
+The link's *identity*, such as its PCI address, finds it under any name. Its *snapshot* is the record of its state
+before it left the host.
+"""
 
 from __future__ import annotations
 

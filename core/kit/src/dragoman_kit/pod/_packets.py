@@ -19,6 +19,7 @@ _SOL_PACKET, _ADD_MEMBERSHIP = 263, 1
 _MAX_BYTES = 4096
 _ALL_PROTOCOLS = 0x0003
 _SOURCE_AT, _PROTOCOL_AT, _PAYLOAD_AT = 6, 12, 14
+"""Offsets in an Ethernet frame, which begins with the destination's MAC."""
 
 
 class PacketSocket:
@@ -75,6 +76,7 @@ class PacketSocket:
     def _filter(self, match: dict[int, int]) -> None:
         program = []
         for offset, value in match.items():
+            # Classic BPF: load the byte, and skip the DROP if it has the expected value.
             program += [(LOAD_BYTE, 0, 0, offset), (JUMP_IF_EQUAL, 1, 0, value), DROP]
         attach(self._socket, [*program, ACCEPT])
 
@@ -120,4 +122,5 @@ def receive(sockets: Sequence[PacketSocket], seconds: float) -> Iterator[tuple[i
 
 def checksum(data: bytes) -> bytes:
     """Return the Internet checksum (RFC 1071) of an even number of bytes that are not all zero."""
+    # The one's complement sum of the 16-bit words is the whole number modulo 0xFFFF. Negating it complements it.
     return (-int.from_bytes(data) % 0xFFFF).to_bytes(2)

@@ -83,7 +83,8 @@ class PodLink:
         # The kernel announces the addresses that a link has when it comes up. Addresses that must first be probed for
         # conflicts are therefore added after the link is up and the probe has passed.
         probing = bool(addresses) and self.parameters.detect_conflicts
-        self._add_addresses([] if probing else addresses)
+        if not probing:
+            self._add_addresses(addresses)
         self._separate_arp()
         self._bring_up()
         if probing:
@@ -105,17 +106,17 @@ class PodLink:
         self._add_routing(routes)
         self._route_by_source()
         addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
-        self._announce(
-            [*addresses, *self._inherited_addresses()], now=bool(addresses) and self.parameters.detect_conflicts
-        )
+        was_probed = bool(addresses) and self.parameters.detect_conflicts
+        self._announce([*addresses, *self._inherited_addresses()], now=was_probed)
         return self.link
 
     def _set_link(self) -> None:
         """Set the link's own attributes: MTU, MAC, queue length, flags and offload sizes."""
         parameters, link = self.parameters, self.link
+        has_mac_already = (parameters.mac or "").lower() == link.mac
         for what, key, value in (
             ("the MTU", "mtu", parameters.mtu),
-            ("the MAC", "address", None if (parameters.mac or "").lower() == link.mac else parameters.mac),
+            ("the MAC", "address", None if has_mac_already else parameters.mac),
             ("txQueueLength", "txqlen", parameters.tx_queue_length),
         ):
             if value is not None:
@@ -175,7 +176,8 @@ class PodLink:
             ipv6 = {"disable_ipv6": "0", "ndisc_notify": "1", "keep_addr_on_down": "1"}
 
         if parameters.forwarding is not None:
-            ipv4["forwarding"] = value = str(int(parameters.forwarding))
+            value = "1" if parameters.forwarding else "0"
+            ipv4["forwarding"] = value
             folder = self.proc / "sys/net/ipv6/conf" / name
             ipv6 |= {leaf: value for leaf in ("forwarding", "force_forwarding") if (folder / leaf).exists()}
 
@@ -186,7 +188,9 @@ class PodLink:
     def _separate_arp(self) -> None:
         """Stop other links of the subnet from answering for the link's addresses, before it announces them."""
         with step(f"read the addresses of the pod of link {self.link.name}"):
-            if not self.parameters.vrf and (peers := subnets.peers(self.netlink, self.link.index)):
+            if self.parameters.vrf:
+                return
+            if peers := subnets.peers(self.netlink, self.link.index):
                 subnets.separate_arp(self.netlink, [self.link.index, *peers])
 
     def _bring_up(self) -> None:
@@ -223,7 +227,8 @@ class PodLink:
         # only with keepClusterRoutes, which keeps the cluster reachable.
         if not route["dst_len"] and not route.get("priority"):
             return not self.parameters.keep_cluster_routes
-        # Routes of length 1 count as default routes: two of them cover all addresses.
+        # With confineRoutes, the other default routes belong in the link's table too. Routes of length 1 count as such,
+        # because two of them cover all addresses.
         return self.parameters.confine_routes and route["dst_len"] <= 1
 
     def _routes(self, table: int) -> list[Entry]:
@@ -232,14 +237,16 @@ class PodLink:
         if inherited := self._inherited("routes"):
             local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
             routes += [_inherited.route(entry, self._snapshot["ifindex"], local) for entry in inherited]
-        return _configure.in_order(entry | {"table": table} if self.parameters.vrf else entry for entry in routes)
+        if self.parameters.vrf:
+            routes = [entry | {"table": table} for entry in routes]
+        return _configure.in_order(routes)
 
     def _prepare_cluster_link(self, routes: Sequence[Entry]) -> None:
         """Prepare ``eth0`` for this link's routes, before the default route changes: the pod may be running already."""
         parameters = self.parameters
         has_default = parameters.dhcp_default_route or any(not route["dst_len"] for route in routes)
         if has_default or parameters.keep_cluster_routes or parameters.confine_routes:
-            # The link's group marks the links that the container runtime has created, as opposed to Dragoman's.
+            # Later steps must tell the container runtime's links from Dragoman's. The kernel's link group marks them.
             with step(f"set the group of {numbers.CLUSTER_LINK}"):
                 owners.mark_runtime_links(self.netlink)
 
@@ -313,10 +320,11 @@ class PodLink:
         The written rules have been added before, so they win over rules of the same priority that are added here.
         """
         with step(f"set up source routing for link {self.link.name}"):
-            is_pinned = self.parameters.dhcp_default_route is not None  # The DHCP client then fills the link's table.
+            # With dhcpDefaultRoute, the DHCP client fills the link's table.
+            dhcp_fills_table = self.parameters.dhcp_default_route is not None
             if self.parameters.source_routing:
                 link_tables.enable(self.netlink, self.link)
-            elif self.parameters.keep_cluster_routes and not is_pinned:
+            elif self.parameters.keep_cluster_routes and not dhcp_fills_table:
                 link_tables.enable_after_main(self.netlink, self.link)
             if self.parameters.confine_routes:
                 networks = cluster.all_networks(self.netlink, self.parameters.cluster_networks)
@@ -335,9 +343,11 @@ class PodLink:
         later, after a conflict probe, and are announced at once. Second case: hardware (a link without a ``kind``) has
         no carrier yet at that moment, so its addresses are announced once it has carrier.
         """
-        if not (now or self.link.kind is None) or not _neighbours.is_ethernet(self.link):
+        is_hardware = self.link.kind is None
+        if not (now or is_hardware) or not _neighbours.is_ethernet(self.link):
             return
 
+        # The claim's sysctls can turn the announcements off for a family.
         ipv4, ipv6 = self.parameters.interface_sysctl_ipv4, self.parameters.interface_sysctl_ipv6
         notify = {socket.AF_INET: ipv4.get("arp_notify"), socket.AF_INET6: ipv6.get("ndisc_notify")}
         ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]

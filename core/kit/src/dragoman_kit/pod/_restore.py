@@ -94,7 +94,7 @@ def _fetch(outside: Netlink, snapshot: LinkSnapshot, target: Netns, parameters: 
                 _delete_stacked(inside, link, links)
                 _driver_settings.restore_link_modes(inside, link, snapshot)
                 _delete_copy(outside, snapshot)
-                _send_home(outside, inside, link, home, snapshot)
+                _move_to_host(outside, inside, link, home, snapshot)
         if parameters:
             undo_shared(inside, snapshot["identity"], parameters, _inherited.rules(snapshot, parameters))
 
@@ -125,8 +125,8 @@ def _delete_copy(outside: Netlink, snapshot: LinkSnapshot) -> None:
         outside.delete_link(other.index)
 
 
-def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, snapshot: LinkSnapshot) -> None:
-    """Move the link into the namespace ``home``, under a spare name if its own is taken."""
+def _move_to_host(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, snapshot: LinkSnapshot) -> None:
+    """Move the link to the host, under a spare name if its own is taken. ``home`` is the fd of the host's namespace."""
     name = SPARE_NAME if outside.link(snapshot["name"]) else snapshot["name"]
     for altname in link.altnames:
         # An alternative name that is in use on the host would block the move. The kernel drops such a name too when it
@@ -151,7 +151,7 @@ def _on_host(outside: Netlink, snapshot: LinkSnapshot, host: HostPaths) -> LinkI
         # Checked first, so that a link that arrives between the two calls is not taken for gone.
         away = _is_away(snapshot, host)
         link = _find(outside, snapshot)
-        if link or away is False:
+        if link or away is False:  # Only a link that is away, or may be (None), is worth waiting for.
             return link
         if time.monotonic() >= deadline:
             break
@@ -170,9 +170,11 @@ def _is_away(snapshot: LinkSnapshot, host: HostPaths) -> bool | None:
     # A virtual link has a kind, and is destroyed with its namespace.
     if snapshot["kind"] is not None:
         return False
-    # PCI hardware has a link somewhere as long as a driver is bound to it.
     identity_type, _, address = snapshot["identity"].partition(":")
-    return bool((host.sys / "bus/pci/devices" / address / "driver").exists()) if identity_type == "pci" else None
+    if identity_type != "pci":
+        return None
+    # PCI hardware has a link somewhere as long as a driver is bound to it.
+    return (host.sys / "bus/pci/devices" / address / "driver").exists()
 
 
 def _find(netlink: Netlink, snapshot: LinkSnapshot) -> LinkInfo | None:
@@ -191,7 +193,7 @@ def _restore(
 ) -> None:
     """Restore the snapshot on a link that is on the host. A step that fails does not stop the others."""
     failures: list[str] = []
-    has_own_name = link.name == snapshot["name"] or _rename(outside, link, snapshot)
+    has_own_name = _rename(outside, link, snapshot)
     if not has_own_name and parameters and link.name == parameters.pod_if_name:
         # The kernel has returned the link under the name that it had in the pod. That may be the host name of another
         # link that is about to return, so free the name.
@@ -204,7 +206,9 @@ def _restore(
     if "programs" in snapshot:
         with noting(failures, "detach the pod's eBPF programs"):
             programs = (_ebpf.Program(*program) for program in snapshot["programs"])
-            _ebpf.restore_programs(outside, link, programs, reattach=not (parameters and parameters.detach_ebpf))
+            # Programs that the parameter detachEbpf has removed stay removed.
+            was_detached = parameters is not None and parameters.detach_ebpf
+            _ebpf.restore_programs(outside, link, programs, reattach=not was_detached)
 
     _restore_attributes(outside, link, snapshot, failures)
     _restore_altnames(outside, link, snapshot, failures)
@@ -247,15 +251,20 @@ def _restore_attributes(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot
     """
     for key in _ATTRIBUTES:
         value = snapshot.get(key)
-        if value is not None and getattr(link, key) != (str(value).lower() if key == "mac" else value):
-            with noting(failures, f"set {key} to {value}"):
-                try:
-                    outside.set_link(link.index, **_change(key, value))
-                except OSError as error:
-                    # Ignore a created link that does not support setting its MAC, because no pod can have changed that
-                    # MAC either. It differs because an ipvlan link follows its parent's MAC.
-                    if (key, error.errno) != ("mac", errno.EOPNOTSUPP) or not snapshot["identity"].startswith("tag:"):
-                        raise
+        if value is None:
+            continue
+        wanted = str(value).lower() if key == "mac" else value
+        if getattr(link, key) == wanted:
+            continue
+        with noting(failures, f"set {key} to {value}"):
+            try:
+                outside.set_link(link.index, **_change(key, value))
+            except OSError as error:
+                # Ignore a created link that does not support setting its MAC, because no pod can have changed that
+                # MAC either. It differs because an ipvlan link follows its parent's MAC.
+                has_fixed_mac = key == "mac" and error.errno == errno.EOPNOTSUPP
+                if not (has_fixed_mac and snapshot["identity"].startswith("tag:")):
+                    raise
 
     sizes: JsonObject = snapshot.get("offload_sizes", {})
     if any(size != getattr(link, key) for key, size in sizes.items()):
@@ -284,7 +293,7 @@ def _restore_up_state(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, 
         # link that is up. They carried no traffic, so a failure is not worth a retry.
         with contextlib.suppress(OSError):
             outside.set_link(link.index, up=True)
-            _restore_network(outside, link, snapshot | {"routes": dead_hops}, [])
+            _restore_network(outside, link, snapshot | {"routes": dead_hops}, failures=[])
     with noting(failures, f"bring it {'up' if snapshot['up'] else 'down'}"):
         outside.set_link(link.index, up=snapshot["up"])
 
@@ -314,6 +323,8 @@ def _restore_network(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, f
 
 def _rename(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> bool:
     """Give the link its name on the host. Return False if another link has that name."""
+    if link.name == snapshot["name"]:
+        return True
     other = outside.link(snapshot["name"])
     if other and other.index != link.index:
         return False

@@ -57,12 +57,13 @@ def undo(inside: Netlink, key: str) -> None:
 
 def capped(rates: RateLimit | None, bits_per_second: int) -> RateLimit:
     """Return limits that stay within a reserved bandwidth. Bursts are limited too, because they pass at any rate."""
-    rates, burst = rates or RateLimit(), _default_burst(bits_per_second)
+    rates = rates or RateLimit()
+    max_burst = _default_burst(bits_per_second)
     return RateLimit(
         ingress=min(rates.ingress or bits_per_second, bits_per_second),
         egress=min(rates.egress or bits_per_second, bits_per_second),
-        ingress_burst=rates.ingress_burst and min(rates.ingress_burst, burst),
-        egress_burst=rates.egress_burst and min(rates.egress_burst, burst),
+        ingress_burst=None if rates.ingress_burst is None else min(rates.ingress_burst, max_burst),
+        egress_burst=None if rates.egress_burst is None else min(rates.egress_burst, max_burst),
     )
 
 

@@ -1,4 +1,8 @@
-"""Report a link in a pod whose default route was not restored after an outage."""
+"""Report a link in a pod whose default route was not restored after an outage.
+
+When a link or its DHCP lease returns, Dragoman *withholds* its default route if the pod has added one of its own, which
+may belong to a VPN. That is a problem only if no working route replaces the withheld one.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,10 @@ _ADVICE = (
 
 
 def route_problems(record: Record) -> tuple[Problem, ...]:
-    """Return the problem, if any. Its text stays the same while it lasts, because each new one becomes an event."""
+    """Return the problem of a withheld default route, if the record's link has one.
+
+    The text stays the same while the problem lasts, because each new text becomes an event.
+    """
     interface = record.attached.interface if record.attached else None
     if not (interface and record.netns and written.may_add_default(record.allocation.parameters)):
         return ()

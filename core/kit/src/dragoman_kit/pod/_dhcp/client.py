@@ -19,22 +19,39 @@ from dragoman_kit.pod._dhcp import timing
 from dragoman_kit.pod._packets import BROADCAST, IPV4, PacketSocket, PortSocket, checksum, receive
 
 _DISCOVER, _OFFER, _REQUEST, _DECLINE, _ACK, _NAK, _RELEASE = range(1, 8)
-_SERVER_PORT, _CLIENT_PORT, _UDP = 67, 68, 17
+_SERVER_PORT, _CLIENT_PORT = 67, 68
+_UDP = 17
 # The IP and UDP headers together, and the shortest BOOTP message (RFC 1542, section 2.1).
 _HEADER_BYTES, _MIN_BYTES = 28, 300
 _BROADCAST_FLAG = 0x8000
 _NO_ADDRESS, _EVERYONE = "0.0.0.0", "255.255.255.255"  # noqa: S104 - nothing listens on it
 _BOOTREPLY, _COOKIE = b"\x02", bytes([99, 130, 83, 99])
 # Where the fields of a message are (RFC 2131, figure 1). The options begin after the magic cookie.
-_YIADDR, _SNAME, _FILE, _MAGIC, _OPTIONS = slice(16, 20), slice(44, 108), slice(108, 236), slice(236, 240), 240
+_YIADDR = slice(16, 20)
+_SNAME = slice(44, 108)
+_FILE = slice(108, 236)
+_MAGIC = slice(236, 240)
+_OPTIONS = 240
 # Option codes (RFC 2132; classless routes: RFC 3442).
-_PAD, _MASK, _ROUTER, _LEASE_TIME, _OVERLOAD, _TYPE, _SERVER_ID, _MESSAGE = 0, 1, 3, 51, 52, 53, 54, 56
-_RENEWAL_TIME, _REBINDING_TIME, _CLASSLESS_ROUTES, _END = 58, 59, 121, 255
+_PAD = 0
+_MASK = 1
+_ROUTER = 3
+_LEASE_TIME = 51
+_OVERLOAD = 52
+_TYPE = 53
+_SERVER_ID = 54
+_MESSAGE = 56
+_RENEWAL_TIME = 58
+_REBINDING_TIME = 59
+_CLASSLESS_ROUTES = 121
+_END = 255
 _REQUESTED = [_MASK, _CLASSLESS_ROUTES, _ROUTER, _LEASE_TIME, _RENEWAL_TIME, _REBINDING_TIME]
 _MIN_REPLY_BYTES, _MAX_REPLY_BYTES = 576, 1500
 """The range of the reply size that the client offers to accept. Every DHCP client must accept 576 bytes."""
-# The least time to wait for the DHCPACK after an offer, and how often a waiting client checks whether to stop.
-_MIN_ACK_SECONDS, _STOP_SECONDS = 3.0, 0.2
+_MIN_ACK_SECONDS = 3.0
+"""The least time to wait for the DHCPACK after an offer."""
+_STOP_SECONDS = 0.2
+"""How often a waiting client checks whether to stop."""
 _MIN_LEASE_SECONDS = 4
 """A shorter lease is treated as if it were this long."""
 
@@ -128,23 +145,27 @@ class Client:
         Waits ``seconds`` for an offer. Calls with the same ``acquisition`` continue its delays and its ``secs``.
         """
         acquisition = acquisition or Acquisition()
-        deadline, xid, backoff = time.monotonic() + seconds, acquisition.xid, acquisition.backoff
+        deadline = time.monotonic() + seconds
+        xid = acquisition.xid
+        backoff = acquisition.backoff
 
         def discover() -> None:
             acquisition.secs = timing.secs(acquisition.began, time.monotonic())
-            packet = self._packet(xid, _DISCOVER, secs=acquisition.secs, requested_ip=preferred, **self._wishes())
+            packet = self._packet(xid, _DISCOVER, secs=acquisition.secs, requested_ip=preferred, **self._own_options())
             self.socket.send(packet, BROADCAST)
 
         offer = self._exchange(xid, discover, backoff, _OFFER, deadline)
-        acquisition.xid = _new_xid()
+        acquisition.xid = _new_xid()  # For the next call. The request below belongs to the offer's transaction.
 
         def request() -> None:
             chosen: dict[str, Any] = {"requested_ip": offer.ip, "server_id": offer.server}
-            self.socket.send(self._packet(xid, _REQUEST, secs=acquisition.secs, **chosen, **self._wishes()), BROADCAST)
+            packet = self._packet(xid, _REQUEST, secs=acquisition.secs, **chosen, **self._own_options())
+            self.socket.send(packet, BROADCAST)
 
         # The request goes out at once. The backoff's delay is not reset, so that a server that offers and then fails or
         # refuses is asked less and less often.
-        backoff.due_at = now = time.monotonic()
+        now = time.monotonic()
+        backoff.due_at = now
         return self._exchange(xid, request, backoff, _ACK, max(deadline, now + _MIN_ACK_SECONDS), offer.server)
 
     def renew(self, lease: Lease, seconds: float) -> Lease:
@@ -158,7 +179,7 @@ class Client:
         def request() -> None:
             # ``secs`` counts from the lease's renewal time, so it continues across attempts and across agents.
             secs = timing.secs(lease.renew_at, time.monotonic())
-            self.socket.send(self._packet(xid, _REQUEST, lease.ip, to, secs=secs, **self._wishes()), mac)
+            self.socket.send(self._packet(xid, _REQUEST, lease.ip, to, secs=secs, **self._own_options()), mac)
 
         return self._exchange(xid, request, timing.EverySecond(), _ACK, now + seconds)
 
@@ -172,7 +193,7 @@ class Client:
         packet = self._packet(_new_xid(), _DECLINE, requested_ip=lease.ip, server_id=lease.server)
         self.socket.send(packet, BROADCAST)
 
-    def _wishes(self) -> dict[str, Any]:
+    def _own_options(self) -> dict[str, Any]:
         """Return the options of each DHCPDISCOVER and DHCPREQUEST."""
         return {
             "parameter_list": _REQUESTED,
@@ -266,7 +287,10 @@ def _options(data: bytes) -> dict[int, bytes]:
 def _read_field(data: bytes, options: dict[int, bytes]) -> None:
     """Add the options in one field of a message to ``options``."""
     # Each option is a byte with its code, a byte with its length, and the value.
-    while (data := data.lstrip(bytes([_PAD]))) and (code := data[0]) != _END:
+    while data := data.lstrip(bytes([_PAD])):
+        code = data[0]
+        if code == _END:
+            break
         end = 2 + data[1]
         if end > len(data):
             raise ValueError(f"option {code} is truncated")
@@ -285,20 +309,29 @@ def _seconds(value: bytes) -> int:
     return int.from_bytes(value[:4])
 
 
+def _optional_seconds(options: dict[int, bytes], code: int) -> int:
+    """Return the time in an option, or 0 if the server has left it out."""
+    value = options.get(code)
+    return _seconds(value) if value else 0
+
+
 def _lease(ip: str, options: dict[int, bytes], sender: bytes, began: float) -> Lease | None:
     """Return the lease that a reply describes, or None if its address cannot be used."""
-    address = ipaddress.IPv4Interface(f"{ip}/{_address(options[_MASK]) if _MASK in options else 32}")
+    mask = _address(options[_MASK]) if _MASK in options else "32"
+    address = ipaddress.IPv4Interface(f"{ip}/{mask}")
     if address.ip.is_unspecified or address.ip.is_multicast or address.ip.is_loopback:
         return None
 
     # Times that the server leaves out or sets to 0 default to 7/8 and 1/2 of the lease (RFC 2131, section 4.4.5).
     seconds = max(_seconds(options[_LEASE_TIME]), _MIN_LEASE_SECONDS)
-    rebind = min(_seconds(options.get(_REBINDING_TIME) or bytes(4)) or seconds, seconds * 7 / 8)
-    renew = min(_seconds(options.get(_RENEWAL_TIME) or bytes(4)) or seconds / 2, rebind)
+    latest_rebind = seconds * 7 / 8
+    rebind = min(_optional_seconds(options, _REBINDING_TIME) or latest_rebind, latest_rebind)
+    renew = min(_optional_seconds(options, _RENEWAL_TIME) or seconds / 2, rebind)
 
     # RFC 3442: classless routes replace the router option.
     routes = list(_classless_routes(options.get(_CLASSLESS_ROUTES, b"")))
-    if not routes and any(options.get(_ROUTER, b"")[:4]):
+    has_router = any(options.get(_ROUTER, b"")[:4])  # 0.0.0.0 is no router.
+    if has_router and not routes:
         routes = [("0.0.0.0/0", _address(options[_ROUTER]))]
 
     return Lease(

@@ -56,7 +56,10 @@ class StoredLease:
     applied: bool | None
     """Whether the pod has got the lease's routes. None in the files of versions that did not record it."""
     precedence: Precedence | None = None
-    """Set from the end of a lease until the next is applied, if the link's default route was in force."""
+    """How the link's default route ranked among the pod's when the lease ended, so that the next lease can restore it.
+
+    It is set from the end of a lease until the next is applied, and only if that route was in force.
+    """
 
 
 def write(path: Path, stored: StoredLease) -> None:

@@ -46,7 +46,7 @@ class Leases:
         """
         path = self._path(link.identity)
         if self.pending(link.identity, link.target) is None:
-            self.release(link.identity)
+            self.release(link.identity)  # An earlier attach of the link may have left a client or a file.
             self._begin(Renewal(path, link, self._logger))
         renewal = self._pending[path]
         if not renewal.bound.is_set():
@@ -76,7 +76,9 @@ class Leases:
         with self._lock:
             renewal = self._renewals.pop(path, None)
             self._pending.pop(path, None)
-        if renewal := renewal or self._load(path):
+        if renewal is None:
+            renewal = self._load(path)
+        if renewal is not None:
             renewal.release(target)
 
     def resume(self) -> None:
@@ -88,7 +90,8 @@ class Leases:
     def stop(self) -> None:
         """Stop renewing. The leases stay valid and stored."""
         with self._lock:
-            renewals, self._renewals = self._renewals.values(), {}
+            renewals = self._renewals.values()
+            self._renewals = {}
         for renewal in renewals:
             renewal.stopped.set()
         for renewal in renewals:

@@ -35,7 +35,7 @@ def lease_problems(record: Record, leases: Leases) -> tuple[Problem, ...]:
         return ()
 
     message = f"the DHCP lease of {lease.ip} on {record.attached.interface} has ended"
-    if search.placeholder:
+    if search.placeholder:  # KubeVirt leaves a placeholder link when it hands the real link to a guest.
         message += ", so another host can get the address that the virtual machine still uses"
         return (Problem(reason="LeaseEnded", message=message, advice=f"{_ADVICE}. {_GUEST_ADVICE}"),)
     return (Problem(reason="LeaseEnded", message=f"{message}, so the link has lost that address", advice=_ADVICE),)

@@ -1,9 +1,11 @@
 """The DHCP client of one link: a thread that gets a lease, renews it, and keeps the pod in line with it.
 
-Each lease is stored in a file, from which the next agent continues. It is stored as not *applied* before its address
-and routes are added, and as applied afterwards. That distinguishes interrupted work, which is finished, from what the
-pod's workload has removed, which stays removed. A *guest* is a KubeVirt virtual machine that has taken over the link;
-for a guest, the lease is only renewed.
+Each lease is stored in a file, from which the next agent continues. The lease is stored as not *applied* before its
+address and routes are added, and as applied afterwards. So the next agent can interpret a missing address or route. If
+the lease is not applied, the work was interrupted and is now finished. If it is applied, the pod's workload has removed
+the address or route, which stays removed.
+
+If a guest has taken over the link, the lease is only renewed, and nothing is changed in the pod.
 
 The *workload* is whatever runs in the pod; it may change routes itself. ``inside`` is a netlink handle in the pod.
 """
@@ -12,7 +14,6 @@ from __future__ import annotations
 
 import contextlib
 import dataclasses
-import functools
 import logging
 import math
 import socket
@@ -45,7 +46,7 @@ _DECLINE_DELAY = 10.0
 _ON_LINK = 0x4
 """RTNH_F_ONLINK: the kernel accepts the route's gateway even if that is outside the link's subnets."""
 _LAST_SECONDS = 10.0
-"""If a renewal fails this close to the lease's end, ``Renewal._precedence`` is recorded while the route is there."""
+"""If a renewal fails this close to the lease's end, the rank of the default route is noted before the route expires."""
 _NO_ANSWER = (
     "no DHCP server answered yet; the link stays up and the client keeps trying. A spanning-tree port forwards after "
     "30 to 50 s; if it takes longer, check the cable, the VLAN and the server"
@@ -80,7 +81,7 @@ class Renewal(threading.Thread):
         self.bound = threading.Event()
         self.stopped = threading.Event()
         self._applied = applied
-        """Whether the lease's address and routes were put on the link; None if that is unknown."""
+        """Whether the lease's address and routes were put on the link. None in files of earlier releases."""
         self._precedence = precedence
         """How the link's default route ranked among the workload's default routes when the last lease ended.
 
@@ -96,7 +97,7 @@ class Renewal(threading.Thread):
 
     def check(self) -> None:
         """Raise ``DeviceError`` or ``OSError`` if DHCP can never work on the link."""
-        with self._client():
+        with self._client():  # Opening a client makes all the checks.
             pass
 
     def run(self) -> None:
@@ -153,7 +154,8 @@ class Renewal(threading.Thread):
             return 0  # The acquisition's backoff spaces the messages, and an offer may still arrive.
 
         self._warn(error)
-        # Retry more often near the lease's end. Without a lease, retry less often the longer the client has tried.
+        # With a lease, wait a quarter of the distance to its end, so that retries are most frequent around that moment.
+        # Without one, wait a thirtieth of the time for which the client has tried, so that retries become rarer.
         delay = abs(self.lease.expires_at - now) / 4 if self.lease else (now - self._began) / 30
         least = _DECLINE_DELAY if isinstance(error, _neighbours.AddressConflict) else _MIN_DELAY
         return min(max(delay, least), _MAX_DELAY)
@@ -246,7 +248,7 @@ class Renewal(threading.Thread):
         self._remove_address(inside, lease)
         # The kernel keeps the routes if the link has another IPv4 address.
         self._remove_routes(inside, keep=[])
-        self._update_derived_routes(inside, lease, None)
+        self._update_derived_routes(inside, lease, default=None)
 
     def _bind(self, inside: Netlink, link: LinkInfo, client: Client, new: Lease) -> None:
         """Put an address on the link that it does not have now."""
@@ -263,7 +265,8 @@ class Renewal(threading.Thread):
             self._logger.warning("DHCP changed the address of a pod's link from %s to %s", old.address, new.address)
         self._store(new, applied=False)
         self._add_address(inside, new)
-        self._add_routes(inside, new, old, own=old is not None)
+        # The claim's routes went with the previous address. After the first lease, the attach adds them itself.
+        self._add_routes(inside, new, old, with_claim_routes=old is not None)
         _neighbours.announce(self.link.target, link, [new.ip])
         self._store(new, applied=True)
 
@@ -275,8 +278,10 @@ class Renewal(threading.Thread):
         interrupted = self._applied is False
         if interrupted or self._has_address(inside, new):
             self._add_address(inside, new)
-            if not self._applied or old.routes != new.routes:
-                self._add_routes(inside, new, None if interrupted else old, own=interrupted)
+            if interrupted:
+                self._add_routes(inside, new, old=None, with_claim_routes=True)
+            elif self._applied is None or old.routes != new.routes:
+                self._add_routes(inside, new, old, with_claim_routes=False)
         self._store(new, applied=True)
 
     @contextlib.contextmanager
@@ -347,33 +352,41 @@ class Renewal(threading.Thread):
         present = {_key(entry) for entry in inside.routes(self.link.index) if entry["proto"] in protocols}
         return [entry for entry in self._route_entries(lease) if _key(entry) not in present]
 
-    def _add_routes(self, inside: Netlink, lease: Lease, old: Lease | None, *, own: bool) -> None:
+    def _add_routes(self, inside: Netlink, lease: Lease, old: Lease | None, *, with_claim_routes: bool) -> None:
         """Replace the routes from the DHCP server with those of ``lease``.
 
         Routes of the ``old`` lease that the workload has removed are not added again.
 
-        With ``own``, also add the routes of the claim's parameters, which the kernel removed with the previous address.
+        ``with_claim_routes`` also adds the link's other routes, such as those in the claim's parameters.
         """
         removed = self._removed_by_workload(inside, old) if old and self._applied else []
         wanted = [route for route in self._route_entries(lease) if route not in removed]
-        default = next((route for route in wanted if not route["dst_len"]), None)
+        default = next((route for route in wanted if _is_default(route)), None)
         if self.link.default_route:
             # With dhcpDefaultRoute, ``_update_derived_routes`` adds the default route, so it is left out here. A second
             # route to the router would stay when the workload replaces the first.
-            wanted = [route for route in wanted if route["dst_len"]]
+            wanted = [route for route in wanted if not _is_default(route)]
         self._remove_routes(inside, keep=wanted)
 
-        add_own = functools.partial(routes.add_route, precedence=self._precedence)
-        for add, entries in ((_configure.add_route, wanted), (add_own, self.link.routes if own else ())):
-            for entry in entries:
-                try:
-                    add(inside, self.link.index, entry)
-                except OSError as error:
-                    route = _configure.describe_route(entry)
-                    self._logger.warning("route %s cannot be added with DHCP address %s: %s", route, lease.ip, error)
+        for entry in wanted:
+            with self._logging_failure(entry, lease):
+                _configure.add_route(inside, self.link.index, entry)
+        if with_claim_routes:
+            for entry in self.link.routes:
+                with self._logging_failure(entry, lease):
+                    routes.add_route(inside, self.link.index, entry, precedence=self._precedence)
 
         had_router = old is not None and any(to == "0.0.0.0/0" for to, _ in old.routes)
         self._update_derived_routes(inside, lease, default, had_router=had_router)
+
+    @contextlib.contextmanager
+    def _logging_failure(self, entry: Entry, lease: Lease) -> Iterator[None]:
+        """Log a route that cannot be added, instead of raising."""
+        try:
+            yield
+        except OSError as error:
+            route = _configure.describe_route(entry)
+            self._logger.warning("route %s cannot be added with DHCP address %s: %s", route, lease.ip, error)
 
     def _update_derived_routes(
         self, inside: Netlink, lease: Lease, default: Entry | None, *, had_router: bool = False
@@ -407,6 +420,10 @@ class Renewal(threading.Thread):
             if origin == (socket.AF_INET, numbers.DHCP, self._metric) and _key(entry) not in kept:
                 with contextlib.suppress(ProcessLookupError):  # ESRCH: it went with the address meanwhile
                     inside.delete_route(entry | {"flags": entry["flags"] & _ON_LINK})
+
+
+def _is_default(route: Entry) -> bool:
+    return not route["dst_len"]
 
 
 def _key(route: Entry) -> tuple[object, ...]:

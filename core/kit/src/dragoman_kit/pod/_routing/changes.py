@@ -1,11 +1,13 @@
-"""Brings the tables and rules of a pod in line after a link has come, changed or left.
+"""Updates the routing tables and rules of a pod after a link has been attached, has changed, or has left.
 
-``inside`` is a netlink handle in the pod, and ``index`` is that of the link. *Written* routes come from the claim's
-parameters. The package's docstring lists the tables and rules.
+In a pod with several links, a reply should leave over the link that has its source address. So a link can get a routing
+table of its own, with *copies* of its routes, and policy rules that lead there. Both are derived from the link's
+addresses and routes, and these functions derive them again. The package's docstring lists the tables and rules.
 
-The *workload* is whatever runs in the pod, and *given* addresses and routes are those that it did not add. A link's own
-table holds *copies* of its routes. A *detour* is a rule that sends one destination to such a table. A link's *peers*
-are the pod's other links in the same subnet.
+The *workload* is whatever runs in the pod, and *given* addresses and routes are those that it did not add. *Written*
+routes come from the claim's parameters. A *detour* is a rule that sends one destination to a link's table. A link's
+*peers* are the pod's other links in the same subnet. A *confined* link has the parameter ``confineRoutes``, which moves
+its routes from the main table to its own. ``inside`` is a netlink handle in the pod, and ``index`` is the link's index.
 """
 
 from __future__ import annotations
@@ -23,8 +25,8 @@ def update(inside: Netlink, index: int, *, gateways: Sequence[str] = (), routes:
     """Follow a link's addresses and routes; call it whenever you have changed them. Raises ``OSError``.
 
     The link has a table of its own with ``sourceRouting`` or ``keepClusterRoutes``, or if another link is in its
-    subnet. ``gateways`` serve as default routes there. ``routes`` are the written ones: a table that they name gets the
-    link's subnets.
+    subnet. ``gateways`` serve as default routes there. ``routes`` are the written routes. If one of them names another
+    table, that table gets the link's subnet routes too.
     """
     with entries.LOCK:
         if gateways and _wants_default(link_tables.rules(inside, index)):
@@ -75,27 +77,31 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
     ``lease_ip`` is set for a call from the DHCP client. The pod is running then, so what the workload has added to the
     link is left out.
     """
-    tables = {route["table"] for route in routes} - {numbers.MAIN_TABLE, numbers.table_of(index)}
+    named_tables = {route["table"] for route in routes} - {numbers.MAIN_TABLE, numbers.table_of(index)}
     rules = link_tables.rules(inside, index)
     peers = subnets.peers(inside, index)
     has_table = bool(rules or peers) or index in link_tables.with_copies(inside)
-    link = inside.link_at(index) if has_table or tables else None
+    if not has_table and not named_tables:
+        return
+    link = inside.link_at(index)
     if link is None or link.master:  # A VRF keeps its links apart by itself.
         return
 
     addresses = inside.addresses(index)
     if lease_ip:
+        # Besides the lease's address, those that already have a rule are given. Any other is the workload's.
         given_ips = {lease_ip, *(rule.get("src") for rule in rules)}
         addresses = [address for address in addresses if address.get("local", address["address"]) in given_ips]
-    # Before 0.1.5, a link without source routing could have rules for its addresses too. This call removes those.
-    link_tables.set_sources(inside, index, addresses if link_tables.is_source_routed(rules) else ())
+    # Only a link with source routing has a rule for each address. Others could before 0.1.5, and lose those here.
+    source_routed_addresses = addresses if link_tables.is_source_routed(rules) else []
+    link_tables.set_sources(inside, index, source_routed_addresses)
     if confinement.is_confined(inside, index):
         confinement.take_routes(inside, index, addresses, routes)
 
     # Collect all copies that the link should have, and replace the present ones with them.
     present = link_tables.given_routes(inside, index) if lease_ip else entries.routes_of(inside, index)
     wanted: list[Entry] = []
-    for table in tables:
+    for table in named_tables:
         wanted += link_tables.hidden_subnets(present, index, table)
     if has_table:
         subnets.separate_arp(inside, [index, *peers])
@@ -104,17 +110,19 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
         wanted += link_tables.guessed_defaults(present, index)
     link_tables.set_copies(inside, index, present, wanted)
 
-    for member in (index, *peers) if peers else ():
-        _share_routers(inside, member)
+    if peers:
+        for member in (index, *peers):
+            _remove_gateway_copies(inside, member)
 
 
-def _share_routers(inside: Netlink, index: int) -> None:
-    """Remove the routes through a gateway from the table of a link that has a default route from DHCP.
+def _remove_gateway_copies(inside: Netlink, index: int) -> None:
+    """Remove the copied IPv4 routes through a gateway from a link's table, if the link has a default route from DHCP.
 
-    The link shares its subnet with another link, whose routers these copies would hide. Without the copies, the main
-    table chooses the router.
+    This is for a link with peers, which can reach their routers too. With the copies, its packets would always use its
+    own router. Without them, the main table chooses the router.
     """
     routes = [route for route in entries.routes_of(inside, index) if route["family"] == socket.AF_INET]
     is_leased = any(route["proto"] == numbers.LEASED_DEFAULT for route in routes)
     if is_leased and not _wants_default(link_tables.rules(inside, index)):
-        link_tables.set_copies(inside, index, [route for route in routes if "gateway" in route], ())
+        through_gateway = [route for route in routes if "gateway" in route]
+        link_tables.set_copies(inside, index, present=through_gateway, wanted=())

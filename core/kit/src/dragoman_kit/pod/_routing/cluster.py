@@ -1,11 +1,13 @@
 """Keeps the cluster reachable over a pod's ``eth0``, the *cluster's link*, when another link takes the default route.
 
-``keepClusterRoutes`` narrows the default route of the cluster's link to the cluster's networks. ``removeDefaultRoute``
-moves that route to a table to which no rule leads. There it carries nothing, whether or not the agent runs, and
-still shows the cluster's gateway to a link that is attached later.
+Two parameters of a claim are implemented here. ``keepClusterRoutes`` (``keep``) adds routes to the cluster's networks
+through the gateway of ``eth0``. ``removeDefaultRoute`` (``remove_defaults``) moves the default route of ``eth0`` to
+``REMOVED_TABLE``, to which no rule leads. There it carries nothing, whether or not the agent runs, but a link that is
+attached later can still read the cluster's gateway from it.
 
-``inside`` is a netlink handle in the pod. A route is *demoted* by adding ``DEMOTION`` to its metric, so that another
-link's route comes first. The *workload* is whatever runs in the pod.
+A route is *demoted* by adding ``DEMOTION`` to its metric, so that another link's route comes first. The *workload* is
+whatever runs in the pod, and a *given* route is one that it did not add. Routes that Dragoman derives from others have
+the protocol ``DERIVED``. ``inside`` is a netlink handle in the pod. A route with a ``dst_len`` of 0 is a default route.
 """
 
 from __future__ import annotations
@@ -45,7 +47,7 @@ def all_networks(inside: Netlink, known: Iterable[str]) -> list[entries.Subnet]:
         for address in filter(subnets.is_routable, inside.addresses(cluster.index)):
             length = _POD_RANGE_LENGTHS[address["family"]]
             networks.append(subnets.subnet(address | {"prefixlen": length}))
-    return [network for network in dict.fromkeys(networks) if network.prefixlen]
+    return [network for network in dict.fromkeys(networks) if network.prefixlen]  # without duplicates and any /0
 
 
 def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
@@ -60,8 +62,10 @@ def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
     with entries.LOCK:
         # The best default route of the cluster's link in each family. It supplies the gateway for the new routes.
         removed = _defaults(inside, cluster.index, REMOVED_TABLE)
-        best_first = [*removed, *Owners(inside).given(_defaults(inside, cluster.index, MAIN_TABLE))]
-        by_family = {route["family"]: route for route in reversed(best_first)}
+        in_main = Owners(inside).given(_defaults(inside, cluster.index, MAIN_TABLE))
+        by_family: dict[int, Entry] = {}
+        for route in (*removed, *in_main):  # best first
+            by_family.setdefault(route["family"], route)
         if not by_family:
             return
 
@@ -77,7 +81,10 @@ def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
 
 
 def pin(inside: Netlink, index: int) -> None:
-    """Copy the routes of the cluster's link into its own table, which ``pins`` uses for replies. Raises ``OSError``."""
+    """Copy the routes of the cluster's link into its own table. Raises ``OSError``.
+
+    The module ``pins`` adds the rules that send replies from the link's address to that table.
+    """
     routes = entries.routes_of(inside, index)
     wanted = link_tables.copies(routes, index)
     # The removed default route is copied only for IPv4. If IPv6 finds no route, it chooses a source address and looks
@@ -98,7 +105,8 @@ def remove_defaults(inside: Netlink, index: int) -> None:
     if cluster is None or cluster.index == index:
         return
     with entries.LOCK:
-        # Demoted first, so that what a crash leaves behind differs from a route that the workload adds later.
+        # First mark the routes by a high metric, and then move the marked ones. After a crash in between, the next call
+        # can tell what is left to move from a default route that the workload has added since.
         if not _defaults(inside, cluster.index, REMOVED_TABLE):
             for route in _defaults(inside, cluster.index, MAIN_TABLE):
                 if entries.metric(route) < DEMOTION:
@@ -115,14 +123,17 @@ def remove_defaults(inside: Netlink, index: int) -> None:
 def prune(inside: Netlink) -> None:
     """Undo ``keep`` for links that have left the pod, unless the cluster's link has no default route to use instead."""
     cluster = inside.link(CLUSTER_LINK)
-    if cluster is None or inside.table(REMOVED_TABLE) or not _defaults(inside, cluster.index, MAIN_TABLE):
+    if cluster is None:
+        return
+    if inside.table(REMOVED_TABLE) or not _defaults(inside, cluster.index, MAIN_TABLE):
         return
 
     needed = False
     for route in inside.routes(cluster.index):
         if (route["table"], route["proto"]) != (MAIN_TABLE, DERIVED):
             continue
-        if inside.link_at(route["priority"] - FALLBACK_METRIC):
+        kept_for = route["priority"] - FALLBACK_METRIC  # ``keep`` has put a link's index into the metric.
+        if inside.link_at(kept_for):
             needed = True
         else:
             entries.delete_route(inside, route)

@@ -4,17 +4,18 @@ The routes of such a *confined* link serve only packets from the link's own addr
 opens to destinations outside the cluster. The *workload* is whatever runs in the pod, and ``inside`` is a netlink
 handle in the pod.
 
-The routes move from the main table to the link's own, as with the CNI plugin sbr. Rules called *detours* lead to them,
-but only in place of a *given* route, which is one from the container runtime or from Dragoman (``detours``). So every
-route that the workload added wins, even a less specific one such as a VPN's. Three kinds of packets are exempt from the
-detours, and go where they would without the link:
+The routes move from the main table to the link's own, as with the CNI plugin sbr. Policy rules called *detours* lead to
+that table, but only for packets that the main table would send over a *given* route, which is one from the container
+runtime or from Dragoman (``detours``). So every route that the workload added wins, even a less specific one such as a
+VPN's. Three kinds of packets are *exempt*: an earlier rule sends them to the main table, as if the link were not there.
 
 - those from the address of another link, which are mostly replies;
 - those to the cluster's networks;
 - UDP from a port outside the ephemeral range. A server on the wildcard address replies without a source address.
 
-The rules of this module come after all others of their priority, so a packet from a link's address finds its table
-first.
+Nothing is stored outside the kernel. A rule called the *mark* records that a link is confined, and ``update`` rebuilds
+the other rules from the marks. These rules come after all others of their priority, so a packet from a link's own
+address finds that link's table first.
 """
 
 from __future__ import annotations
@@ -44,7 +45,9 @@ def enable(inside: Netlink, link: LinkInfo, cluster_networks: Iterable[Subnet], 
     for family in numbers.FAMILIES:
         mark = FIRST_MARK_TABLE + link.index
         rules.append(entries.lookup(family, mark, protocol=numbers.CONFINED_MARK, oifname=link.name))
-        for first, last in ((1, ephemeral_ports.start - 1), (ephemeral_ports.stop, _LAST_PORT)):
+        below_ephemeral = (1, ephemeral_ports.start - 1)
+        above_ephemeral = (ephemeral_ports.stop, _LAST_PORT)
+        for first, last in (below_ephemeral, above_ephemeral):
             if first <= last:
                 rules.append(_exemption(family, {"ip_proto": socket.IPPROTO_UDP, "sport_range": f"{first}:{last}"}))
     for network in cluster_networks:
@@ -77,11 +80,15 @@ def take_routes(inside: Netlink, index: int, addresses: Iterable[Entry], written
     moved = []
     for route in _configure.in_order(routes):
         destination = entries.destination(route)
-        # The kernel's route to a subnet that the link no longer has an address in is never moved.
+        # The kernel's route to a subnet of any other address stays where it is, unless it is left over in the link's
+        # table from an earlier DHCP lease.
         if route["proto"] == numbers.KERNEL and destination not in own:
-            if route["table"] == table_of(index):  # It was moved there for an earlier DHCP lease.
+            if route["table"] == table_of(index):
                 entries.delete_route(inside, route)
-        elif route["table"] == MAIN_TABLE and destination not in shared and not _is_pod_default(route):
+            continue
+
+        must_stay = destination in shared or _is_pod_default(route)
+        if route["table"] == MAIN_TABLE and not must_stay:
             flags = route["flags"] & entries.ON_LINK
             inside.add_route(entries.changed(route, table=table_of(index), flags=flags), replace=True)
             moved.append(route)
@@ -111,7 +118,8 @@ def _is_autoconfigured(route: Entry) -> bool:
 
 def update(inside: Netlink) -> None:
     """Recompute the exemptions and detours from the pod's present links, addresses and routes. Raises ``OSError``."""
-    if not (listed := entries.rules_of(inside, numbers.CONFINED_MARK)):
+    listed = entries.rules_of(inside, numbers.CONFINED_MARK)
+    if not listed:
         return
     owners = Owners(inside)
     marks = [rule for rule in listed if rule["table"] != _BYPASS_TABLE]
@@ -120,7 +128,8 @@ def update(inside: Netlink) -> None:
         _replace_bypass(inside, bypass_rules, confined)
 
     present = entries.rules_of(inside, CONFINEMENT)
-    detours.replace(inside, present, _wanted_rules(inside, owners, confined, present) if confined else [])
+    wanted = _wanted_rules(inside, owners, confined, present) if confined else []
+    detours.replace(inside, present, wanted)
 
     # Remove the marks of links that have left the pod.
     for mark in marks:
@@ -144,18 +153,27 @@ def _exemption(family: int, selectors: Entry) -> Entry:
 
 
 def _wanted_rules(inside: Netlink, owners: Owners, confined: Collection[int], present: Sequence[Entry]) -> list[Entry]:
-    """Return the rules of a pod with confined links: for each family the exemptions, and then the detours."""
+    """Return the rules of a pod with confined links: for each family the exemptions, and then the detours.
+
+    ``confined`` are the indexes of those links, and ``present`` the rules that the pod has now.
+    """
+    # The given routes of the main table, in the order in which the kernel prefers them.
     main_table = sorted(owners.main_table(), key=lambda route: -route["dst_len"])
     wanted = []
     for family in numbers.FAMILIES:
         in_main = [route for route in main_table if route["family"] == family]
 
-        # If a confined link has the default route, replies have no other way, and are better off with the detours.
-        # So an exemption then does not apply to routes over that link (suppress_ifgroup), unless it is for a network.
-        default_link = next(map(entries.link_of, filter(_is_pod_default, in_main)), 0)
-        unless_over_confined = {"suppress_ifgroup": owners.group(default_link)} if default_link in confined else {}
+        # If a confined link has the pod's default route, the main table would send exempt packets over that link
+        # anyway, and they are better off with its more specific routes. So the exemptions by port and by source then
+        # ignore routes over that link (suppress_ifgroup), and the packets go on to the detours.
+        default_route = next(filter(_is_pod_default, in_main), None)
+        default_link = entries.link_of(default_route) if default_route else None
+        unless_over_confined = {}
+        if default_link is not None and default_link in confined:
+            unless_over_confined = {"suppress_ifgroup": owners.group(default_link)}
         for selectors in (*_stored_selectors(present, family), *_other_sources(inside, owners, confined, family)):
-            rule = _exemption(family, selectors if "dst" in selectors else selectors | unless_over_confined)
+            is_for_network = "dst" in selectors
+            rule = _exemption(family, selectors if is_for_network else selectors | unless_over_confined)
             if rule not in wanted:
                 wanted.append(rule)
 
@@ -179,38 +197,49 @@ def _stored_selectors(rules: Iterable[Entry], family: int) -> Iterator[Entry]:
 
 def _other_sources(inside: Netlink, owners: Owners, confined: Collection[int], family: int) -> Iterator[Entry]:
     """Yield a selector for each address of the given links that are not confined."""
-    for address in filter(subnets.is_routable, inside.addresses(0)):
-        if address["family"] == family and address["index"] in owners.links and address["index"] not in confined:
+    for address in filter(subnets.is_routable, inside.addresses(0)):  # index 0: of all links
+        is_on_other_link = address["index"] in owners.links and address["index"] not in confined
+        if address["family"] == family and is_on_other_link:
             yield entries.selector("src", subnets.host(address))
 
 
 def _detours(inside: Netlink, owners: Owners, routes: Sequence[Entry], in_main: Sequence[Entry]) -> Iterator[Detour]:
-    """Yield a detour for each confined route. Its *rival* is the best route of the main table that it outranks.
+    """Yield a detour for each of the confined ``routes``.
 
-    ``in_main`` are the given routes of the main table, best first.
+    A detour's *rival* is the route of the main table whose traffic it takes, named by its prefix length and its link's
+    interface group. ``in_main`` are the given routes of the main table, best first.
     """
     for route in sorted(routes, key=metric):
-        is_leased = metric(route) > FALLBACK_METRIC
-        # Routes of length 0 or 1 act as default routes. They get a detour only if they come from a DHCP lease.
-        if route["proto"] in (numbers.DERIVED, numbers.BOOT) or (route["dst_len"] <= 1 and not is_leased):
+        # Skip the copies that source routing has put into the table, and what the workload has added to it.
+        if route["proto"] in (numbers.DERIVED, numbers.BOOT):
             continue
-        destination = entries.destination(route)
-        rival = next((other for other in in_main if _outranks(route, other)), None)
+        # Routes of length 0 or 1 act as default routes. They get a detour only if they come from a DHCP lease.
+        is_leased = metric(route) > FALLBACK_METRIC
+        if route["dst_len"] <= 1 and not is_leased:
+            continue
+
+        destination, table = entries.destination(route), route["table"]
+        outranked = next((other for other in in_main if _outranks(route, other)), None)
         if not destination.prefixlen:
             if _lacks_cluster_default(inside, owners, route["family"]):
-                yield Detour(destination, route["table"], None)
-        elif rival is None:
-            # A router on the link may yet advertise a default route.
-            yield Detour(destination, route["table"], Rival(0, owners.group(route["table"] - numbers.FIRST_LINK_TABLE)))
+                yield Detour(destination, table, rival=None)  # It applies only if the main table has no route.
+        elif outranked is None:
+            # The rival is a default route over the confined link itself, which a router there may yet advertise.
+            own_group = owners.group(table - numbers.FIRST_LINK_TABLE)
+            yield Detour(destination, table, Rival(length=0, group=own_group))
         else:
-            yield Detour(destination, route["table"], Rival(rival["dst_len"], owners.group(entries.link_of(rival))))
+            rival_group = owners.group(entries.link_of(outranked))
+            yield Detour(destination, table, Rival(length=outranked["dst_len"], group=rival_group))
 
 
 def _outranks(route: Entry, other: Entry) -> bool:
     """Return whether ``route`` would take traffic from ``other`` if both were in the main table."""
     if not entries.contains(entries.destination(other), entries.destination(route)):
         return False
-    return other["dst_len"] < route["dst_len"] or ("gateway" in route and metric(route) <= metric(other))
+    if other["dst_len"] < route["dst_len"]:
+        return True
+    # The two routes have the same destination.
+    return "gateway" in route and metric(route) <= metric(other)
 
 
 def _lacks_cluster_default(inside: Netlink, owners: Owners, family: int) -> bool:

@@ -34,8 +34,9 @@ _log = logging.getLogger(__name__)
 def make_room(inside: Netlink, index: int, entry: Entry, former: Precedence | None = None) -> Entry:
     """Return the default route ``entry`` with the metric and table with which to add it. Raises ``OSError``.
 
-    If no lower metric is free, the routes of other links are demoted first. The route may have to stay out of the main
-    table: see ``withholding``, which also explains ``former``.
+    If no lower metric is free, the routes of other links are demoted first. If the workload has a default route of its
+    own, the new route may be *withheld*: it goes into its link's own table instead of the main one. The module
+    ``withholding`` decides that with the help of ``former``, the route's rank when its last DHCP lease ended.
     """
     table = entry["table"] or MAIN_TABLE
     present = _listed(inside).get((entry["family"], table), [])
@@ -75,16 +76,18 @@ def _yields_to_peer(entry: Entry, first: Entry) -> bool:
 
     The earlier link stays first, unless the new route explicitly asks for metric 0 at another router.
     """
-    if numbers.LEASED_DEFAULT in (entry.get("proto"), first["proto"]):
+    if numbers.LEASED_DEFAULT in (entry.get("proto"), first["proto"]):  # ``dhcpDefaultRoute`` chooses its own rank.
         return False
     insists = entry.get("priority") == 0 and entry.get("gateway") != first.get("gateway")
-    return not insists and metric(entry) in (0, metric(first))
+    competes = metric(entry) in (0, metric(first))  # Any other metric ranks the route by itself.
+    return competes and not insists
 
 
 def _with_ipv6_metric(entry: Entry, others: Sequence[Entry], present: Sequence[Entry]) -> Entry:
-    """Return the IPv6 default route with the metric that ranks it among the others.
+    """Return the IPv6 default route with the metric that ranks it among ``others``, the given routes of other links.
 
-    The usual metric is preferred, because ``ip route replace default`` replaces only a route that has it.
+    A route without a metric is to come first. It gets the kernel's usual metric if possible, because
+    ``ip route replace default`` replaces only a route that has that metric. ``present`` includes the workload's routes.
     """
     if metric(entry):
         # A route with a metric of its own is demoted too, if it would otherwise overtake a demoted route that had a
@@ -92,10 +95,12 @@ def _with_ipv6_metric(entry: Entry, others: Sequence[Entry], present: Sequence[E
         is_behind_demoted = any(0 < metric(other) - DEMOTION < metric(entry) for other in others)
         return entry | {"priority": metric(entry) + DEMOTION} if is_behind_demoted else entry
 
-    # The kernel drops a router's advertisements if a static route through it has their metric.
+    # The kernel drops a router's advertisements if a static route through that router has the usual metric. So that
+    # metric is avoided if the gateway could send advertisements, or if some router has sent them.
     may_advertise = ipaddress.ip_address(entry.get("gateway", "::")).is_link_local
     is_reserved = may_advertise or any(route["proto"] == numbers.ADVERTISED for route in present)
     if metric(others[0]) == IPV6_METRIC and not is_reserved:
+        # ``make_room`` then demotes the route that has this metric now.
         return entry | {"priority": IPV6_METRIC, "pref": _HIGH_PREFERENCE}
     # Go just ahead of the best route. The kernel would turn a metric of 0 into the usual one.
     return entry | {"priority": max(1, min(IPV6_METRIC, metric(others[0]) - 1))}
@@ -119,10 +124,14 @@ def promote(inside: Netlink) -> None:
     """Give demoted routes their metrics back if no other route comes before them. Raises ``OSError``."""
     with entries.LOCK:
         for routes in _listed(inside).values():
-            # What all demotions have added to the best route. Given routes move up by that, until one of the workload.
+            # What all demotions have added to the metric of the best route.
             amount = metric(routes[0]) // DEMOTION * DEMOTION
-            given = Owners(inside).given(routes) if amount else []
-            for route in itertools.takewhile(given.__contains__, routes):
+            if not amount:
+                continue
+            given = Owners(inside).given(routes)
+            for route in routes:
+                if route not in given:  # No route may overtake one of the workload.
+                    break
                 shift(inside, route, -amount)
 
 

@@ -1,9 +1,11 @@
-"""Builds *detours*: rules that take packets round one given route of a pod, and round no route of its workload.
+"""Builds *detours*: policy rules that send packets to a link's own table instead of over one route of the main table.
 
-A *given* route came from the container runtime or from Dragoman, and not from the workload (``owners``).
+A detour may override only a *given* route, which came from the container runtime or from Dragoman. Any route that the
+*workload* (whatever runs in the pod) adds, such as a VPN's, must still win.
 
-A rule can look into the main table and reject the result by its prefix length, or by the group of its link. This is
-the detour round the route to 192.0.2.0/24 over link 3::
+A rule can look into the main table, and ignore the result if it has a short prefix or its link is in a certain
+interface group. In this example, link N has the group and the table 2000000 + N. The three rules send packets to the
+table of link 2, but only if the main table would have used the route to 192.0.2.0/24 over link 3::
 
     to 192.0.2.0/24 lookup main suppress_ifgroup 2000003    a route over any other link wins, such as a tunnel's
     lookup main suppress_prefixlength 24                    so does any more specific route
@@ -52,15 +54,18 @@ def rules(detours: Sequence[Detour], common: Entry) -> list[Entry]:
     # If all rivals are over one link, and one of them is the default route, a single ``suppress_ifgroup`` rule without
     # a destination serves all detours.
     groups = {detour.rival.group if detour.rival else None for detour in detours}
-    is_one_rule = len(groups) == 1 and any(detour.rival and not detour.rival.length for detour in detours)
+    has_default_rival = any(detour.rival.length == 0 for detour in detours if detour.rival)
+    shares_group_rule = len(groups) == 1 and has_default_rival
 
     unique_rules: dict[object, Entry] = {}
     for detour in sorted(detours, key=_rank):
+        # Each step is what one rule has besides "lookup main". They are the three rules of the module's example.
         to = entries.selector("dst", detour.destination)
         steps = []
         if rival := detour.rival:
-            steps.append({"suppress_ifgroup": rival.group} | ({} if is_one_rule else to))
-            if rival.length < detour.destination.max_prefixlen:
+            over_other_links = {"suppress_ifgroup": rival.group}
+            steps.append(over_other_links if shares_group_rule else over_other_links | to)
+            if rival.length < detour.destination.max_prefixlen:  # Nothing is more specific than a host route.
                 steps.append({"suppress_prefixlen": rival.length})
         else:
             steps.append(to)
@@ -72,7 +77,9 @@ def rules(detours: Sequence[Detour], common: Entry) -> list[Entry]:
 
 
 def _rank(detour: Detour) -> tuple[int, int]:
-    return -detour.rival.length if detour.rival else 1, -detour.destination.prefixlen
+    """Return the sort key: the longest rival first and no rival last, and then the longest destination first."""
+    by_rival = -detour.rival.length if detour.rival else 1
+    return by_rival, -detour.destination.prefixlen
 
 
 def are_same(present: Sequence[Entry], wanted: Sequence[Entry]) -> bool:
@@ -92,7 +99,7 @@ def replace(inside: Netlink, present: Sequence[Entry], wanted: Sequence[Entry]) 
 
 def is_plain(rule: Entry) -> bool:
     """Return whether a rule accepts any route of its table."""
-    return bool(rule.get("suppress_prefixlen", _UNSET) == rule.get("suppress_ifgroup", _UNSET) == _UNSET)
+    return all(rule.get(key, _UNSET) == _UNSET for key in ("suppress_prefixlen", "suppress_ifgroup"))
 
 
 def _key(rule: Entry) -> tuple[object, ...]:

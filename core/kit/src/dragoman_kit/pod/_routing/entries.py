@@ -1,4 +1,8 @@
-"""Reads and builds the netlink entries of routes and rules."""
+"""Reads and builds the netlink entries of a pod's routes and policy rules.
+
+An ``Entry`` is a dict with the fields and attributes of one netlink message, such as ``dst`` and ``dst_len``.
+``inside`` is a netlink handle in the pod.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,8 @@ def metric(route: Entry) -> int:
 
 def link_of(route: Entry) -> int:
     """Return the index of the link of a route's first hop, or 0 if it has none."""
-    return int(route.get("multipath", [route])[0].get("oif", 0))
+    first_hop = route["multipath"][0] if "multipath" in route else route
+    return int(first_hop.get("oif", 0))
 
 
 def family_of(network: Subnet) -> int:
@@ -85,5 +90,6 @@ def add_rule_entry(inside: Netlink, entry: Entry) -> None:
     try:
         _configure.add_rule(inside, entry)
     except OSError as error:
-        if error.errno != errno.EAFNOSUPPORT or entry.keys() & {"src", "dst"}:
+        has_addresses = "src" in entry or "dst" in entry
+        if error.errno != errno.EAFNOSUPPORT or has_addresses:
             raise

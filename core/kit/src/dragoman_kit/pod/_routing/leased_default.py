@@ -1,4 +1,9 @@
-"""Implements ``dhcpDefaultRoute``, which puts the default route of a lease before that of the pod's ``eth0``."""
+"""Implements ``dhcpDefaultRoute``, which puts the default route of a lease before that of the pod's ``eth0``.
+
+The route has the protocol ``LEASED_DEFAULT``, by which it is found again. To *pin* a link is to add policy rules that
+keep the replies from its addresses on that link, whichever link has the default route. The *workload* is whatever runs
+in the pod, ``inside`` is a netlink handle there, and ``index`` is the index of the link with the lease.
+"""
 
 from __future__ import annotations
 
@@ -34,13 +39,16 @@ def set_default(
         if old and wanted:
             place = {"table": old["table"], "priority": entries.metric(old), "proto": numbers.LEASED_DEFAULT}
             _configure.add_route(inside, index, wanted | place, append=True)
-        elif wanted and not (had_router and defaults.has_cluster_first(inside)):
-            _add(inside, index, wanted, is_preferred=is_preferred, precedence=precedence)
+        elif wanted:
+            workload_prefers_cluster = had_router and defaults.has_cluster_first(inside)
+            if not workload_prefers_cluster:
+                _add(inside, index, wanted, is_preferred=is_preferred, precedence=precedence)
         if old:
             entries.delete_route(inside, old)
 
 
 def _add(inside: Netlink, index: int, route: Entry, *, is_preferred: bool, precedence: Precedence | None) -> None:
+    """Add the route before that of ``eth0``, and before or behind the other default routes that precede ``eth0``."""
     rivals = defaults.before_cluster(inside)
     metric = 0
     if is_preferred:

@@ -35,12 +35,14 @@ def enable_after_main(inside: Netlink, link: LinkInfo) -> None:
 
     This is for ``keepClusterRoutes`` without source routing. Call ``changes.update`` next. Raises ``OSError``.
     """
-    served = _families_with_default(entries.routes_of(inside, link.index), link.index)
+    with_default = _families_with_default(entries.routes_of(inside, link.index), link.index)
     for family in numbers.FAMILIES:
         rule = _rule(link.index, family, oifname=link.name, priority=numbers.AFTER_MAIN)
-        # The copy of a default route must not serve bound sockets once the workload has replaced the original.
-        # So the rule ignores the table's default route (suppress_prefixlen 0) if the link has one of its own.
-        entries.add_rule_entry(inside, rule | {"suppress_prefixlen": 0} if family in served else rule)
+        if family in with_default:
+            # The link's default route is copied to its table. Once the workload has replaced the original, that copy
+            # must not keep serving bound sockets. So the rule ignores the table's default route.
+            rule["suppress_prefixlen"] = 0
+        entries.add_rule_entry(inside, rule)
 
 
 def rules(inside: Netlink, index: int) -> list[Entry]:
@@ -56,7 +58,7 @@ def is_source_routed(link_rules: Iterable[Entry]) -> bool:
 def with_copies(inside: Netlink) -> set[int]:
     """Return the indexes of the links that have copies in their table."""
     indexes = set()
-    for route in inside.routes(0, where=_prefilters.is_route_of(DERIVED)):
+    for route in inside.routes(0, where=_prefilters.is_route_of(DERIVED)):  # index 0: of all links
         index = entries.link_of(route)
         if route["table"] == table_of(index):
             indexes.add(index)
@@ -67,11 +69,14 @@ def given_routes(inside: Netlink, index: int) -> list[Entry]:
     """List the routes over one of Dragoman's links, without those that the workload has added to the main table."""
     routes = entries.routes_of(inside, index)
     copied = {_key(route | {"table": MAIN_TABLE}) for route in routes if route["proto"] == DERIVED}
-    return [
-        route
-        for route in routes
-        if route["table"] != MAIN_TABLE or route["proto"] in owners.PROTOCOLS or _key(route) in copied
-    ]
+
+    def is_given(route: Entry) -> bool:
+        if route["table"] != MAIN_TABLE or route["proto"] in owners.PROTOCOLS:
+            return True
+        # Whatever its protocol, a route that has a copy was given when the copy was made.
+        return _key(route) in copied
+
+    return [route for route in routes if is_given(route)]
 
 
 def add_defaults(inside: Netlink, index: int, gateways: Sequence[str]) -> None:
@@ -88,7 +93,7 @@ def copies(routes: Iterable[Entry], index: int) -> list[Entry]:
 
 
 def guessed_defaults(routes: Sequence[Entry], index: int) -> Iterator[Entry]:
-    """Yield a default route through the first gateway of each family that has none."""
+    """Yield a default route for the link's table in each family that has none, through the first gateway in use."""
     served = _families_with_default(routes, index)
     for route in _original(routes, MAIN_TABLE, table_of(index)):
         if "gateway" in route and route["family"] not in served:
@@ -134,18 +139,23 @@ def set_sources(inside: Netlink, index: int, addresses: Iterable[Entry]) -> None
     """Send all packets from these addresses, and from no others, to a link's table. Raises ``OSError``."""
     hosts = map(subnets.host, filter(subnets.is_routable, addresses))
     wanted = {str(host.network_address): host for host in hosts}
-    # Delete the rules of other addresses. An address that has its rule leaves ``wanted``, so only new ones remain.
+    already_routed = set()
     for rule in rules(inside, index):
-        if "src" in rule and wanted.pop(rule["src"], None) is None:
+        if "src" not in rule:
+            continue
+        if rule["src"] in wanted and rule["src"] not in already_routed:
+            already_routed.add(rule["src"])
+        else:
             inside.delete_rule(rule)
-    for host in wanted.values():
-        _configure.add_rule(inside, _rule(index, entries.family_of(host), **entries.selector("src", host)))
+    for address, host in wanted.items():
+        if address not in already_routed:
+            _configure.add_rule(inside, _rule(index, entries.family_of(host), **entries.selector("src", host)))
 
 
 def clear(inside: Netlink, index: int) -> None:
     """Remove a link's copies, and the rules of its addresses. Raises ``OSError``."""
     set_sources(inside, index, ())
-    set_copies(inside, index, entries.routes_of(inside, index), ())
+    set_copies(inside, index, present=entries.routes_of(inside, index), wanted=())
 
 
 def prune(inside: Netlink) -> None:

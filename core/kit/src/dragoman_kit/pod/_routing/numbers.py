@@ -1,4 +1,4 @@
-"""The numbers of routing tables, protocols, rule priorities and metrics. The package's docstring explains each.
+"""The numbers of routing tables, protocols, rule priorities and metrics that Dragoman uses in pods.
 
 They must never change, because a new agent has to recognize what an earlier one left in running pods.
 """
@@ -12,8 +12,11 @@ CLUSTER_LINK = "eth0"
 
 MAIN_TABLE = 254
 REMOVED_TABLE = 1_999_999
+"""Holds the default routes that ``removeDefaultRoute`` has taken from ``eth0``. No rule leads there."""
 FIRST_LINK_TABLE = 2_000_000
+"""Plus a link's index: the table with that link's own routes."""
 FIRST_MARK_TABLE = 3_000_000
+"""Plus a link's index: an empty table. A rule that leads there records that the link has ``confineRoutes``."""
 
 # Protocols, which name the origin of a route or rule. Those from 218 on are Dragoman's; no routing daemon uses them.
 KERNEL = 2
@@ -21,11 +24,11 @@ BOOT = 3
 STATIC = 4
 ADVERTISED = 9
 DHCP = 16
-DERIVED = 218
-CONFINED_MARK = 219
-LEASED_DEFAULT = 220
-PIN = 221
-CONFINEMENT = 222
+DERIVED = 218  # copies of routes in a link's own table, the rules that lead there, and ``keepClusterRoutes``
+CONFINED_MARK = 219  # the rule to a mark table
+LEASED_DEFAULT = 220  # the route of ``dhcpDefaultRoute``
+PIN = 221  # rules that keep replies on the link that has their source address
+CONFINEMENT = 222  # the other rules of ``confineRoutes``
 
 # Rule priorities around 32766, which is that of the kernel's rule for the main table.
 BEFORE_MAIN = 32765

@@ -1,8 +1,12 @@
 """Distinguishes a pod's *given* routes, which came from the container runtime or from Dragoman, from its workload's.
 
+The *workload* is whatever runs in the pod, such as a VPN client. Dragoman may reorder or bypass given routes, but never
+the workload's.
+
 A route over a link that the workload created, such as a tunnel, is the workload's, and so is one without a link. On
 Dragoman's links the protocol decides: ``ip route`` and VPN clients leave it at ``boot``, and routing daemons have their
-own. The runtime also uses ``boot``, so on its links only the last default route counts as given.
+own. The runtime also uses ``boot``, so the protocol cannot decide on its links. There, all routes to subnets count as
+given, and of several default routes only the one with the highest metric.
 
 A *given link* is one from the runtime or from Dragoman. Each gets an interface group of its own, whose number is a base
 plus the link's index. The group marks the link, and lets a rule recognize the routes over it.
@@ -43,15 +47,18 @@ def mark_runtime_links(inside: Netlink) -> None:
         if any(link.group == _RUNTIME_GROUPS + link.index for link in links):
             return
         for link in links:
-            is_foreign = (link.kind in _ATTACHED_KINDS or _is_hardware(link)) and not identity.tag_of(link)
-            if not link.group and (is_foreign or link.name == numbers.CLUSTER_LINK):
+            # A *tag* in a link's alias shows that Dragoman has created the link.
+            is_of_other_plugin = (link.kind in _ATTACHED_KINDS or _is_hardware(link)) and not identity.tag_of(link)
+            if not link.group and (is_of_other_plugin or link.name == numbers.CLUSTER_LINK):
                 inside.set_link(link.index, group=_RUNTIME_GROUPS + link.index)
 
 
 def _is_ours(link: LinkInfo) -> bool:
-    """Return whether Dragoman attached the link. It has no mark if it brought a group, or was attached before 0.1.5."""
+    """Return whether Dragoman attached the link."""
     if link.group == _OUR_GROUPS + link.index or identity.tag_of(link):
         return True
+    # The link has no mark if it was attached before 0.1.5, or brought a group of its own. A workload cannot create
+    # hardware, and is unlikely to set a group on a link that it creates.
     return _is_hardware(link) or bool(link.group and link.kind in _ATTACHED_KINDS)
 
 
@@ -96,11 +103,13 @@ class Owners:
             link = self.links.get(entries.link_of(route))
             if link is None or route["type"] != entries.UNICAST:
                 continue
-            if route["proto"] in PROTOCOLS or (_is_of_runtime(link) and route["dst_len"]):
+            is_default = not route["dst_len"]
+            if route["proto"] in PROTOCOLS or (_is_of_runtime(link) and not is_default):
                 given_routes.append(route)
             elif _is_of_runtime(link) and not self._has_lost_defaults(link):
-                last_defaults[link.index, route["family"]] = route
+                last_defaults[link.index, route["family"]] = route  # A route with a higher metric replaces this one.
         return sorted([*given_routes, *last_defaults.values()], key=entries.metric)
 
     def _has_lost_defaults(self, link: LinkInfo) -> bool:
+        """Return whether ``removeDefaultRoute`` took the link's default routes. Any new one is the workload's."""
         return link.index == self.cluster and bool(self._inside.table(numbers.REMOVED_TABLE))

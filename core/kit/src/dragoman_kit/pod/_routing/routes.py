@@ -1,4 +1,7 @@
-"""Adds a link's routes beside those that the pod has."""
+"""Adds a link's route in a pod, where another link may already have a route to the same destination.
+
+``inside`` is a netlink handle in the pod, and ``index`` is the index of the link there.
+"""
 
 from __future__ import annotations
 
@@ -16,10 +19,11 @@ from dragoman_kit.pod._routing.withholding import Precedence
 def add_route(
     inside: Netlink, index: int, entry: Entry, former_index: int | None = None, *, precedence: Precedence | None = None
 ) -> None:
-    """Add a route in a pod. A default route without a metric takes precedence over those of other given links.
+    """Add a route in a pod. A default route without a metric goes before those of the runtime and of Dragoman.
 
-    Any other route that another link already has is added behind that one. ``precedence`` is what the link's
-    default route had when its lease ended. Raises ``OSError``.
+    Any other route that another link already has is added behind that one. For a route that is inherited from the host,
+    ``former_index`` is the index that the link had there. ``precedence`` is the rank that the link's default route had
+    when its last DHCP lease ended. Raises ``OSError``.
     """
     # Several links can inherit one subnet route, such as fe80::/64, or a hop of one route.
     shared = entry.get("proto") == KERNEL or "multipath" in entry
@@ -35,14 +39,17 @@ def add_route(
 def _add_behind(inside: Netlink, index: int, entry: Entry) -> None:
     """Add a route with the next free metric, so that it serves sockets bound to its link, and as a fallback."""
     listed = inside.table(entry["table"], family=entry["family"], where=_prefilters.may_share_destination(entry))
-    rivals = {metric(other): other for other in listed if other.get("dst") == entry.get("dst")}
-    if any((other.get("oif"), other.get("gateway")) == (index, entry.get("gateway")) for other in rivals.values()):
-        return
+    rivals = {metric(other): other for other in listed if other.get("dst") == entry.get("dst")}  # by metric
+    for other in rivals.values():
+        if other.get("oif") == index and other.get("gateway") == entry.get("gateway"):
+            return  # The link has this route already.
 
-    wanted = metric(entry) or (IPV6_METRIC if entry["family"] == socket.AF_INET6 else 0)
+    usual_metric = IPV6_METRIC if entry["family"] == socket.AF_INET6 else 0
+    wanted = metric(entry) or usual_metric
+    # Behind a route of the same link or of the cluster's ``eth0``, the new route would silently never be used.
     cluster = inside.link(CLUSTER_LINK)
-    # Behind a route of the same link or of the cluster's, it would silently never be used.
-    if wanted not in rivals or rivals[wanted].get("oif") in (index, cluster.index if cluster else index):
+    hiding_links = {index, cluster.index} if cluster else {index}
+    if wanted not in rivals or rivals[wanted].get("oif") in hiding_links:
         raise OSError(errno.EEXIST, "the pod already has a route there; set a different metric or table")
     free = next(number for number in itertools.count(wanted) if number not in rivals)
     _configure.add_route(inside, index, entry | {"priority": free})

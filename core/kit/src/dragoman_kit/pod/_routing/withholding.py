@@ -12,9 +12,10 @@ link or route is one from the container runtime or from Dragoman (``owners``). :
     is a backup over eth0                       enters
     is unreachable, or uses another given link  enters only if it was in force when its DHCP lease ended
 
-The last kind may be a *kill switch*: a route that keeps traffic from leaking while a VPN is down. Once the link's route
-has gone, a pod that relied on that route looks the same as a pod whose VPN had replaced it and is now down. So the DHCP
-client records a ``Precedence`` before it removes an address. If the link itself is lost, nothing is recorded.
+A route of the last kind may be a *kill switch*, which keeps traffic from leaking while a VPN is down. When a link or
+its lease returns, the pod's routes do not show whether the link's route was in use before, or whether a VPN had
+replaced it and is now down. So the DHCP client records a ``Precedence`` before it removes an address, and with it the
+route. If the link itself is lost, nothing is recorded.
 """
 
 from __future__ import annotations
@@ -45,7 +46,9 @@ def precedence(inside: Netlink, index: int) -> Precedence | None:
     owners = Owners(inside)
     given, of_workload = _main_defaults(inside, owners, socket.AF_INET)
     own = next((route for route in given if link_of(route) == index), None)
-    if own is None or not of_workload or metric(of_workload[0]) <= metric(own):
+    if own is None or not of_workload:
+        return None
+    if metric(of_workload[0]) <= metric(own):
         return None
     return Precedence(metrics=[metric(route) for route in of_workload], tunnels=sorted(_tunnels(inside, owners)))
 
@@ -63,13 +66,17 @@ def must_withhold(inside: Netlink, owners: Owners, entry: Entry, former: Precede
         passable = former.metrics
 
     # This is the table of the module's docstring.
+    own_metric = metric(entry) or _usual_metric(entry)
     for route in of_workload:
-        # Behind a demoted route of eth0, a route is neither a backup nor a kill switch.
-        if metric(route) >= DEMOTION and (given or route["type"] == entries.UNICAST):
+        # Dragoman adds ``DEMOTION`` to the metric of a route of eth0 that makes way. A route with so high a metric is
+        # neither a backup nor a kill switch, unless it is an unreachable route and no given route is left.
+        is_last_barrier = not given and route["type"] != entries.UNICAST
+        if metric(route) >= DEMOTION and not is_last_barrier:
             continue
-        if metric(route) <= (metric(entry) or _usual_metric(entry)) or _leads_into_tunnel(route, owners):
+        if metric(route) <= own_metric or _leads_into_tunnel(route, owners):
             return True
-        if link_of(route) != owners.cluster and metric(route) not in passable:
+        is_backup = link_of(route) == owners.cluster
+        if not is_backup and metric(route) not in passable:
             return True
     return False
 
@@ -77,6 +84,7 @@ def must_withhold(inside: Netlink, owners: Owners, entry: Entry, former: Precede
 def missed_families(inside: Netlink, index: int) -> list[int]:
     """Return the families in which a link's default route is withheld and nothing replaces it. Raises ``OSError``."""
     defaults = inside.table(numbers.table_of(index), where=_prefilters.is_default_route)
+    # A withheld route is recognized by this metric in the link's own table.
     withheld = {route["family"] for route in defaults if metric(route) == FALLBACK_METRIC}
     return [family for family in sorted(withheld) if not _is_replaced(inside, index, family)]
 
@@ -96,7 +104,10 @@ def _defaults(inside: Netlink, family: int) -> list[Entry]:
 
 
 def _main_defaults(inside: Netlink, owners: Owners, family: int) -> tuple[list[Entry], list[Entry]]:
-    """Return the given default routes that are no last resort, and those of the workload. Each list is best first."""
+    """Return the given default routes and the workload's. Each list is best first.
+
+    Unicast routes from ``FALLBACK_METRIC`` on are a last resort, and are in neither list.
+    """
     routes = sorted(_defaults(inside, family), key=metric)
     given = owners.given(route for route in routes if metric(route) < FALLBACK_METRIC)
     candidates = (route for route in routes if metric(route) < FALLBACK_METRIC or route["type"] != entries.UNICAST)

@@ -1,4 +1,7 @@
-"""Adds and removes the policy rules and the VRF that are written in a claim's parameters."""
+"""Adds and removes the policy rules and the VRF that are written in a claim's parameters.
+
+``inside`` is a netlink handle in the pod. The *workload* is whatever runs there.
+"""
 
 from __future__ import annotations
 
@@ -70,10 +73,11 @@ def undo(inside: Netlink, parameters: Parameters) -> None:
     """
     remove_rules(inside, (entry for rule in parameters.rules for entry in _rule_entries(rule)))
     with contextlib.suppress(OSError):
-        vrf = parameters.vrf and inside.link(parameters.vrf.name)
+        vrf = inside.link(parameters.vrf.name) if parameters.vrf else None
         if vrf and vrf.kind == "vrf" and all(link.master != vrf.index for link in inside.links()):
             inside.delete_link(vrf.index)
     if may_add_default(parameters):
+        # The default routes that made way for the link's get their metrics back.
         with contextlib.suppress(OSError):
             defaults.promote(inside)
 
@@ -82,6 +86,7 @@ def remove_rules(inside: Netlink, entries: Iterable[Entry]) -> None:
     """Remove the rules of a link that has left a pod, except those to a table that another link still uses."""
     for entry in entries:
         with contextlib.suppress(OSError):
-            named = "iifname" in entry or "oifname" in entry
-            if named or entry["table"] == MAIN_TABLE or not inside.table(entry["table"]):
+            # A rule that names a link, or leads to the main table, is removed whatever its table holds.
+            names_link = "iifname" in entry or "oifname" in entry
+            if names_link or entry["table"] == MAIN_TABLE or not inside.table(entry["table"]):
                 inside.delete_rule(entry)
