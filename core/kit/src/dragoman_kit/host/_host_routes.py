@@ -38,7 +38,8 @@ def record(
     if not link.up and identity.tag_of(link) is not None:
         return
 
-    table = (master and master.vrf_table) or _MAIN_TABLE
+    # The table in which the kernel puts the link's subnet routes.
+    table = master.vrf_table if master and master.vrf_table else _MAIN_TABLE
     listed = netlink.routes(link.index, where=_prefilters.is_not_local_route)
     routes = [_as_recorded(entry) for entry in listed if not _is_automatic(entry, addresses, table)]
     if link.up:
@@ -66,8 +67,8 @@ def withdraw(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> None:
     The check saves time, because the kernel walks all routes to list those of one link. It misses nothing: the snapshot
     has the kernel's answer from a moment ago, and the cache of the host's routes has every hop that was added since.
     """
-    recorded = snapshot.get("dead_hops") or any("multipath" in route for route in snapshot["routes"])
-    if recorded or (link.up and _view.of(netlink).routes.may_have_hop(netlink, link.index)):
+    has_recorded_hops = snapshot.get("dead_hops") or any("multipath" in route for route in snapshot["routes"])
+    if has_recorded_hops or (link.up and _view.of(netlink).routes.may_have_hop(netlink, link.index)):
         multipath.withdraw(netlink, link.index)
 
 
@@ -88,8 +89,10 @@ def _is_automatic(route: Entry, addresses: Sequence[Entry], table: int) -> bool:
     # The route to an address's subnet, if it has the table and the metric that the kernel would give it.
     owners = [address for address in addresses if _configure.is_subnet_route(route, address)]
     for address in owners:
-        place = (table, address.get("rt_priority") or _SUBNET_METRIC[address["family"]])
-        if not address["flags"] & _IFA_F_NOPREFIXROUTE and (route["table"], route.get("priority", 0)) == place:
+        if address["flags"] & _IFA_F_NOPREFIXROUTE:  # The kernel adds no route for such an address.
+            continue
+        kernel_metric = address.get("rt_priority") or _SUBNET_METRIC[address["family"]]
+        if route["table"] == table and route.get("priority", 0) == kernel_metric:
             return True
 
     # A route from a router advertisement returns with the next one. But if an address of its subnet has the flag
@@ -99,17 +102,19 @@ def _is_automatic(route: Entry, addresses: Sequence[Entry], table: int) -> bool:
 
 
 def _rules(netlink: Netlink, link: LinkInfo, routes: Iterable[Entry], addresses: Sequence[Entry]) -> list[Entry]:
-    """Rules that name the link, send its addresses to one of its tables, or lead to a table that only it uses."""
+    """Return the rules that name the link, send its addresses to one of its tables, or lead to a table of its own."""
     tables = {entry["table"] for entry in routes} - _STANDING_TABLES
     own = {number for number in tables if not any(_over_another(entry, link) for entry in netlink.table(number))}
     names = {link.name, *link.altnames}
-    return [
-        entry
-        for entry in netlink.rules(where=bool if tables else _prefilters.mentioning(*names))
-        if names & {entry.get("iifname"), entry.get("oifname")}
-        or entry["table"] in own
-        or (entry["table"] in tables and _is_from(entry, addresses))
-    ]
+
+    def belongs_to_link(rule: Entry) -> bool:
+        if rule.get("iifname") in names or rule.get("oifname") in names:
+            return True
+        return rule["table"] in own or (rule["table"] in tables and _is_from(rule, addresses))
+
+    # Without tables, only a rule that names the link can belong to it, so the others need not be decoded.
+    candidates = netlink.rules() if tables else netlink.rules(where=_prefilters.mentioning(*names))
+    return [rule for rule in candidates if belongs_to_link(rule)]
 
 
 def _over_another(entry: Entry, link: LinkInfo) -> bool:

@@ -69,12 +69,13 @@ def inherited(snapshot: LinkSnapshot, parameters: Parameters, what: Inheritable)
 def check_inherit(snapshot: LinkSnapshot, parameters: Parameters) -> None:
     """Raise ``DeviceError`` if something to inherit expires, unless the parameters say what takes its place."""
     listed = {ipaddress.ip_interface(address).ip for address in parameters.addresses}
-    expiring: list[tuple[int, str]] = []
-    for entry in snapshot["addresses"] if "addresses" in parameters.inherit else ():
-        if expires(entry) and ipaddress.ip_address(ip_of(entry)) not in listed:
-            expiring.append((entry["family"], f"address {ip_of(entry)}/{entry['prefixlen']}"))
-    for entry in snapshot["routes"] if "routes" in parameters.inherit else ():
-        if expires(entry):
+    expiring: list[tuple[int, str]] = []  # the family and the description of each
+    if "addresses" in parameters.inherit:
+        for entry in filter(expires, snapshot["addresses"]):
+            if ipaddress.ip_address(ip_of(entry)) not in listed:  # The pod gets a listed address for good.
+                expiring.append((entry["family"], f"address {ip_of(entry)}/{entry['prefixlen']}"))
+    if "routes" in parameters.inherit:
+        for entry in filter(expires, snapshot["routes"]):
             expiring.append((entry["family"], f"route {_configure.describe_route(entry)}"))
 
     problems = []
@@ -108,7 +109,8 @@ def aged(snapshot: LinkSnapshot) -> LinkSnapshot:
     routes, ended = _age_routes(snapshot["routes"], age, lost, addresses)
 
     # The kernel would refuse a route or nexthop whose gateway was reachable only through what has expired.
-    gateways = _Gateways(gone=[*map(_subnet, lost), *_on_link((), ended)], reachable=_on_link(addresses, routes))
+    gone = [*map(_subnet, lost), *_on_link(addresses=(), routes=ended)]
+    gateways = _Gateways(gone=gone, reachable=_on_link(addresses, routes))
     lost_ips = set(map(ip_of, lost))
     return {
         **snapshot,
@@ -198,11 +200,14 @@ def _came_with(route: Entry, lost: Sequence[Entry], kept: Sequence[Entry]) -> bo
     """
     lost = [entry for entry in lost if entry["family"] == route["family"]]
     kept = [entry for entry in kept if entry["family"] == route["family"]]
-    return bool(lost) and (
-        route.get("prefsrc") in set(map(ip_of, lost))
-        or _destination(route) in set(map(_subnet, lost)) - set(map(_subnet, kept))
-        or (route["proto"] == _PROTO_DHCP and not any(map(expires, kept)))
-    )
+    if not lost:
+        return False
+    if route.get("prefsrc") in set(map(ip_of, lost)):
+        return True
+    abandoned_subnets = set(map(_subnet, lost)) - set(map(_subnet, kept))
+    if _destination(route) in abandoned_subnets:
+        return True
+    return route["proto"] == _PROTO_DHCP and not any(map(expires, kept))
 
 
 def _on_link(addresses: Sequence[Entry], routes: Sequence[Entry]) -> list[Network]:

@@ -83,14 +83,20 @@ def restore(netlink: Netlink, index: int, recorded: Sequence[Entry]) -> set[int]
 def _join(netlink: Netlink, recorded: Entry, present: Entry | None, own: set[int]) -> bool:
     """Add the link's ``own`` nexthops to a recorded group. Return False if it had none, or its id was reused."""
     known = _members(recorded)
-    if not own & known.keys() or (present and ("group" not in present or present["protocol"] != recorded["protocol"])):
+    returning = own & known.keys()
+    if not returning:
         return False
+    if present:
+        is_same_group = "group" in present and present["protocol"] == recorded["protocol"]
+        if not is_same_group:
+            return False
 
     members = _members(present or {})
-    if missing := own & known.keys() - members.keys():
+    if missing := returning - members.keys():
         members |= {id_: known[id_] for id_ in missing}
-        # The order is lost if other members were away when the snapshot was taken.
-        order = [id_ for id_ in known if id_ in members] if members.keys() <= known.keys() else sorted(members)
+        # Keep the recorded order. If the group has members that were away when it was recorded, sort by ID instead.
+        are_all_known = members.keys() <= known.keys()
+        order = [id_ for id_ in known if id_ in members] if are_all_known else sorted(members)
         group = b"".join(_MEMBER.pack(id_, members[id_]) for id_ in order)
         _write(netlink, (present or recorded) | {"group": group.hex()}, _rtnl.NLM_F_REPLACE)
     return True
@@ -119,6 +125,7 @@ def _objects(netlink: Netlink) -> dict[int, Entry]:
 
 
 def _members(entry: Entry) -> dict[int, bytes]:
+    """Return the packed weight of each member of a group, by the member's ID. Any other object has no members."""
     return dict(_MEMBER.iter_unpack(bytes.fromhex(entry.get("group", ""))))
 
 

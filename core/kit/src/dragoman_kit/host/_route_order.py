@@ -24,15 +24,19 @@ _KEY = ("table", "dst", "dst_len", "tos", "priority")
 def record(netlink: Netlink, index: int, routes: Iterable[Entry]) -> list[RouteOrder]:
     """Return those of a link's routes that are the first of several, each with the names of the others' links."""
     own = [route for route in routes if _is_plain(route)]
-    if not own or _view.of(netlink).routes.links_to(netlink, own) <= {index}:
+    if not own:
+        return []
+    # The cached index of the host's routes usually shows that no other link has these destinations, which saves a dump.
+    if _view.of(netlink).routes.links_to(netlink, own) <= {index}:
         return []
 
     orders: list[RouteOrder] = []
     for route, rivals in zip(own, _with_same_key(netlink, own), strict=True):
         if not rivals or rivals[0].get("oif") != index:
             continue
-        later = {rival.get("oif") or index for rival in rivals} - {index}
-        if names := sorted(link.name for oif in later if (link := netlink.link_at(oif))):
+        later_indexes = {rival["oif"] for rival in rivals if rival.get("oif")} - {index}
+        later_links = filter(None, map(netlink.link_at, later_indexes))
+        if names := sorted(link.name for link in later_links):
             orders.append({"route": _configure.as_request(route), "before": names})
     return orders
 
@@ -48,7 +52,8 @@ def restore(netlink: Netlink, index: int, recorded: Sequence[RouteOrder]) -> Non
             netlink.delete_route(route)
             _prepend(netlink, route)
         elif present is None and order["route"]["proto"] == _PROTO_KERNEL:
-            # An interrupted call may have deleted it, and nothing else adds it again. Its address may have expired.
+            # An interrupted call may have deleted this subnet route, and nothing else adds it again. Adding it fails if
+            # its address has expired meanwhile.
             with contextlib.suppress(OSError):
                 _prepend(netlink, order["route"] | {"oif": index, "flags": 0})
 
@@ -59,7 +64,7 @@ def _is_plain(route: Entry) -> bool:
 
 
 def _with_same_key(netlink: Netlink, routes: Sequence[Entry]) -> list[list[Entry]]:
-    """Return for each route all that compete with it, in the kernel's order."""
+    """Return for each route the host's routes with its table, destination and metric, in the kernel's order."""
     request = {"family": socket.AF_INET, "type": _TYPE_UNICAST}
     messages = list(netlink.dump(wire.ROUTE, _RTM_GETROUTE, request)) if routes else []
     competitors = []

@@ -74,7 +74,8 @@ class Selector:
 
         A wildcard in ``ifNames`` alone is not, because it would also catch the CNI plugin's links to other pods.
         """
-        return self.default_route or bool(self.if_names and self.drivers) or self.names_exactly(link, None)
+        has_names_and_drivers = bool(self.if_names and self.drivers)
+        return self.default_route or has_names_and_drivers or self.names_exactly(link, function=None)
 
     def names_exactly(self, link: LinkInfo, function: pci.PciDevice | None) -> bool:
         """Return whether the selector spells out the link's name, MAC or PCI address, without a wildcard."""
@@ -134,14 +135,17 @@ def select(
     if not candidates or identity.tag_of(link) is not None or tags.is_staging_name(link.name):
         return None
 
-    device, driver, function = hardware.device_of(sys, link), link.kind, None
-    if device is None:
+    device = hardware.device_of(sys, link)
+    if device is None:  # a virtual link
         candidates = [selector for selector in candidates if selector.asks_for_virtual(link)]
+        driver = link.kind
+        function = None
     elif is_representor(sys, link.name):
         return None
     else:
-        bound, address = sys / device / "driver", pci.address_of_link(sys, link.name)
-        driver = bound.readlink().name if bound.is_symlink() else None
+        address = pci.address_of_link(sys, link.name)
+        driver_link = sys / device / "driver"
+        driver = driver_link.readlink().name if driver_link.is_symlink() else None
         function = pci.read(sys, address) if address else None
 
     candidates = [selector for selector in candidates if selector.matches_hardware(driver, function)]

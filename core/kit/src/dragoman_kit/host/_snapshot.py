@@ -1,4 +1,8 @@
-"""Takes a link's *snapshot*: the record of its state on the host, which is restored when it returns from a pod."""
+"""Takes a link's *snapshot*: the record of its state on the host, which is restored when it returns from a pod.
+
+A ``Link`` names a prepared link, and has its *identity*, such as its PCI address. A ``LinkInfo`` is a link as the
+kernel lists it. A link that Dragoman created has a *tag* in its alias.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ _AF_INET6 = 10
 
 
 def take_snapshot(link: Link, host: HostPaths) -> LinkSnapshot:
-    """Read the state of a link in the calling thread's namespace. Raises as ``pod.snapshot`` does."""
+    """Read the state of a link in the calling thread's namespace. Raises ``DeviceError``, such as ``LinkMissing``."""
     with step(f"read link {link.name} on the host"), Netlink() as netlink:
         info = identity.require(netlink, link.identity, link.name)
         master, addresses = _master(netlink, info), netlink.addresses(info.index)
@@ -37,8 +41,10 @@ def take_snapshot(link: Link, host: HostPaths) -> LinkSnapshot:
 def find_unchanged(netlink: Netlink, snapshot: LinkSnapshot) -> LinkInfo | None:
     """Return the snapshot's link if it has the same name, identity, kind and MAC. This saves listing all links."""
     link = netlink.link(snapshot["name"])
-    same = link and (link.name, link.kind, link.mac) == (snapshot["name"], snapshot["kind"], snapshot["mac"])
-    return link if link and same and identity.matches(snapshot["identity"], link) else None
+    if link is None:
+        return None
+    is_unchanged = (link.name, link.kind, link.mac) == (snapshot["name"], snapshot["kind"], snapshot["mac"])
+    return link if is_unchanged and identity.matches(snapshot["identity"], link) else None
 
 
 def link_attributes(link: Link, found: LinkInfo, master: LinkInfo | None) -> LinkSnapshot:
@@ -48,7 +54,7 @@ def link_attributes(link: Link, found: LinkInfo, master: LinkInfo | None) -> Lin
     return partial_snapshot(link, found) | {
         "name": found.name,
         "up": found.up,
-        "mac": (has_masters_mac and found.permanent_mac) or found.mac,
+        "mac": found.permanent_mac if has_masters_mac and found.permanent_mac else found.mac,
         "master": master.name if master else None,
         "flags": found.flags,
         "group": found.group,
@@ -96,6 +102,7 @@ def _record_settings(snapshot: LinkSnapshot, netlink: Netlink, link: LinkInfo, h
         return
 
     device = hardware.device_of(host.sys, link)
+    # Only sysctls that differ from the defaults are recorded. Links with an equal fingerprint share one reading.
     fingerprint = (netns.own().cookie, netlink.sysctl_fingerprint(link.index))
     snapshot["sysctls"] = sysctl.differing(host.proc, link.name, fingerprint)
     snapshot["ethtool"] = driver.state()

@@ -1,4 +1,8 @@
-"""Finds what the host already has in a subnet, without decoding all of its addresses and routes."""
+"""Finds what the host already has in a subnet, so that a manager can refuse an address that would conflict with it.
+
+A host can have very many addresses and routes. So the *view*, this process's cache of them, first names the links that
+matter, and only their addresses and routes are decoded.
+"""
 
 from __future__ import annotations
 
@@ -32,9 +36,11 @@ class SubnetUse:
 def subnet_use(netlink: Netlink, address: IPv4Interface | IPv6Interface) -> SubnetUse:
     """Return what to check before the host gets an address. Raises ``OSError``."""
     view = _view.of(netlink)
-    holders = view.addresses.links_in(netlink, address.network)
+    holders = view.addresses.links_in(netlink, address.network)  # the indexes of links with an address in the subnet
+    # The node's primary addresses count even as a /32 or /128, which ``links_in`` leaves out.
     for primary in _uplinks.node_endpoints().addresses:
-        holders.update(_uplinks.holders(netlink, primary) if ip_address(primary) in address.network else ())
+        if ip_address(primary) in address.network:
+            holders.update(_uplinks.holders(netlink, primary))
 
     routes = _routes(netlink, view.routes.links_around(netlink, address), address)
     # The route that the kernel uses for the address always counts, even if the cache of the host's routes missed it.
@@ -57,11 +63,15 @@ def _routes(netlink: Netlink, links: Collection[int], address: IPv4Interface | I
         destination, hops = destination_and_hops(message)
         is_new = hops not in seen
         seen.add(hops)
-        # The route covers the address if they differ only in the bits after the route's prefix.
-        differing_bits = (int.from_bytes(destination) ^ number).bit_length()
-        return is_new or (len(destination) == len(packed) and differing_bits <= 8 * len(packed) - message[_DST_LEN])
+        if is_new:
+            return True
+        if len(destination) != len(packed):  # another IP family
+            return False
+        # The route covers the address if the two are equal without the bits after the route's prefix.
+        host_bits = 8 * len(packed) - message[_DST_LEN]
+        return int.from_bytes(destination) >> host_bits == number >> host_bits
 
-    if ANY_LINK in links:
+    if ANY_LINK in links:  # The view could not tell which links matter.
         return netlink.table(_ALL_TABLES, where=matters)
     routes: list[Entry] = []
     for index in sorted(links):

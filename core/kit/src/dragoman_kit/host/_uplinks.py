@@ -92,19 +92,24 @@ def host_use(netlink: Netlink, links: Sequence[LinkInfo], *, other_namespaces: b
     by_name: dict[str, HostUse] = {}
 
     def add(index: int, what: str, *, essential: bool) -> None:
+        """Record a use of a link, unless it has one. ``what`` completes the sentence "link NAME ..."."""
         if link := by_index.get(index):
             by_name.setdefault(link.name, HostUse(f"link {link.name} {what}", essential))
 
     def add_with_lower(uses: Sequence[tuple[int, str]], *, essential: bool) -> None:
+        """Record these uses, and then the links on which the used links are built."""
         for index, what in uses:
             add(index, what, essential=essential)
         for index, what in uses:
-            for lower in _with_lower([index], below) if index in by_index else ():
+            if index not in by_index:
+                continue
+            for lower in _with_lower([index], below):
                 add(lower, f"is part of {by_index[index].name}, which {what}", essential=essential)
 
     # The first use that is added for a link counts, so the essential ones come first.
     add_with_lower(list(_node_links(netlink, defaults, _endpoints)), essential=True)
-    for upper in (*_uppers.here(links), *(_uppers.elsewhere(netlink) if other_namespaces else ())):
+    uppers_in_pods = _uppers.elsewhere(netlink) if other_namespaces else []
+    for upper in (*_uppers.here(links), *uppers_in_pods):
         where = f"in network namespace {upper.namespace}" if upper.namespace else "of the host"
         add(upper.lower, f"carries {_described(upper.link)} {where}", essential=True)
 
@@ -112,7 +117,7 @@ def host_use(netlink: Netlink, links: Sequence[LinkInfo], *, other_namespaces: b
     for index, master in ports:
         add(index, f"is a port of {_described(master)} of the host", essential=master.kind != "vrf")
 
-    others = [(index, _default_route(route)) for route in defaults for index in outgoing(route)]
+    others = [(index, _carries_default_route(route)) for route in defaults for index in outgoing(route)]
     add_with_lower(others, essential=False)
     return by_name
 
@@ -138,9 +143,9 @@ def host_addresses() -> list[str]:
 def protected_links() -> frozenset[str]:
     """Return the names of the links with a default route, and of those that they are built on.
 
-    Default routes of all tables and both families count, however they were learnt. A link is made of the ports of it
-    (bond, bridge, team, VRF) and of what it is stacked on (VLAN, macvlan; the other end of a veth pair), and so on.
-    To decide whether a link may go into a pod, use ``host_use``.
+    Default routes of all tables and both families count, however they were learnt. A link is built on its ports (bond,
+    bridge, team, VRF), on the link that it is stacked on (VLAN, macvlan; the other end of a veth pair), and on whatever
+    those are built on. To decide whether a link may go into a pod, use ``host_use``.
     """
     with Netlink() as netlink:
         return protected_among(netlink, netlink.links())
@@ -168,15 +173,16 @@ def _kernel_agrees(netlink: Netlink, defaults: Sequence[Entry]) -> bool:
             continue
         table = chosen["table"]
         expected = _in_use(known) if table == _TABLE_MAIN else [route for route in known if route["table"] == table]
+        expected_links = {index for route in expected for index in outgoing(route)}
         # The cache is wrong if the kernel chose a more specific route, or a link that no expected route leads over.
-        if chosen["dst_len"] or not set(outgoing(chosen)) <= {index for route in expected for index in outgoing(route)}:
+        if chosen["dst_len"] or not expected_links.issuperset(outgoing(chosen)):
             return False
     return True
 
 
 def route_to(netlink: Netlink, address: str) -> Entry | None:
     """Ask the kernel which route it uses for an address."""
-    return next(iter(_nexthops.expanded(netlink, _look_up(netlink, address, 0, all_hops=True))), None)
+    return next(iter(_nexthops.expanded(netlink, _look_up(netlink, address, port=0, all_hops=True))), None)
 
 
 def _in_use(defaults: Sequence[Entry]) -> list[Entry]:
@@ -194,7 +200,7 @@ def _node_links(netlink: Netlink, defaults: Sequence[Entry], endpoints: NodeEndp
         what = f"carries a default route of the host ({_origin(route)}), and {families[route['family']]}"
         # The advice on changing the route is left out if the link would stay essential for another reason.
         for index in outgoing(route):
-            yield index, what if index in needed_anyway else f"{what}; {_way_out(route)}"
+            yield index, what if index in needed_anyway else f"{what}; {_advice_to_free(route)}"
     yield from of_endpoints
 
 
@@ -210,7 +216,8 @@ def _needed_families(defaults: Sequence[Entry], endpoints: NodeEndpoints) -> dic
     # A family can be ruled out only if the API server is known, and so is the node's address or a default route of
     # the API server's family. Otherwise both families count as needed.
     has_uplink = any(route["family"] in evidence for route in _best(defaults))
-    if not (servers and (endpoints.addresses or has_uplink)):
+    can_rule_out = servers and (endpoints.addresses or has_uplink)
+    if not can_rule_out:
         for family in (socket.AF_INET, socket.AF_INET6):
             evidence.setdefault(family, "it is not known whether the cluster uses that IP family")
     return evidence
@@ -221,7 +228,7 @@ def _origin(route: Entry) -> str:
     return f"{family}, from a router advertisement" if route["proto"] == _PROTO_RA else family
 
 
-def _way_out(route: Entry) -> str:
+def _advice_to_free(route: Entry) -> str:
     """Return the advice on how to free a link that this default route makes essential."""
     change = "give it a higher metric than the uplink's"
     if route["proto"] == _PROTO_RA:
@@ -257,7 +264,8 @@ def _has_carrier(route: Entry) -> bool:
     return any(not hop.get("flags", 0) & (_DEAD | _LINK_DOWN) for hop in route.get("multipath") or [route])
 
 
-def _default_route(route: Entry) -> str:
+def _carries_default_route(route: Entry) -> str:
+    """Return the words for a link's use by this route."""
     if route["table"] == _TABLE_MAIN:
         return f"carries a default route with metric {route.get('priority', 0)} ({_origin(route)})"
     return f"carries a default route in table {route['table']} ({_origin(route)})"
@@ -293,9 +301,11 @@ def _look_up(netlink: Netlink, destination: str, port: int, source: str = "", *,
     length = ipaddress.ip_address(destination).max_prefixlen
     request: Entry = {"family": _family(destination), "dst": destination, "dst_len": length}
     request |= {"ip_proto": socket.IPPROTO_TCP, "dport": port}
-    request |= {"src": source, "src_len": length} if source else {}
+    if source:
+        request |= {"src": source, "src_len": length}
+    request["flags"] = _RTM_F_FIB_MATCH if all_hops else 0
     try:
-        replies = netlink.request(wire.ROUTE, _RTM_GETROUTE, request | {"flags": _RTM_F_FIB_MATCH * all_hops})
+        replies = netlink.request(wire.ROUTE, _RTM_GETROUTE, request)
     except OSError as error:
         if error.errno not in _NO_ROUTE:
             raise

@@ -31,7 +31,7 @@ def ensure(name: str, tag: str, make: Callable[[Netlink, str], None]) -> bool:
         if link is None:
             _refuse_foreign(by_name(links).get(name), name)
             _make(netlink, name, tag, make, _staged(links, tag))
-        elif link.name != name and name not in by_name(links):
+        elif link.name != name and name not in by_name(links):  # It may have returned from a pod under a spare name.
             netlink.set_link(link.index, ifname=name)
         return link is None
 
@@ -84,6 +84,7 @@ def is_of(owner: str, link: LinkInfo) -> bool:
 def _make(
     netlink: Netlink, name: str, tag: str, make: Callable[[Netlink, str], None], leftover: LinkInfo | None
 ) -> None:
+    """Create the link under its staging name, then tag and rename it. ``leftover`` is an earlier attempt's link."""
     if leftover:
         netlink.delete_link(leftover.index)
     staging = tags.staging_name(tag)
@@ -103,7 +104,10 @@ def _make(
 
 
 def _refuse_uplink(netlink: Netlink, link: LinkInfo, name: str) -> None:
-    """Protect the node from a manager that does not declare ``takes_over``: a passthru link gets all traffic."""
+    """Delete a new macvlan link in passthru mode and raise ``DeviceError``, if the node depends on its parent.
+
+    Such a link gets all of the parent's traffic. The agent checks this earlier if the device declares ``takes_over``.
+    """
     links = netlink.links()
     parent = next((candidate.name for candidate in links if candidate.index == link.lower), "")
     use = _uplinks.host_use(netlink, links, other_namespaces=False).get(parent)
@@ -113,6 +117,7 @@ def _refuse_uplink(netlink: Netlink, link: LinkInfo, name: str) -> None:
 
 
 def _staged(links: Iterable[LinkInfo], tag: str) -> LinkInfo | None:
+    """Return the link that was created for this tag and has not got it yet, if any."""
     link = by_name(links).get(tags.staging_name(tag))
     return link if link is not None and not link.alias else None
 

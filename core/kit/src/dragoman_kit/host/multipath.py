@@ -5,9 +5,10 @@ Linux deletes a whole IPv4 multipath route when one of its links leaves the name
 its state before it left. Links leave and return in any order, so only the link's own hops are taken from its snapshot,
 and the others are read from the kernel.
 
-The kernel shows a route with one hop as a plain route, without its weight. While that hop is alone, the route therefore
-carries the weight in its ``cwnd`` metric, which TCP ignores unless it is locked (ip-route(8)). Unlike a file, this mark
-changes atomically with the route, and disappears when an administrator replaces the route or the node reboots.
+The kernel shows a route with one hop as a plain route, without its weight. So if ``withdraw`` leaves only one hop, it
+stores that hop's weight in the route's ``cwnd`` metric, which TCP ignores unless it is locked (ip-route(8)). This is
+the route's *mark*. Unlike a file, the mark changes atomically with the route, and disappears when an administrator
+replaces the route or the node reboots.
 
 A *hop* is one way that a multipath route can take: a link (``oif``) and a gateway. A *dead* hop is one that the kernel
 has marked as unusable. Routes and hops are dictionaries with the kernel's netlink fields, of which ``prefsrc`` is the
@@ -28,8 +29,11 @@ from dragoman_kit.netlink import Entry, Netlink, _configure, _prefilters, gatewa
 
 __all__ = ["withdraw"]
 
-_MARK, _MARK_BASE, _MAX_WEIGHT = "RTAX_CWND", 1_000_000, 256
-"""The metric that holds the mark. Its value is the base plus the weight, which is from 1 to the maximum."""
+_MARK = "RTAX_CWND"
+"""The metric that holds the mark. Its value is ``_MARK_BASE`` plus the weight, which is from 1 to ``_MAX_WEIGHT``."""
+_MARK_BASE = 1_000_000
+_MAX_WEIGHT = 256
+_ALL_LINKS = 0
 _DEAD, _ONLINK = 0x1, 0x4
 _TYPE_UNICAST = 1
 _HOP_ATTRIBUTES = ("gateway", "via", "flow", "encap_type", "encap")
@@ -67,9 +71,11 @@ def _withdraw(netlink: Netlink, present: Entry, index: int, leaving: Collection[
     others = [hop for hop in route["multipath"] if hop["oif"] != index and not hop["flags"] & _DEAD]
     if not others:
         return
-    if route["family"] == socket.AF_INET6 and (len(others) > 1 or not others[0]["hops"]):
+    if route["family"] == socket.AF_INET6:
         # Each IPv6 hop is a route of its own, so the others survive. Only a last hop with a weight needs the mark.
-        return
+        needs_mark = len(others) == 1 and _weight(others[0]) > 1
+        if not needs_mark:
+            return
     if route.get("prefsrc") in leaving:
         del route["prefsrc"]
     _replace(netlink, present, _with_hops(route, others))
@@ -112,7 +118,9 @@ def _hops_of_other_links(present: Entry | None, index: int, known: Sequence[Entr
     if "multipath" not in route:
         # A plain route without a mark has lost its weight, which only the snapshot knows.
         (only,) = hops
-        hops = [only | {"hops": recorded["hops"]} for recorded in known if _among(only, [recorded])] or [only]
+        weighted = [only | {"hops": recorded["hops"]} for recorded in known if _among(only, [recorded])]
+        if weighted:
+            hops = weighted
     return [hop for hop in hops if hop["oif"] != index and not hop["flags"] & _DEAD]
 
 
@@ -135,8 +143,11 @@ def _orphaned_hops(
 
 def _delete_leftovers(netlink: Netlink, recorded: Entry, hops: Sequence[Entry]) -> None:
     """Delete the marked one-hop route that ``withdraw`` had left, if a daemon has since added the whole route again."""
-    for route in _with_key(netlink, recorded) if len(hops) > 1 else ():
-        if _mark(route) and "multipath" not in route and _among(_hops(route)[0], hops):
+    if len(hops) <= 1:
+        return
+    for route in _with_key(netlink, recorded):
+        is_left_by_withdraw = _marked_weight(route) and "multipath" not in route
+        if is_left_by_withdraw and _among(_hops(route)[0], hops):
             netlink.delete_route(_configure.as_request(route) | {"flags": 0})
 
 
@@ -145,32 +156,54 @@ def _merge(netlink: Netlink, present: Entry | None, recorded: Entry, hops: list[
     route = with_weights(_configure.as_request(present)) if present else recorded
     if "prefsrc" in recorded and "prefsrc" not in route:
         route = route | {"prefsrc": recorded["prefsrc"]}
-    if "prefsrc" in route and route["prefsrc"] not in _addresses(netlink, 0):
+    if _lacks_source(netlink, route):
         # That source address belongs to a link that is still in a pod, and returns with that link's snapshot.
-        route = {key: value for key, value in route.items() if key != "prefsrc"}
+        route = _without_source(route)
 
     if present is None:
         with contextlib.suppress(FileExistsError):
             netlink.add_route(_with_hops(route, hops), append=True)
-    elif route["family"] == socket.AF_INET6 and {"prefsrc", "expires"} & route.keys() and not _mark(present):
-        # Each IPv6 hop can have its own source and lifetime. The kernel shows only the first's, so leave them alone.
-        source = {key: value for key, value in recorded.items() if key != "prefsrc" or value in _addresses(netlink, 0)}
-        netlink.add_route(_with_hops(source, own, mark=False), append=True)
+        return
+
+    # Each IPv6 hop can have its own source and lifetime, but the kernel shows only those of the first. Replacing the
+    # route would lose the others, so the link's hops are appended instead. A marked route has only one hop.
+    may_differ_by_hop = route["family"] == socket.AF_INET6 and ("prefsrc" in route or "expires" in route)
+    if may_differ_by_hop and not _marked_weight(present):
+        own_route = _without_source(recorded) if _lacks_source(netlink, recorded) else recorded
+        netlink.add_route(_with_hops(own_route, own, mark=False), append=True)
     else:
         _replace(netlink, present, _with_hops(route, hops))
 
 
+def _lacks_source(netlink: Netlink, route: Entry) -> bool:
+    """Return whether the route names a source address that the host does not have."""
+    return "prefsrc" in route and route["prefsrc"] not in _addresses(netlink, _ALL_LINKS)
+
+
+def _without_source(route: Entry) -> Entry:
+    return {key: value for key, value in route.items() if key != "prefsrc"}
+
+
 def with_weights(route: Entry) -> Entry:
-    """Return a route that ``withdraw`` left with one hop as a multipath route, and any other route as it is."""
-    if "multipath" in route or not (weight := _mark(route)):
+    """Return a route with a mark as a multipath route whose one hop has that weight, and any other route as it is."""
+    if "multipath" in route:
         return route
-    metrics = [metric for metric in _metrics(route) if metric[0] != _MARK]
+    weight = _marked_weight(route)
+    if not weight:
+        return route
+
     plain = {key: value for key, value in route.items() if key != "metrics"}
-    hops = [_hops(route)[0] | {"hops": weight - 1}]
-    return _with_hops(plain, hops, mark=False) | ({"metrics": {"attrs": metrics}} if metrics else {})
+    result = _with_hops(plain, [_hops(route)[0] | {"hops": weight - 1}], mark=False)
+    if other_metrics := [metric for metric in _metrics(route) if metric[0] != _MARK]:
+        result["metrics"] = {"attrs": other_metrics}
+    return result
 
 
-def _mark(route: Entry) -> int:
+def _weight(hop: Entry) -> int:
+    return int(hop["hops"]) + 1
+
+
+def _marked_weight(route: Entry) -> int:
     """Return the weight in a route's mark, or 0."""
     weight = int(dict(_metrics(route)).get(_MARK, 0)) - _MARK_BASE
     return weight if 0 < weight <= _MAX_WEIGHT else 0
@@ -193,9 +226,9 @@ def _with_hops(route: Entry, hops: Sequence[Entry], *, mark: bool = True) -> Ent
     result = {key: value for key, value in route.items() if key not in ("oif", *_HOP_ATTRIBUTES)}
     result |= {"flags": 0, "multipath": [hop | {"flags": hop["flags"] & _ONLINK} for hop in hops]}
     # An IPv6 route needs the mark only for a weight above 1.
-    needed = len(hops) == 1 and (route["family"] == socket.AF_INET or hops[0]["hops"])
+    needed = len(hops) == 1 and (route["family"] == socket.AF_INET or _weight(hops[0]) > 1)
     if mark and needed and _MARK not in dict(_metrics(route)):
-        result["metrics"] = {"attrs": [*_metrics(route), [_MARK, _MARK_BASE + hops[0]["hops"] + 1]]}
+        result["metrics"] = {"attrs": [*_metrics(route), [_MARK, _MARK_BASE + _weight(hops[0])]]}
     return result
 
 
@@ -205,8 +238,12 @@ def _among(hop: Entry, hops: Iterable[Entry]) -> bool:
 
 def _in_order(hops: Sequence[Entry], known: Sequence[Entry]) -> list[Entry]:
     """Order hops as the snapshot does. If the snapshot lacks some of them, their order is lost, so sort by gateway."""
+
+    def recorded_position(hop: Entry) -> int:
+        return next(position for position, recorded in enumerate(known) if _among(hop, [recorded]))
+
     if all(_among(hop, known) for hop in hops):
-        return sorted(hops, key=lambda hop: [_among(hop, [recorded]) for recorded in known].index(True))
+        return sorted(hops, key=recorded_position)
     return sorted(hops, key=lambda hop: (ipaddress.ip_address(gateway_of(hop) or 0).packed, hop["oif"]))
 
 
@@ -226,8 +263,13 @@ def _find(netlink: Netlink, recorded: Entry, known: Sequence[Entry]) -> Entry | 
         shared = route["proto"] == recorded["proto"] and "multipath" in with_weights(route)
         return sum(_among(hop, known) for hop in _hops(route)), merges or shared
 
-    routes = [route for route in _with_key(netlink, recorded) if route["type"] == _TYPE_UNICAST]
-    return max((route for route in routes if "nh_id" not in route and any(likeness(route))), key=likeness, default=None)
+    candidates = []
+    for route in _with_key(netlink, recorded):
+        if route["type"] == _TYPE_UNICAST and "nh_id" not in route:
+            recorded_hops, accepts_hops = likeness(route)
+            if recorded_hops or accepts_hops:
+                candidates.append(route)
+    return max(candidates, key=likeness, default=None)
 
 
 def _replace(netlink: Netlink, old: Entry, new: Entry) -> None:
@@ -242,5 +284,5 @@ def _replace(netlink: Netlink, old: Entry, new: Entry) -> None:
 
 
 def _addresses(netlink: Netlink, index: int) -> set[str]:
-    """Return the addresses of a link, or with index 0 those of all links."""
+    """Return the addresses of a link, or of ``_ALL_LINKS``."""
     return {entry.get("local") or entry["address"] for entry in netlink.addresses(index)}

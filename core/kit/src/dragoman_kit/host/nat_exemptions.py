@@ -83,7 +83,7 @@ class NatExemptions:
     No method raises, because most nodes work without the exemptions.
 
     A NAT rule turns on connection tracking, so tables are added only while ``is_needed``. By default, that is while the
-    node already tracks connections.
+    node already tracks connections. ``proc`` is where procfs is mounted.
     """
 
     def __init__(

@@ -85,15 +85,17 @@ class DefaultRoute:
             return set()
 
         # The route disappears while a lease is renewed or the card resets. Until it is back, its last link is used.
-        link = _uplinks.default_link(netlink, links) or next(
-            (candidate for candidate in links if candidate.index == self._index), None
-        )
+        link = _uplinks.default_link(netlink, links)
+        if link is None:
+            link = next((candidate for candidate in links if candidate.index == self._index), None)
         self._index = link.index if link else None
         if link is None:
             return set()
+        if not self._physical:
+            return {link.index}
 
-        nics = [lower for lower in below(link, links) if hardware.device_of(self._sys, lower)] if self._physical else []
-        return {nic.index for nic in nics or [link]}
+        nics = {lower.index for lower in below(link, links) if hardware.device_of(self._sys, lower)}
+        return nics or {link.index}
 
     def problem(self, selectors: Sequence[Selector]) -> str:
         """Return a message if these selectors need a default route and the last lookup found none, else ""."""
@@ -120,7 +122,8 @@ class Resolver:
 
     def resolve(self, netlink: Netlink, links: Sequence[LinkInfo]) -> Resolution:
         """Choose among all ``links`` of the host. Raises ``OSError`` if the routes cannot be read."""
-        by_name, default_route = created_links.by_name(links), self.default_route.indexes(netlink, links)
+        by_name = created_links.by_name(links)
+        default_route = self.default_route.indexes(netlink, links)
 
         # Entries that name a link own it before any selectors are tried. ``owners`` maps a link's index to its entry.
         named = {
@@ -135,23 +138,25 @@ class Resolver:
         # Entries with equal selectors are matched only once.
         matching: dict[Choice, list[Chosen]] = {}
         for entry, choice in enumerate(self._choices):
-            if not isinstance(choice, str):
-                if choice not in matching:
-                    matching[choice] = list(self._matches(entry, choice, links, default_route))
-                kept = matches = [replace(match, entry=entry) for match in matching[choice]]
-                if entry not in self._sharing:
-                    # The entry becomes the owner of each link that has none yet, and keeps only its own.
-                    kept = [match for match in matches if owners.setdefault(match.link.index, entry) == entry]
-                chosen += kept
-                if matches and not kept:
-                    link = matches[0].link
-                    problems[entry] = f"its selectors match {link.name}, which belongs to ifaces[{owners[link.index]}]"
-                elif not kept:
-                    problems[entry] = self.default_route.problem(choice) or "its selectors match no link"
-            elif entry in named:
-                chosen.append(Chosen(entry=entry, link=named[entry], name=choice, by_name=True))
+            if isinstance(choice, str):
+                if entry in named:
+                    chosen.append(Chosen(entry=entry, link=named[entry], name=choice, by_name=True))
+                else:
+                    problems[entry] = "there is no such link"
+                continue
+
+            if choice not in matching:
+                matching[choice] = list(self._matches(entry, choice, links, default_route))
+            matches = [replace(match, entry=entry) for match in matching[choice]]
+            if not matches:
+                problems[entry] = self.default_route.problem(choice) or "its selectors match no link"
+            elif entry in self._sharing:
+                chosen += matches
+            elif owned := _take_ownership(matches, owners):
+                chosen += owned
             else:
-                problems[entry] = "there is no such link"
+                link = matches[0].link
+                problems[entry] = f"its selectors match {link.name}, which belongs to ifaces[{owners[link.index]}]"
         return Resolution(chosen=tuple(chosen), problems=problems)
 
     def _matches(
@@ -169,6 +174,13 @@ class Resolver:
                     yield Chosen(entry=entry, link=link, name=stable_name(self._sys, link), by_name=match.by_name)
             except OSError:  # The card is being unplugged, and its link event follows.
                 continue
+
+
+def _take_ownership(matches: Sequence[Chosen], owners: dict[int, int]) -> list[Chosen]:
+    """Enter the matches' entry in ``owners`` for each link that has no owner yet. Return the matches that it owns."""
+    for match in matches:
+        owners.setdefault(match.link.index, match.entry)
+    return [match for match in matches if owners[match.link.index] == match.entry]
 
 
 def stable_name(sys: Path, link: LinkInfo) -> str:
@@ -220,7 +232,9 @@ def locality(sys: Path, parent: LinkInfo, links: Sequence[LinkInfo]) -> dict[str
         nics = [pci.read(sys, address).standard_attributes() if address else {} for address in addresses]
     except OSError:  # The card is being unplugged.
         return {}
-    first = nics[0] if nics else {}
+    if not nics:
+        return {}
+    first = nics[0]
     keys = (key for key in (pci.PCIE_ROOT, pci.NUMA_NODE) if key in first)
     return {key: first[key] for key in keys if all(nic.get(key) == first[key] for nic in nics)}
 

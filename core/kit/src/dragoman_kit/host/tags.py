@@ -17,6 +17,7 @@ __all__ = ["device_name", "digest", "fitting_name", "is_staging_name", "owner", 
 
 _ALIAS_BYTES = 255
 """IFALIASZ of the kernel, without the closing zero byte."""
+_DNS_LABEL_LENGTH = 63
 
 
 def digest(text: str, length: int) -> str:
@@ -51,25 +52,36 @@ def is_staging_name(name: str) -> bool:
 def fitting_name(stem: str, suffix: str = "") -> str:
     """Join stem and suffix to an interface name. An invalid or long result is shortened and gets a hash."""
     name = stem + suffix
-    if interface_name(name) is None:
+    if interface_name(name) is None:  # This check returns an error, or None for a valid name.
         return name
+
     plain = "".join(char if char.isascii() and char.isalnum() else "-" for char in stem)
     room = INTERFACE_NAME_BYTES - len(suffix) - 4
     short = f"{plain[:room]}{digest(name, 4)}{suffix}"
-    return short if interface_name(short) is None else f"{plain[:7]}{digest(name, 8)}"
+    if interface_name(short) is None:
+        return short
+    # The suffix itself is too long or invalid, so it is only hashed.
+    return f"{plain[:7]}{digest(name, 8)}"
 
 
 def device_name(stem: str, suffix: str = "") -> str:
     """Join stem and suffix to a DNS label. An invalid or long result is rewritten and gets a hash."""
     label = _label(stem)
-    room = 63 - len(suffix)
+    room = _DNS_LABEL_LENGTH - len(suffix)
     if label and label == stem and len(label) <= room:
         name = label + suffix
     else:
-        name = f"{label[: room - 5].strip('-') or 'x'}-{digest(stem, 4)}{suffix}"
-    if dns_label(name) is None:
+        name = _with_hash(label, digest(stem, 4), room) + suffix
+    if dns_label(name) is None:  # This check returns an error, or None for a valid label.
         return name
-    return f"{_label(stem + suffix)[:54].strip('-') or 'x'}-{digest(stem + suffix, 8)}"
+    # The suffix itself is too long or invalid, so it is rewritten too.
+    return _with_hash(_label(stem + suffix), digest(stem + suffix, 8), _DNS_LABEL_LENGTH)
+
+
+def _with_hash(label: str, hash_: str, max_length: int) -> str:
+    """Return ``label-hash``, with the label cut to fit. A label must not be empty or end in a dash."""
+    start = label[: max_length - len(hash_) - 1].strip("-") or "x"
+    return f"{start}-{hash_}"
 
 
 def _label(text: str) -> str:

@@ -27,6 +27,7 @@ from dragoman_kit.host._view.route_index import RouteIndex
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 _SIOCGSKNS = 0x894C
+"""The ioctl that opens the network namespace of a socket."""
 _CATCH_UP_SECONDS = 2.0
 
 
@@ -43,6 +44,7 @@ class Parts:
 
 
 _open: dict[str, Parts] = {}
+"""The open views, by the *cookie* of their namespace, which is its unique ID."""
 
 
 class HostView:

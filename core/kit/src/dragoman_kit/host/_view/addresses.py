@@ -62,13 +62,17 @@ class Addresses(Part):
     def _load(self, netlink: Netlink) -> None:
         self._assignments, self._with_subnet = {}, set()
         for message in filter(_prefilters.is_ip, netlink.dump(wire.ADDRESS, _RTM_GETADDR, {})):
-            self._apply(Event(NEWADDR, message, None))
+            self._apply(Event(NEWADDR, message, namespace=None))
 
     def _apply(self, event: Event) -> bool:
+        """Add or remove the event's address. Return True, which means that no new dump is needed."""
         message = event.message
         local, peer = local_and_peer(message)
-        peer = peer if message[_FAMILY] == socket.AF_INET and peer != local else b""
-        address, changed = _text(local), _Assignment(link_index(message), message[_PREFIX_LENGTH], peer)
+        # Only in IPv4 does the peer distinguish two occurrences of an address.
+        if message[_FAMILY] != socket.AF_INET or peer == local:
+            peer = b""
+        address = _text(local)
+        changed = _Assignment(link_index(message), message[_PREFIX_LENGTH], peer)
 
         assignments = tuple(assignment for assignment in self._assignments.pop(address, ()) if assignment != changed)
         if event.type == NEWADDR:
@@ -76,9 +80,8 @@ class Addresses(Part):
         if assignments:
             self._assignments[address] = assignments
 
-        if any(assignment.prefix_length < 8 * len(local) for assignment in assignments) and not address.startswith(
-            "fe80:"
-        ):
+        has_subnet = any(assignment.prefix_length < 8 * len(local) for assignment in assignments)
+        if has_subnet and not address.startswith("fe80:"):
             self._with_subnet.add(address)
         else:
             self._with_subnet.discard(address)

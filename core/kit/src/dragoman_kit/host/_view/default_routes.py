@@ -33,12 +33,12 @@ class DefaultRoutes(Part):
     _sources: set[bytes]
     """The routes' packed source addresses."""
     _links: dict[int, object]
-    """The state of the routes' links at the last dump; None if it is not known."""
+    """The state of each of the routes' links at the last dump, by index. A state is None while it is not known."""
 
     def read(self, netlink: Netlink, confirm: Callable[[Sequence[Entry]], bool]) -> Sequence[Entry]:
-        """Return the routes, which the caller must not change. They are dumped again if ``confirm`` fails."""
-        with self._current(netlink) as loaded:
-            if not loaded and not confirm(self._routes):
+        """Return the routes, which the caller must not change. Cached ones are dumped again if ``confirm`` fails."""
+        with self._current(netlink) as is_fresh:
+            if not is_fresh and not confirm(self._routes):
                 self._reload(netlink)
             return self._routes
 
@@ -57,7 +57,7 @@ class DefaultRoutes(Part):
 
     def _reload(self, netlink: Netlink) -> None:
         super()._reload(netlink)
-        if self._valid:
+        if self._valid:  # Events are being followed.
             states = {index: _state(link) for index in self._links if (link := netlink.link_at(index))}
             # These states may be newer than the routes. So the queued events are applied while no state is known, which
             # makes any event of these links cause another dump.
@@ -65,21 +65,27 @@ class DefaultRoutes(Part):
             self._links |= states
 
     def _apply(self, event: Event) -> bool:
-        """Return False, which causes a new dump, if the event may have changed a default route."""
+        """Return whether the cached routes are surely still right after the event. False causes a new dump."""
         message = event.message
         match event.type:
-            case events.NEWROUTE | events.DELROUTE:
+            case events.NEWROUTE | events.DELROUTE:  # The subscription lets only those of default routes through.
                 return False
             case events.NEWLINK | events.DELLINK:
-                if message[_FAMILY] == socket.AF_BRIDGE or (index := link_index(message)) not in self._links:
+                index = link_index(message)
+                # A bridge sends messages of its own about its ports, which are no link states.
+                if message[_FAMILY] == socket.AF_BRIDGE or index not in self._links:
                     return True
-                # A parent has an event for each macvlan link, and a bridge for each port.
+                # Many events change nothing: a parent has one for each macvlan link, and a bridge for each port.
                 return event.type == events.NEWLINK and _state(parse_link(message)) == self._links[index]
-            case events.NEWADDR:  # A link's first IPv4 address revives its hops.
-                return message[_FAMILY] != socket.AF_INET or link_index(message) not in self._links
+            case events.NEWADDR:
+                # A link's first IPv4 address revives its hops.
+                may_revive_hops = message[_FAMILY] == socket.AF_INET and link_index(message) in self._links
+                return not may_revive_hops
             case events.DELADDR:
-                return link_index(message) not in self._links and local_and_peer(message)[0] not in self._sources
-        # The remaining events are about nexthop objects.
+                address, _ = local_and_peer(message)
+                may_remove_route = link_index(message) in self._links or address in self._sources
+                return not may_remove_route
+        # The remaining events are about nexthop objects, and matter only if a route uses one.
         return all("nh_id" not in route for route in self._routes)
 
 

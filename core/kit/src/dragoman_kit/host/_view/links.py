@@ -23,29 +23,39 @@ class Links(Part):
     """The links to pods that have had no event since they were read."""
     _to_ask: set[int]
     """The indexes of all other links."""
+    _last: dict[int, LinkInfo]
+    """All links as of the last read."""
 
     def read(self, netlink: Netlink) -> list[LinkInfo]:
         """Return the links in the order of their indexes."""
-        with self._current(netlink) as loaded:
-            # One dump of all links may cost less than a request for each link that must be asked about.
-            if not loaded and len(self._to_ask) * (_LINKS_PER_REQUEST - 1) > len(self._remembered):
-                self._reload(netlink)
-            elif not loaded:
-                self._take([link for index in self._to_ask if (link := netlink.link_at(index))], self._remembered)
+        with self._current(netlink) as is_fresh:
+            if not is_fresh:
+                self._read_changeable(netlink)
             return [self._last[index] for index in sorted(self._last)]
+
+    def _read_changeable(self, netlink: Netlink) -> None:
+        """Read the links that are not remembered: one by one, or by a dump of all links if that is cheaper."""
+        cost_of_requests = len(self._to_ask) * _LINKS_PER_REQUEST
+        cost_of_dump = len(self._to_ask) + len(self._remembered)
+        if cost_of_requests > cost_of_dump:
+            self._reload(netlink)
+        else:
+            fresh = [link for index in self._to_ask if (link := netlink.link_at(index))]
+            self._store(fresh, self._remembered)
 
     def _subscribe(self) -> Subscription:
         return Subscription(LINKS)
 
     def _load(self, netlink: Netlink) -> None:
-        self._take(netlink.links(), {})
+        self._store(netlink.links(), remembered={})
 
-    def _take(self, fresh: list[LinkInfo], remembered: dict[int, LinkInfo]) -> None:
+    def _store(self, fresh: list[LinkInfo], remembered: dict[int, LinkInfo]) -> None:
         self._remembered = remembered | {link.index: link for link in fresh if _leads_to_a_pod(link)}
         self._to_ask = {link.index for link in fresh} - self._remembered.keys()
         self._last = remembered | {link.index: link for link in fresh}
 
     def _apply(self, event: Event) -> bool:
+        """Mark the event's link as one to ask about. Return False to have all links dumped at the next read."""
         index = link_index(event.message)
         self._remembered.pop(index, None)
         self._to_ask.add(index)
@@ -54,4 +64,5 @@ class Links(Part):
 
 
 def _leads_to_a_pod(link: LinkInfo) -> bool:
-    return link.kind in _PAIRS and link.lower_elsewhere is not None and link.up and link.carrier
+    is_pair_into_other_namespace = link.kind in _PAIRS and link.lower_elsewhere is not None
+    return is_pair_into_other_namespace and link.up and link.carrier

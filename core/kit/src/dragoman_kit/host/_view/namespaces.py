@@ -23,7 +23,10 @@ from dragoman_kit.netlink._genl import messages
 from dragoman_kit.netlink._rtnl import DumpInterrupted
 from dragoman_kit.netlink._subscription import DELNSID, LINKS, NAMESPACE_IDS, Event, Subscription
 
-_RTM_GETNSID, _NSID_ATTRIBUTES, _NETNSA_NSID = 90, 20, 1
+_RTM_GETNSID = 90
+_NSID_ATTRIBUTES = 20
+"""The offset of the attributes in a message about a namespace's id."""
+_NETNSA_NSID = 1
 _STACKED = frozenset({"vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec", "ipoib", "vxlan"})
 """The kinds for which a link that they name in another namespace is surely the link below them.
 
@@ -50,15 +53,16 @@ class Namespaces(Part):
     """The namespaces that are mounted, as runtimes and ``ip netns`` mount theirs."""
 
     _uppers: dict[_Mount, list[Upper]]
+    """The upper links of each namespace that has had no event since it was read."""
     _mounts: dict[int, _Mount]
-    """By the namespace's id on the host."""
+    """The same namespaces by their id on the host, which is how events name them."""
 
     def uppers(self, netlink: Netlink) -> list[Upper]:
         """Return the upper links in all of them."""
         uppers: list[Upper] = []
         with self._current(netlink), netns.opened(netns.own()) as host:
-            paths = dict(_NETNS_MOUNT.findall(Path("/proc/thread-self/mountinfo").read_bytes()))
-            paths.pop(b"%d" % os.fstat(host).st_ino, None)
+            paths = dict(_NETNS_MOUNT.findall(Path("/proc/thread-self/mountinfo").read_bytes()))  # by inode number
+            paths.pop(b"%d" % os.fstat(host).st_ino, None)  # The host's own namespace may be mounted too.
             for mount in paths.items():
                 if mount in self._uppers:
                     uppers += self._uppers[mount]
@@ -70,9 +74,12 @@ class Namespaces(Part):
 
     def _enter(self, netlink: Netlink, host: int, mount: _Mount) -> list[Upper]:
         """Read the upper links in one namespace, and remember them if events will report their changes."""
+        _, mount_point = mount
         # mountinfo writes a space and some other characters as octal escapes.
-        path = os.fsdecode(re.sub(rb"\\([0-7]{3})", lambda match: bytes([int(match[1], 8)]), mount[1]))
+        path = os.fsdecode(re.sub(rb"\\([0-7]{3})", lambda match: bytes([int(match[1], 8)]), mount_point))
         with netns.opened(path) as handle, Netlink.inside(handle) as inside:
+            # Each namespace has its own ids for the others: ``own_id`` is the host's id for this namespace, and
+            # ``host_id`` is this namespace's id for the host. ``lower_elsewhere`` is such an id and a link's index.
             own_id = _id_of(netlink, handle)
             stacked = [
                 (link.lower_elsewhere, link)
@@ -85,7 +92,8 @@ class Namespaces(Part):
         # A namespace without an id sends no events here. A link that is down, or whose parent is, changes without any.
         if own_id >= 0 and all(link.carrier for _, link in stacked):
             self._forget(own_id)
-            self._mounts[own_id], self._uppers[mount] = mount, uppers
+            self._mounts[own_id] = mount
+            self._uppers[mount] = uppers
         return uppers
 
     def _forget(self, id_: int) -> None:

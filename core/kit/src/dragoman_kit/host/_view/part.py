@@ -1,4 +1,8 @@
-"""The base class of the host view's parts: a subscription to events, a lock, and the reload after lost events."""
+"""The base class of the parts of the *host view*, a cache of the host's links, addresses and routes.
+
+A part loads its copy with a netlink dump, and then keeps it current from the kernel's events. If events were lost, or a
+subclass cannot apply one, the next read loads the copy again.
+"""
 
 from __future__ import annotations
 
@@ -13,13 +17,17 @@ from dragoman_kit.netlink._subscription import Event, Subscription
 
 
 class Part(ABC):
-    """A copy of some kernel state. Thread-safe. Reads raise ``OSError`` or ``DumpInterrupted``."""
+    """A copy of some kernel state. Thread-safe. Reads raise ``OSError`` or ``DumpInterrupted``.
+
+    With ``follows=False``, it subscribes to no events, and so loads its copy at every read.
+    """
 
     def __init__(self, *, follows: bool) -> None:
         self._follows = follows
         self._lock = threading.Lock()
         self._events: Subscription | None = None
         self._valid = False
+        """Whether the copy is loaded and has had all events since."""
 
     def catch_up(self) -> None:
         """Apply the queued events. The next read reloads after an error."""
@@ -32,7 +40,8 @@ class Part(ABC):
         if self._lock.acquire(timeout=1):
             if self._events:
                 self._events.close()
-            self._events, self._valid = None, False
+            self._events = None
+            self._valid = False
             self._lock.release()
 
     @abstractmethod
@@ -65,12 +74,18 @@ class Part(ABC):
         self._valid = self._events is not None
 
     def _apply_pending(self) -> None:
-        valid, self._valid = self._valid, False
-        for event in self._events.pending() if self._events else ():
-            valid = valid and event is not None and self._apply(event)
+        valid = self._valid
+        self._valid = False  # It stays so if an exception interrupts the loop.
+        events = self._events.pending() if self._events else ()
+        # The queue is emptied even once the copy is invalid.
+        for event in events:
+            if event is None:  # Some events were lost.
+                valid = False
+            elif valid:
+                valid = self._apply(event)
         self._valid = valid
 
 
 def link_index(message: bytes) -> int:
     """Return the link of a message about a link or an address."""
-    return int.from_bytes(message[20:24], sys.byteorder)
+    return int.from_bytes(message[20:24], sys.byteorder)  # the same offset in ifinfomsg and ifaddrmsg

@@ -25,10 +25,11 @@ ANY_LINK = 0
 """Stands for the links of a route with several hops or a nexthop object."""
 
 # rtnetlink.h
-_RTM_GETROUTE, _UNICAST = 26, 1
+_RTM_GETROUTE = 26
+_UNICAST = 1
 # Offsets in a route message.
 _FAMILY, _DST_LEN, _TYPE, _ATTRIBUTES = 16, 17, 23, 28
-# Attribute numbers.
+# The numbers of the attributes RTA_DST, RTA_OIF and so on.
 _DST, _OIF, _GATEWAY, _MULTIPATH, _VIA, _NH_ID = 1, 4, 5, 9, 18, 30
 _WANTED = nlattr.Selector({_DST, _OIF, _GATEWAY, _MULTIPATH, _VIA, _NH_ID}, _ATTRIBUTES)
 _KEPT_BITS = {4: 16, 16: 32}
@@ -107,10 +108,11 @@ class RouteIndex(Part):
         if message[_TYPE] != _UNICAST or not _prefilters.is_ip(message):
             return
         destination, hops = destination_and_hops(message)
-        link, *routers, nexthop = hops
+        link, gateway, multipath, via, nexthop = hops
         index = int.from_bytes(link, sys.byteorder) if link and not nexthop else ANY_LINK
         self._destinations.setdefault(index, set()).add(_key(destination, message[_DST_LEN]))
-        if nexthop or any(routers):
+        may_have_router = gateway or multipath or via or nexthop
+        if may_have_router:
             known = self._routers.setdefault(index, {})
             if hops not in known:
                 known[hops] = message
@@ -119,8 +121,9 @@ class RouteIndex(Part):
 
 def destination_and_hops(message: bytes) -> tuple[bytes, Hops]:
     """Return a route's packed destination, and a value that is equal for routes with the same next hops."""
-    get = dict(zip(*_WANTED.select(message), strict=True)).get
-    destination = get(_DST) or bytes(4 if message[_FAMILY] == socket.AF_INET else 16)
+    numbers, values = _WANTED.select(message)
+    get = dict(zip(numbers, values, strict=True)).get
+    destination = get(_DST) or bytes(4 if message[_FAMILY] == socket.AF_INET else 16)  # A default route has none.
     return destination, (get(_OIF), get(_GATEWAY), get(_MULTIPATH), get(_VIA), get(_NH_ID))
 
 
@@ -129,4 +132,5 @@ def _key(destination: bytes, length: int) -> int:
     bits = min(length, _KEPT_BITS[len(destination)])
     prefix = int.from_bytes(destination) >> (8 * len(destination) - bits)
     # The leading 1 bit keeps prefixes of different lengths apart.
-    return (1 << bits | prefix) * (1 if len(destination) == 4 else -1)
+    key = 1 << bits | prefix
+    return key if len(destination) == 4 else -key
