@@ -57,7 +57,8 @@ _CONTEXTS = "RSS contexts"
 
 def record(netlink: Netlink, link: LinkInfo) -> JsonObject:
     """Return the key ``driver`` of the snapshot of hardware. Settings that the driver lacks are left out."""
-    ioctl, state = Ioctl(netlink, link.name), {}
+    ioctl = Ioctl(netlink, link.name)
+    state: JsonObject = {}
     for name, setting in _SETTINGS.items():
         with contextlib.suppress(OSError):
             state[name] = setting.read(ioctl)
@@ -90,7 +91,8 @@ def restore(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot, *, last_at
     they do not accept, such as a negotiated mode, and no retry would ever free the device.
     """
     failures: list[str] = []
-    ioctl, state = Ioctl(netlink, link.name), snapshot.get("driver", {})
+    ioctl = Ioctl(netlink, link.name)
+    state = snapshot.get("driver", {})
 
     # First remove the pod's ntuple rules, RSS table and RSS contexts, which would keep channels and features from being
     # restored. Errors are ignored here, because the same settings are restored, and their errors reported, below.
@@ -99,8 +101,9 @@ def restore(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot, *, last_at
             with contextlib.suppress(OSError):
                 clear(ioctl, state[name])
     steps = dict(_steps(ioctl, link.index, state))
-    with contextlib.suppress(OSError):
-        steps.get(_CONTEXTS, lambda: None)()
+    if delete_other_contexts := steps.get(_CONTEXTS):
+        with contextlib.suppress(OSError):
+            delete_other_contexts()
 
     for group, values in snapshot.get("ethtool", {}).items():
         with noting(failures, f"restore its ethtool {group}"):
@@ -147,7 +150,7 @@ def _write_options(index: int, name: str, wanted: dict[str, int]) -> None:
         # The kernel leaves out some options while they are zero.
         changes = {key: wanted.get(key, 0) for key in present | wanted if present.get(key, 0) != wanted.get(key, 0)}
         if changes:
-            family.request(kind, command + 1, _header(index) | changes)
+            family.request(kind, command + 1, _header(index) | changes)  # The next command sets what this one gets.
 
 
 def _read_contexts(family: GenericNetlink, index: int) -> list[int]:

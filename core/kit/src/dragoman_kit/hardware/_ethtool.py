@@ -15,6 +15,7 @@ import dataclasses
 import fnmatch
 import struct
 from collections.abc import Mapping, Sequence
+from typing import NamedTuple
 
 from dragoman_hookspecs import Channels, DeviceError, Ethtool, JsonObject, Rings, json_key
 from dragoman_kit.hardware._ethtool_ioctl import Ioctl
@@ -50,6 +51,14 @@ _ALIASES = {
     for alias in aliases
 }
 """The traditional names of ethtool(8), and the kernel's features that each stands for."""
+
+
+class _Features(NamedTuple):
+    """Bit masks of a link's features, each in words of 32 bits."""
+
+    changeable: list[int]
+    requested: list[int]
+    active: list[int]
 
 
 class Driver:
@@ -100,16 +109,14 @@ class Driver:
         self.restore("privateFlags", [bits])
 
     def _apply_counts(self, group: str, counts: Rings | Channels) -> None:
-        # The kernel's structure has eight words: four maximums, and then the four current values.
-        reply = self._call(_GET[group], *[0] * 8)
-        values = reply[4:]
+        maximums, values = self._counts(group)
         # The fields of both classes are in the kernel's order.
         for index, (key, value) in enumerate(dataclasses.asdict(counts).items()):
             if value is None:
                 continue
-            if value > reply[index]:
+            if value > maximums[index]:
                 path = f"ethtool.{group}.{json_key(key)}"
-                raise DeviceError(f"{path} is {value}, but link {self._name} allows at most {reply[index]}")
+                raise DeviceError(f"{path} is {value}, but link {self._name} allows at most {maximums[index]}")
             values[index] = value
         self.restore(group, values)
 
@@ -125,13 +132,14 @@ class Driver:
             if name in _ALIASES:
                 masks[name] &= ~exact
             bits = _with_bits(bits, masks[name], on=on)
-        self._set("features", [bits >> 32 * block & _U32 for block in range(len(requested))])
+        self._set("features", _split(bits, len(requested)))
 
         # The kernel may ignore a request without an error, so read back what is active.
-        changeable, _, active = map(_join, self._features())
+        result = self._features()
+        changeable, active = _join(result.changeable), _join(result.active)
         for name, on in features.items():
             # An alias such as "tx" covers several features. Check those that can be changed, or all if none can.
-            mask = masks[name] & changeable or masks[name]
+            mask = (masks[name] & changeable) or masks[name]
             # Variants of TSO can be active while plain TSO is not, so only the plain one proves that it is on.
             if on and name in ("tso", "tcp-segmentation-offload"):
                 mask &= self._mask("tx-tcp-segmentation", names)
@@ -153,25 +161,36 @@ class Driver:
     def _get(self, group: str) -> list[int]:
         """Return the values of a group. For features, these are the requested ones among those that can be changed."""
         if group == "features":
-            changeable, requested, _ = self._features()
-            return [mask & bits for mask, bits in zip(changeable, requested, strict=True)]
-        return self._call(_GET[group], 0) if group == "privateFlags" else self._call(_GET[group], *[0] * 8)[4:]
+            features = self._features()
+            return [mask & bits for mask, bits in zip(features.changeable, features.requested, strict=True)]
+        if group == "privateFlags":
+            return self._call(_GET[group], 0)
+        _, values = self._counts(group)
+        return values
 
     def _set(self, group: str, values: list[int]) -> None:
         if group == "features":
             # The number of blocks, and then for each block the mask of the bits to change and their values.
-            blocks = zip(self._features()[0], values, strict=True)
-            values = [len(values), *(word for block in blocks for word in block)]
-        elif group != "privateFlags":
-            # Rings and channels: the four maximums come before the values.
-            values = self._call(_GET[group], *[0] * 8)[:4] + values
-        self._call(_GET[group] + 1, *values)
+            words = [len(values)]
+            for mask, bits in zip(self._features().changeable, values, strict=True):
+                words += [mask, bits]
+        elif group == "privateFlags":
+            words = values
+        else:
+            maximums, _ = self._counts(group)
+            words = maximums + values
+        self._call(_GET[group] + 1, *words)
 
-    def _features(self) -> list[list[int]]:
-        """Return the changeable, the requested and the active features, each in words of 32 bits."""
-        # Each block has four words, of which the first three are the ones returned.
+    def _counts(self, group: str) -> tuple[list[int], list[int]]:
+        """Return the four maximums and the four current values of the rings or the channels."""
+        words = self._call(_GET[group], *[0] * 8)
+        return words[:4], words[4:]
+
+    def _features(self) -> _Features:
+        # The reply is the number of blocks, and then four words for each block of 32 features.
         blocks, *words = self._call(_GET["features"], _FEATURE_BLOCKS, *[0] * 4 * _FEATURE_BLOCKS)
-        return [words[column : 4 * blocks : 4] for column in range(3)]
+        used = words[: 4 * blocks]
+        return _Features(changeable=used[0::4], requested=used[1::4], active=used[2::4])
 
     def _names(self, string_set: int) -> list[str]:
         """Return the names in one of the driver's string sets: first ask for their number, then for the names."""
@@ -187,7 +206,12 @@ class Driver:
 
 def _join(words: Sequence[int]) -> int:
     """Return words of 32 bits as one number, with the first word lowest."""
-    return sum(word << 32 * index for index, word in enumerate(words))
+    return sum(word << (32 * index) for index, word in enumerate(words))
+
+
+def _split(bits: int, count: int) -> list[int]:
+    """Return a number as ``count`` words of 32 bits, with the lowest first."""
+    return [(bits >> (32 * index)) & _U32 for index in range(count)]
 
 
 def _with_bits(bits: int, mask: int, *, on: bool) -> int:

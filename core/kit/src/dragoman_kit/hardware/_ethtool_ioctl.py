@@ -26,6 +26,7 @@ class Ioctl:
     def call(self, request: int, words: Iterable[int]) -> list[int]:
         """Make a request whose ``ifreq`` points to these words."""
         buffer = array.array("I", words)
+        # ``struct ifreq``: the link's name, and a pointer to the buffer, which the kernel reads and overwrites.
         fcntl.ioctl(self._socket, request, struct.pack("16sP16x", self._name, buffer.buffer_info()[0]))
         return buffer.tolist()
 

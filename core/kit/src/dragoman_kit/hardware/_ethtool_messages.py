@@ -1,6 +1,7 @@
 """Messages of the generic netlink family ``ethtool``, with only the attributes that the ioctl does not have.
 
-Importing this module loads pyroute2.
+They serve to record a NIC's settings before it goes into a pod, and to restore them. Importing this module loads
+pyroute2.
 """
 
 from pyroute2.netlink import genlmsg
@@ -8,11 +9,13 @@ from pyroute2.netlink.generic.ethtool import ethtoolheader
 
 
 def _message(name: str, **attributes: tuple[int, str]) -> type:
+    """Return a pyroute2 message class. Each keyword is an attribute's name, with its number and its type."""
     nla_map = ((1, "HEADER", "ethtoolheader"), *((number, key, kind) for key, (number, kind) in attributes.items()))
     return type(name, (genlmsg,), {"nla_map": nla_map, "ethtoolheader": ethtoolheader})
 
 
-# The numbers are those of ethtool_netlink.h. The command that sets a group is one more than the one that gets it.
+# By the name of a group of settings: the command that gets it, and its message class. The command that sets a group is
+# one more. The numbers are those of ethtool_netlink.h.
 GROUPS = {
     "ring options": (15, _message(
         "Rings", RX_BUF_LEN=(10, "uint32"), TCP_DATA_SPLIT=(11, "uint8"), CQE_SIZE=(12, "uint32"),
@@ -28,4 +31,5 @@ GROUPS = {
         VERIFY_ENABLED=(7, "uint8"), VERIFY_TIME=(9, "uint32"),
     )),
 }  # fmt: skip
-RSS_GET, RSS = 38, _message("Rss", CONTEXT=(2, "uint32"))
+RSS_GET = 38
+RSS = _message("Rss", CONTEXT=(2, "uint32"))

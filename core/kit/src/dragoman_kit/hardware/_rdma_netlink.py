@@ -9,9 +9,10 @@ from dragoman_hookspecs import DeviceError
 from dragoman_kit.netlink import Rtnl, wire
 from dragoman_kit.netlink._genl import messages, open_socket
 
-# rdma_netlink.h: a message type is the client (RDMA_NL_NLDEV) in the upper bits and the command in the lower ten.
 _NETLINK_RDMA = 20
-_GET, _SET, _PORT_GET = (5 << 10 | command for command in (1, 2, 5))
+# rdma_netlink.h: a message type is the client (RDMA_NL_NLDEV) in the upper bits and the command in the lower ten.
+_NLDEV = 5 << 10
+_GET, _SET, _PORT_GET = _NLDEV | 1, _NLDEV | 2, _NLDEV | 5
 _PORT_STATES = {1: "DOWN", 2: "INIT", 3: "ARMED", 4: "ACTIVE", 5: "ACTIVE_DEFER"}
 
 
@@ -40,7 +41,10 @@ def port_links(socket: Rtnl, name: str) -> set[str] | None:
 
 
 def move(socket: Rtnl, name: str, destination: int) -> bool:
-    """Move a device to the namespace with the descriptor ``destination``. Return False if the socket's lacks it."""
+    """Move a device to the namespace with the descriptor ``destination``.
+
+    Return False if the device is not in the socket's namespace.
+    """
     index = index_of(socket, name)
     if index is None:
         return False

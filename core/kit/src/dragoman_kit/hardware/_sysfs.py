@@ -30,7 +30,8 @@ def device_of(sys: Path, link: LinkInfo) -> str | None:
 
     None for a virtual link.
     """
-    if link.kind is not None and link.parent_device is None and link.permanent_mac is None:
+    is_virtual = link.kind is not None and link.parent_device is None and link.permanent_mac is None
+    if is_virtual:
         return None
     if link.parent_bus and link.parent_device:
         path = sys / "bus" / link.parent_bus / "devices" / link.parent_device
@@ -71,6 +72,7 @@ def name_of(identity: str, snapshot: JsonObject | None) -> str | None:
     folder = Path(device or "")
     if not any(part.startswith("pci") for part in folder.parts):
         return None
+    # A virtio device is a child of its PCI device.
     return folder.parent.name if folder.name.startswith("virtio") else folder.name
 
 

@@ -50,7 +50,10 @@ class TrafficClasses:
         while device := self._device_of(parent):
             settings: JsonObject = {}
             for key, unset in _UNSET.items():
-                if not self.is_read_only(device, key) and (value := self.read(device, key)) not in (None, unset):
+                if self.is_read_only(device, key):  # It could not be restored.
+                    continue
+                value = self.read(device, key)
+                if value is not None and value != unset:
                     settings[key] = value
             if rules := self._rules(device):
                 settings[_RULES] = rules
@@ -88,7 +91,8 @@ class TrafficClasses:
 
     def write(self, device: str, key: str, value: int) -> None:
         """Change a setting. Do nothing if it has that value already, or if ``read`` does not find it."""
-        if self.read(device, key) not in (None, value):
+        present = self.read(device, key)
+        if present is not None and present != value:
             with _unless_missing(), self._file(device, key) as path:
                 self._write(path, str(value))
 
@@ -110,7 +114,8 @@ class TrafficClasses:
             for rule in snapshot.get(_RULES, ()):
                 if _addresses_of(rule) not in present:
                     self._write(self._driver_file(device), rule)
-            return None not in current.values() and device == self._device_of(parent)
+            has_all_files = None not in current.values()
+            return has_all_files and device == self._device_of(parent)
         return False
 
     def _device_of(self, parent: str) -> str | None:
@@ -147,7 +152,9 @@ class TrafficClasses:
 @contextlib.contextmanager
 def keeping_tos(sys: Path, device: str) -> Iterator[None]:
     """Carry a device's ``tos`` over a move between namespaces, if the agent may write it. Raises ``OSError``."""
-    classes, tos = TrafficClasses(sys), None
+    classes = TrafficClasses(sys)
+    tos = None
+    # Only in exclusive mode, in which each RDMA device is in one namespace, does the device really move.
     if rdma.is_exclusive(sys) and not classes.is_read_only(device, TOS):
         tos = classes.read(device, TOS)
     yield

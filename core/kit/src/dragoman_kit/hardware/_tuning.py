@@ -18,10 +18,19 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.hardware import _steering
 from dragoman_kit.hardware._ethtool_ioctl import Ioctl, to_bytes, to_words
 
-_GLINK, _GCOALESCE, _SCOALESCE, _PER_QUEUE, _GLINKSETTINGS, _SLINKSETTINGS = 0x0A, 0x0E, 0x0F, 0x4B, 0x4C, 0x4D
+_GLINK = 0x0A
+_GCOALESCE, _SCOALESCE = 0x0E, 0x0F
+_PER_QUEUE = 0x4B
+_GLINKSETTINGS, _SLINKSETTINGS = 0x4C, 0x4D
+_NIC_TUNABLE, _PHY_TUNABLE = 0x48, 0x4E
 _SIOCSHWTSTAMP, _SIOCGHWTSTAMP = 0x89B0, 0x89B1
-_COALESCE_WORDS, _ADAPTIVE, _QUEUE_MASK_WORDS = 22, (9, 10), 128
-"""The size of ``struct ethtool_coalesce``, the positions of its two adaptive flags, and the size of a queue mask."""
+_COALESCE_WORDS = 22
+"""The size of ``struct ethtool_coalesce``."""
+_ADAPTIVE = (9, 10)
+"""The positions of that structure's two flags for adaptive coalescing."""
+_QUEUE_MASK_WORDS = 128
+_TUNABLE_TYPES = {1: 1, 2: 2, 4: 3}
+"""The kernel's type of an unsigned tunable, by its size in bytes."""
 _LINK_HEADER = struct.Struct("=IBBBBBBBb32x")
 """``struct ethtool_link_settings`` after its command. The fields at its end must be written as zero."""
 _LINK_FIELDS = ("speed", "duplex", "port", "phy", "autoneg", "mdio", "mdix_state", "mdix", "mask_words")
@@ -47,39 +56,41 @@ class Structure:
 
     def write(self, link: Ioctl, wanted: Sequence[int]) -> None:
         """Change the settable words."""
-        words = dict(enumerate(link.ethtool(self.command, *self.request)))
-        link.ethtool(self.command + 1, *(words | dict(zip(self.settable, wanted, strict=True))).values())
+        words = link.ethtool(self.command, *self.request)
+        for position, word in zip(self.settable, wanted, strict=True):
+            words[position] = word
+        link.ethtool(self.command + 1, *words)
 
 
-def _tunable(command: int, number: int, size: int) -> Structure:
+def _tunable(command: int, *, number: int, size: int) -> Structure:
     """Return the structure of a tunable, which is a single value that ethtool addresses by a number.
 
-    ``command`` is 0x48 for the NIC's tunables and 0x4E for its PHY's. The words are the number, the type, the size in
-    bytes, and the value.
+    The words are the number, the type, the size in bytes, and the value.
     """
-    return Structure(command, (number, size.bit_length(), size, 0), (3,))  # The types of 1, 2 and 4 bytes are 1 to 3.
+    return Structure(command, request=(number, _TUNABLE_TYPES[size], size, 0), settable=(3,))
 
 
 STRUCTURES = {
-    "pause": Structure(0x12, [0] * 3, (0, 1, 2)),
-    "eee": Structure(0x44, [0] * 9, (1, 4, 5, 6)),
-    "wol": Structure(0x05, [0] * 4, (1,)),
-    "msglvl": Structure(0x07, [0], (0,)),
-    "rx-copybreak": _tunable(0x48, 1, 4),
-    "tx-copybreak": _tunable(0x48, 2, 4),
-    "pfc-prevention-tout": _tunable(0x48, 3, 2),
-    "tx-buf-size": _tunable(0x48, 4, 4),
-    "downshift": _tunable(0x4E, 1, 1),
-    "fast-link-down": _tunable(0x4E, 2, 1),
-    "energy-detect-power-down": _tunable(0x4E, 3, 2),
+    "pause": Structure(0x12, request=[0] * 3, settable=(0, 1, 2)),
+    "eee": Structure(0x44, request=[0] * 9, settable=(1, 4, 5, 6)),
+    "wol": Structure(0x05, request=[0] * 4, settable=(1,)),
+    "msglvl": Structure(0x07, request=[0], settable=(0,)),
+    "rx-copybreak": _tunable(_NIC_TUNABLE, number=1, size=4),
+    "tx-copybreak": _tunable(_NIC_TUNABLE, number=2, size=4),
+    "pfc-prevention-tout": _tunable(_NIC_TUNABLE, number=3, size=2),
+    "tx-buf-size": _tunable(_NIC_TUNABLE, number=4, size=4),
+    "downshift": _tunable(_PHY_TUNABLE, number=1, size=1),
+    "fast-link-down": _tunable(_PHY_TUNABLE, number=2, size=1),
+    "energy-detect-power-down": _tunable(_PHY_TUNABLE, number=3, size=2),
 }
 """By their names in ethtool(8)."""
-FEC = Structure(0x50, [0] * 3, (1,))
+FEC = Structure(0x50, request=[0] * 3, settable=(1,))
 
 
 def write_fec(link: Ioctl, wanted: Sequence[int]) -> None:
     """Set forward error correction. The kernel refuses the mode "none" (never configured), so that becomes "auto"."""
-    FEC.write(link, [wanted[0] & ~_FEC_NONE or _FEC_AUTO])
+    modes = wanted[0] & ~_FEC_NONE
+    FEC.write(link, [modes or _FEC_AUTO])
 
 
 def read_coalescing(link: Ioctl) -> list[int]:
@@ -95,9 +106,12 @@ def write_coalescing(link: Ioctl, wanted: Sequence[int]) -> None:
 def read_queue_coalescing(link: Ioctl) -> dict[str, list[int]]:
     """Return the coalescing of the queues that differ from the whole link."""
     # The reply repeats the request, and then has one structure for each queue: a command word, and the values.
-    count, size = _steering.queue_count(link), _COALESCE_WORDS + 1
-    request = (_GCOALESCE, *_queue_mask((1 << count) - 1))
-    words, usual = link.ethtool(_PER_QUEUE, *request, *[0] * size * count)[len(request) :], read_coalescing(link)
+    count = _steering.queue_count(link)
+    size = 1 + _COALESCE_WORDS
+    all_queues = (1 << count) - 1
+    request = (_GCOALESCE, *_queue_mask(all_queues))
+    words = link.ethtool(_PER_QUEUE, *request, *[0] * size * count)[len(request) :]
+    usual = read_coalescing(link)
     queues = {str(queue): words[queue * size + 1 : (queue + 1) * size] for queue in range(count)}
     return {queue: values for queue, values in queues.items() if values != usual}
 
@@ -106,7 +120,9 @@ def write_queue_coalescing(link: Ioctl, wanted: Mapping[str, Sequence[int]]) -> 
     """Set these queues, and let the others follow the whole link."""
     usual = read_coalescing(link)
     for queue in read_queue_coalescing(link).keys() | wanted.keys():
-        _coalesce(link, (_PER_QUEUE, _SCOALESCE, *_queue_mask(1 << int(queue)), _SCOALESCE), wanted.get(queue, usual))
+        # After the mask of the queues comes a whole coalescing structure, which repeats the command.
+        command = (_PER_QUEUE, _SCOALESCE, *_queue_mask(1 << int(queue)), _SCOALESCE)
+        _coalesce(link, command, wanted.get(queue, usual))
 
 
 def _coalesce(link: Ioctl, command: Sequence[int], wanted: Sequence[int]) -> None:
@@ -119,7 +135,7 @@ def _coalesce(link: Ioctl, command: Sequence[int], wanted: Sequence[int]) -> Non
 
 
 def _queue_mask(bits: int) -> list[int]:
-    return [bits >> 32 * word & 0xFFFFFFFF for word in range(_QUEUE_MASK_WORDS)]
+    return [(bits >> (32 * word)) & 0xFFFFFFFF for word in range(_QUEUE_MASK_WORDS)]
 
 
 def read_timestamping(link: Ioctl) -> list[int]:
@@ -148,9 +164,10 @@ def write_link_modes(link: Ioctl, wanted: JsonObject) -> None:
     present = read_link_modes(link)
     # ``keys`` are the fields to write. ``certain`` are those in which a difference can be trusted.
     keys = ["autoneg", "mdix"] if wanted["autoneg"] else ["autoneg", "mdix", "speed", "duplex"]
+    are_speeds_known = _UNKNOWN_SPEEDS.isdisjoint((present["speed"], wanted["speed"]))
     if wanted["autoneg"]:
         certain = [*keys, "advertised"] if present["supported"] == wanted["supported"] else keys
-    elif present["carrier"] == wanted["carrier"] or not {present["speed"], wanted["speed"]} & _UNKNOWN_SPEEDS:
+    elif present["carrier"] == wanted["carrier"] or are_speeds_known:
         certain = keys
     else:
         certain = ["autoneg", "mdix"]
@@ -160,14 +177,19 @@ def write_link_modes(link: Ioctl, wanted: JsonObject) -> None:
     fields, supported, advertised = _link_settings(link)
     if len(wanted["advertised"]) == len(advertised):  # The length depends on the kernel.
         advertised = wanted["advertised"]
-    header = _LINK_HEADER.pack(*(fields | {key: wanted[key] for key in keys}).values())
+    fields |= {key: wanted[key] for key in keys}
+    header = _LINK_HEADER.pack(*fields.values())
+    # The third mask has the modes of the link's partner, which cannot be set.
     link.ethtool(_SLINKSETTINGS, *to_words(header), *supported, *advertised, *[0] * len(supported))
 
 
 def _link_settings(link: Ioctl) -> tuple[dict[str, int], list[int], list[int]]:
     """Return the fields of the link's settings, and the masks of its supported and its advertised modes."""
     # The kernel answers a request without room for the masks with their length, negated.
-    length = -_LINK_HEADER.unpack(to_bytes(link.ethtool(_GLINKSETTINGS, *to_words(bytes(_LINK_HEADER.size)))))[-1]
+    reply = link.ethtool(_GLINKSETTINGS, *to_words(bytes(_LINK_HEADER.size)))
+    length = -_LINK_HEADER.unpack(to_bytes(reply))[-1]
+
+    # Ask again with that length as the last field, and room for three masks: supported, advertised, and the partner's.
     header = to_words(_LINK_HEADER.pack(*[0] * 8, length))
     words = link.ethtool(_GLINKSETTINGS, *header, *[0] * 3 * length)
     masks = words[len(header) :]

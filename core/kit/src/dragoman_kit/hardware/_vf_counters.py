@@ -48,5 +48,6 @@ def decode(message: bytes) -> dict[int, VfCounters]:
         if _VF_STATS in info:  # a list of more than 64 KiB is cut off
             stats = dict(nlattr.split(info[_VF_STATS]))
             values = {name: int.from_bytes(stats.get(type_, b""), sys.byteorder) for type_, name in _FIELDS.items()}
-            counters[int.from_bytes(info[_VF_MAC][:4], sys.byteorder)] = VfCounters(**values)
+            number = int.from_bytes(info[_VF_MAC][:4], sys.byteorder)  # ``struct ifla_vf_mac`` begins with it.
+            counters[number] = VfCounters(**values)
     return counters

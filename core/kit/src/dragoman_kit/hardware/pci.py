@@ -110,7 +110,10 @@ def link_names(sysfs: Path, address: str) -> list[str]:
     names = _link_names(path)
     # A listing can miss a link that is being renamed, or show it twice. So any result but the usual single link is read
     # again, until two listings agree.
-    while len(names) != 1 and names != (again := _link_names(path)):
+    while len(names) != 1:
+        again = _link_names(path)
+        if again == names:
+            break
         names = again
     return names
 
@@ -123,7 +126,8 @@ def link_attributes(sysfs: Path, address: str, *files: str) -> dict[str, tuple[s
     folder, names = f"{_folder(sysfs, address)}/net", link_names(sysfs, address)
     while True:
         contents = {name: tuple(_optional(f"{folder}/{name}/{file}") for file in files) for name in names}
-        if (names := link_names(sysfs, address)) == list(contents):
+        names = link_names(sysfs, address)
+        if names == list(contents):  # Otherwise a link was renamed meanwhile.
             return contents
 
 

@@ -132,9 +132,11 @@ def _driver_without_autoprobe(sysfs: Path, address: str) -> str | None:
         return None
 
     # Take the driver that is known to go with the PF's, or else the one that another VF of this PF is bound to.
-    known = _VF_DRIVERS.get(pci.driver(sysfs, pf.readlink().name) or "")
+    driver = _VF_DRIVERS.get(pci.driver(sysfs, pf.readlink().name) or "")
     of_siblings = (pci.driver(sysfs, link.readlink().name) for link in sorted(pf.glob("virtfn*")))
-    if driver := known or next((name for name in of_siblings if name and not _is_passthrough(name)), None):
+    if driver is None:
+        driver = next((name for name in of_siblings if name and not _is_passthrough(name)), None)
+    if driver:
         require_driver(sysfs, driver)
         return driver
     raise DeviceError(

@@ -99,8 +99,11 @@ def devices(sys: Path) -> list[RdmaDevice]:
 
 def instances(sys: Path) -> list[Instance]:
     """List the hardware RDMA devices of all namespaces. sysfs hides one that is in a pod, but not its ``uverbs``."""
-    verbs = list_folder(sys / "class/infiniband_verbs")
-    parents = {name: parent for node in verbs if (name := read_attribute(node / "ibdev")) and (parent := _parent(node))}
+    parents: dict[str, str] = {}  # by the device's name
+    for node in list_folder(sys / "class/infiniband_verbs"):
+        name = read_attribute(node / "ibdev")
+        if name and (parent := _parent(node)):
+            parents[name] = parent
 
     known = set(parents.values())
     # Add the devices of hardware that has no uverbs node.
@@ -126,7 +129,7 @@ def of_parent(sys: Path, name: str) -> list[str]:
     They stay on the host, so a pod can use them only in shared mode.
     """
     below = _sysfs.with_lower_links(sys, name)
-    functions = {pci.address_of_link(sys, link) for link in below} - {None}
+    functions = {pci.address_of_link(sys, link) for link in below} - {None}  # their PCI addresses
     return [folder.name for folder in _folders(sys) if _serves(_read(sys, folder), below, functions)]
 
 
@@ -136,7 +139,8 @@ def of_link(known: Iterable[RdmaDevice], name: str, pci_address: str | None) -> 
     A device with several ports (mlx4) or on a bond is left out: it would expose the other links too.
     """
     unshared = [device for device in known if device.ports <= 1 and len(device.links) <= 1]
-    return [device.name for device in unshared if _serves(device, {name}, {pci_address} - {None})]
+    functions = set() if pci_address is None else {pci_address}
+    return [device.name for device in unshared if _serves(device, {name}, functions)]
 
 
 def character_devices(sys: Path, name: str) -> list[str]:
@@ -168,7 +172,7 @@ def from_state(state: JsonObject) -> list[Instance]:
 
 def prepared_names(record: Record) -> list[str]:
     """Return the names that a link's RDMA devices had when it was prepared or last recovered."""
-    target = record.prepared and record.prepared.target
+    target = record.prepared.target if record.prepared else None
     if not isinstance(target, Link):
         return []
     return [companion.name for companion in target.companions if companion.kind == RdmaMover.kind]
@@ -180,18 +184,20 @@ def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
         return []
 
     # Take the link's hardware from the stored RDMA devices. If none are stored, derive it from the link itself.
-    names = prepared_names(record)
-    parents: Collection[str | None]
     if stored := from_state((record.attached or record.prepared).state):
-        names, parents = [instance.name for instance in stored], {instance.parent for instance in stored}
+        names = [instance.name for instance in stored]
+        parents = {instance.parent for instance in stored}
     else:
-        parents = {_sysfs.name_of(record.prepared.target.identity, record.snapshot)}
+        names = prepared_names(record)
+        parent = _sysfs.name_of(record.prepared.target.identity, record.snapshot)
+        if parent is None:  # The hardware is unknown, so only the names are left to go by.
+            return [instance for instance in known if instance.name in names]
+        parents = {parent}
 
-    candidates = [instance for instance in known if instance.parent in parents or None in parents]
-    # The name decides only if the hardware is unknown (None), or has further RDMA devices for its other links.
-    if None in parents or len(candidates) > len(names):
-        return [instance for instance in candidates if instance.name in names]
-    return candidates
+    of_hardware = [instance for instance in known if instance.parent in parents]
+    if len(of_hardware) > len(names):  # The hardware has further RDMA devices for its other links.
+        return [instance for instance in of_hardware if instance.name in names]
+    return of_hardware
 
 
 def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
@@ -209,7 +215,7 @@ def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
             # A link that brings RDMA devices of its own.
             accesses.append(Access(names=tuple(instance.name for instance in of_record(known(), record))))
         elif parents := {instance.parent for instance in from_state(state)}:
-            # RDMA devices that are stored without being companions of a link.
+            # RDMA devices that have no link.
             accesses.append(Access(names=tuple(instance.name for instance in known() if instance.parent in parents)))
         else:
             accesses.append(Access())
@@ -264,6 +270,7 @@ class RdmaMover:
         """
         if netns is None or not is_exclusive(self._sys):
             ports = list_folder(self._sys / "class/infiniband" / name / "ports")
+            # The file reads, for example, "4: ACTIVE".
             return [state for port in ports if (state := read_attribute(port / "state").rpartition(" ")[2])]
         with (
             step(f"read the ports of RDMA device {name}"),
@@ -338,7 +345,9 @@ def _character_devices(sys: Path, names: Iterable[str]) -> dict[str, list[str]]:
     if not nodes:
         return {}
     for folder in (*sys.glob("class/infiniband_verbs/uverbs*"), *sys.glob("class/infiniband_mad/umad*")):
-        nodes.get(read_attribute(folder / "ibdev"), []).append(folder.name)
+        owner = read_attribute(folder / "ibdev")
+        if owner in nodes:
+            nodes[owner].append(folder.name)
     return {name: [f"/dev/infiniband/{node}" for node in sorted(own)] for name, own in nodes.items()}
 
 
@@ -364,7 +373,8 @@ def _read(sys: Path, folder: Path) -> RdmaDevice:
     files = [folder / "parent", *(port / "gid_attrs/ndevs/0" for port in ports)]
     links = frozenset(filter(None, map(read_attribute, files)))
     host_links = None
-    if links and (own := _own_host_links(sys, folder)) is not None:
+    own = _own_host_links(sys, folder) if links else None
+    if own is not None:
         # A port can show a bond or a netvsc link in place of the link below that.
         host_links = frozenset(name for name in links if name in own or own & _sysfs.with_lower_links(sys, name))
     parent = _parent(folder) or ""

@@ -51,8 +51,10 @@ class Facts:
     def read(cls, sys: Path, name: str) -> Facts:
         """Read them from sysfs. What it does not show is None."""
         folder = sys / "class/infiniband" / name
+        # The file "state" reads, for example, "4: ACTIVE".
         states = {port: read_attribute(port / "state").rpartition(" ")[2] for port in sorted(folder.glob("ports/*"))}
-        port = min(states, key=lambda port: states[port] != _ACTIVE, default=folder / "ports/1")
+        first_port = next(iter(states), folder / "ports/1")
+        port = next((port for port, state in states.items() if state == _ACTIVE), first_port)
         guid = read_attribute(folder / "node_guid")
         rate = re.match(r"(\d+(\.\d+)?) Gb/sec", read_attribute(port / "rate"))
         return cls(
@@ -140,14 +142,16 @@ class RdmaOnly:
     def verify(self, record: Record, known: Sequence[Instance]) -> Verified:
         """Compare a record with the result of ``rdma.instances``."""
         prepared, attached = record.prepared, record.attached
-        if prepared is None or (record.netns and not attached):
+        is_between_states = record.netns and not attached  # It is being moved into or out of its pod.
+        if prepared is None or is_between_states:
             return Verified()
-        before, now = rdma.from_state((attached or prepared).state), self.current(record, known)
+        before = rdma.from_state((attached or prepared).state)
+        now = self.current(record, known)
         if problem := self._mover.problem(before, now, attached=attached is not None):
             return Verified(lost=problem)
 
-        # The device has a target if it was prepared in exclusive mode.
-        if rdma.is_exclusive(self._sys) != (prepared.target is not None):
+        was_exclusive = prepared.target is not None  # See ``prepare``.
+        if rdma.is_exclusive(self._sys) != was_exclusive:
             return Verified(lost="the node's RDMA namespace mode has changed")
         if now == before:
             return Verified()

@@ -137,8 +137,9 @@ def _decode(item: bytes) -> tuple[int, VfSettings]:
     The result is cached, because each reply lists all VFs of the PF, and hardly any has changed since the last reply.
     """
     info = wire.decode_attribute(wire.LINK, _VFINFO_LIST, nlattr.pack(_VF_INFO, item)).get_attr("IFLA_VF_INFO")
-    index, link_state = info.get(("link_state", "vf")), _LINK_STATES.get(info.get(("link_state", "link_state")))
-    if info.get("ib_node_guid") is not None:
+    index = info.get(("link_state", "vf"))  # Each attribute repeats the VF's number.
+    link_state = _LINK_STATES.get(info.get(("link_state", "link_state")))
+    if info.get("ib_node_guid") is not None:  # an InfiniBand VF
         # The other attributes hold zeros, and the MAC is the start of the PF's own address.
         node, port = (info.get(key)["guid"].to_bytes(8).hex(":") for key in ("ib_node_guid", "ib_port_guid"))
         return index, VfSettings(link_state=link_state, node_guid=node, port_guid=port)

@@ -1,4 +1,9 @@
-"""What a container gets for a PCI function: vfio and RDMA device nodes, and the SR-IOV device plugin's variables."""
+"""What a container gets for a PCI function: vfio and RDMA device nodes, and environment variables.
+
+The variables are those of the SR-IOV device plugin, so that applications that were written for it keep working:
+``PCIDEVICE_<RESOURCE>`` lists PCI addresses, and ``PCIDEVICE_<RESOURCE>_INFO`` has details of each as JSON. This module
+also checks that vfio can use a function, and that the claim's parameters make sense without a kernel link.
+"""
 
 from __future__ import annotations
 
@@ -52,7 +57,8 @@ class Function:
 def container_edits(context: Context, function: Function, others: Iterable[Function] = ()) -> ContainerEdits:
     """Return the device nodes of a function and its ``PCIDEVICE_…`` variables.
 
-    CDI does not merge variables, so each also lists those ``others`` of the same claim that have the same variable.
+    CDI does not merge variables of one name. So a variable also lists those of the ``others`` that are in the same
+    claim and have that variable too.
     """
     claim = [member for member in (*others, function) if member.allocation.claim_uid == function.allocation.claim_uid]
     claim.sort(key=lambda member: (member.allocation.request, member.address))
@@ -69,7 +75,9 @@ def container_edits(context: Context, function: Function, others: Iterable[Funct
         path = _in_container(host_path)
         nodes.append(DeviceNode(path=pci_drivers.VFIO_CONTAINER, permissions="rw"))
         nodes.append(DeviceNode(path=path, host_path=None if path == host_path else host_path, permissions="rw"))
-    return ContainerEdits(env=env, device_nodes=(*nodes, *(vhost_nodes() if function.vhost_net else ())))
+    if function.vhost_net:
+        nodes += vhost_nodes()
+    return ContainerEdits(env=env, device_nodes=tuple(nodes))
 
 
 def vhost_nodes() -> tuple[DeviceNode, ...]:
@@ -81,9 +89,9 @@ def group_node(sysfs: Path, address: str) -> str:
     """Like ``pci_drivers.vfio_group_node``, but also for a function that vfio has taken in its no-IOMMU mode."""
     with step(f"read the IOMMU group of {address}"):
         node = f"{_NO_IOMMU}{pci.read(sysfs, address).iommu_group}"
-    return (
-        f"/dev/vfio/{node}" if (sysfs / "class/vfio" / node).exists() else pci_drivers.vfio_group_node(sysfs, address)
-    )
+    if (sysfs / "class/vfio" / node).exists():
+        return f"/dev/vfio/{node}"
+    return pci_drivers.vfio_group_node(sysfs, address)
 
 
 def require_usable(sysfs: Path, address: str) -> None:

@@ -73,9 +73,11 @@ def address_entry(address: str) -> Entry:
 
 def route_entry(route: Route) -> Entry:
     """Return the entry of a route from the parameters."""
-    metric, route = route.metric, route.normalised()
+    metric = route.metric  # Normalising would drop an explicit metric of 0.
+    route = route.normalised()
     destination = route.network
-    scope = route.scope or ("link" if destination.version == 4 and route.gateway is None else "global")
+    is_ipv4_on_link = destination.version == 4 and route.gateway is None
+    scope = route.scope or ("link" if is_ipv4_on_link else "global")
     entry: Entry = {
         "family": _AF_INET if destination.version == 4 else _AF_INET6,
         "dst_len": destination.prefixlen,
@@ -102,15 +104,18 @@ def add_address(netlink: Netlink, index: int, entry: Entry, *, detect_duplicates
     """
     flags = entry["flags"] & ~_IFA_F_COMPUTED
     wanted = {key: value for key, value in entry.items() if key not in ("proto", "cacheinfo")} | {"index": index}
-    if life := _life(entry):
-        wanted["cacheinfo"] = life
+    if lifetimes := _lifetimes(entry):
+        wanted["cacheinfo"] = lifetimes
     with contextlib.suppress(FileExistsError):
-        netlink.add_address(wanted | {"flags": flags | (_IFA_F_NODAD if entry["family"] == _AF_INET6 else 0)})
-        if entry["family"] == _AF_INET6 and detect_duplicates and not flags & _IFA_F_NODAD:
+        if entry["family"] != _AF_INET6:
+            netlink.add_address(wanted | {"flags": flags})
+            return
+        netlink.add_address(wanted | {"flags": flags | _IFA_F_NODAD})
+        if detect_duplicates and not flags & _IFA_F_NODAD:
             netlink.add_address(wanted | {"flags": flags}, replace=True)
 
 
-def _life(entry: Entry) -> Entry | None:
+def _lifetimes(entry: Entry) -> Entry | None:
     """Return the lifetimes of an address that expires or is deprecated, else None.
 
     A deprecated address gets a preferred lifetime of 0, because for IPv4 only a flag shows that state.
@@ -119,7 +124,9 @@ def _life(entry: Entry) -> Entry | None:
     if life is None:
         return None
     preferred = 0 if entry["flags"] & _IFA_F_DEPRECATED else life["ifa_preferred"]
-    return None if preferred == life["ifa_valid"] == _FOREVER else life | {"ifa_preferred": preferred}
+    if preferred == _FOREVER and life["ifa_valid"] == _FOREVER:
+        return None
+    return life | {"ifa_preferred": preferred}
 
 
 def in_order(routes: Iterable[Entry]) -> list[Entry]:

@@ -27,7 +27,8 @@ from dragoman_kit.netlink._netlink import Netlink
 _SYSCALLS = {"x86_64": 321, "aarch64": 280, "riscv64": 280, "loongarch64": 280, "ppc64le": 361, "s390x": 351}
 """The number of the system call bpf(2) on each architecture."""
 # bpf.h
-_PROG_ATTACH, _PROG_DETACH, _PROG_GET_FD_BY_ID, _OBJ_GET_INFO, _PROG_QUERY = 8, 9, 13, 15, 16
+_PROG_ATTACH, _PROG_DETACH = 8, 9
+_PROG_GET_FD_BY_ID, _OBJ_GET_INFO, _PROG_QUERY = 13, 15, 16
 _LINK_GET_FD_BY_ID, _LINK_GET_NEXT_ID, _LINK_DETACH = 30, 31, 34
 _LINK_TYPE_XDP = 6
 _TCX_HOOKS = {"tcx/ingress": 46, "tcx/egress": 47}
@@ -73,7 +74,8 @@ def program_names(netlink: Netlink, link: LinkInfo) -> set[str]:
 
     The kernel keeps 15 characters of a program's name, and shows them only with ``CAP_SYS_ADMIN``.
     """
-    names, ids = [], [program.id for program in programs(link)]
+    names = []
+    ids = [program.id for program in programs(link)]
     for options in _bpf_filters(netlink, link.index):
         names.append(options.get(_TCA_BPF_NAME, b""))
         if _TCA_BPF_ID in options:
@@ -101,12 +103,20 @@ def restore_programs(netlink: Netlink, link: LinkInfo, wanted: Iterable[Program]
     With ``reattach``, wanted programs that are missing are attached again if they are still loaded. That is impossible
     for one that was held by a BPF link, which only its owner can recreate. A program that stays missing is logged.
     """
-    index, present, wanted = link.index, programs(link), list(wanted)
+    index = link.index
+    present = programs(link)
+    wanted = list(wanted)
     for program in present:
         if not program.is_among(wanted):
             _detach(netlink, index, program)
-    for program in wanted if reattach else ():
-        if not program.is_among(present) and (program.link or not _attach(netlink, index, program)):
+    if not reattach:
+        return
+
+    for program in wanted:
+        if program.is_among(present):
+            continue
+        is_held_by_bpf_link = program.link != 0
+        if is_held_by_bpf_link or not _attach(netlink, index, program):
             _log.warning("link %d has lost the node's %s program %d; attach it again", index, program.hook, program.id)
 
 
@@ -132,7 +142,7 @@ def _detach(netlink: Netlink, index: int, program: Program) -> None:
             with _opened(_LINK_GET_FD_BY_ID, program.link) as handle:
                 bpf(_LINK_DETACH, struct.pack("=I", handle))
         elif program.hook in _XDP_MODES:
-            _set_xdp(netlink, index, program.hook, -1)
+            _set_xdp(netlink, index, program.hook, handle=-1)  # -1 detaches.
         else:
             with _opened(_PROG_GET_FD_BY_ID, program.id) as handle:
                 bpf(_PROG_DETACH, struct.pack("=III", index, handle, _TCX_HOOKS[program.hook]))

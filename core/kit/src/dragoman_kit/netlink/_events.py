@@ -37,21 +37,28 @@ def watch_links(
     A burst becomes one call: after ``quiet`` seconds without a change, or ``longest`` seconds after the first one.
     Raises ``OSError`` when the socket fails.
     """
-    polled, poll_at = None, 0.0
-    with Rtnl(_RTMGRP_LINK | (DEFAULT_ROUTE_GROUPS if default_route else 0)) as socket:
+    groups = _RTMGRP_LINK | DEFAULT_ROUTE_GROUPS if default_route else _RTMGRP_LINK
+    last_result = None
+    poll_at = 0.0
+    with Rtnl(groups) as socket:
         while not stopped.is_set():
             if time.monotonic() >= poll_at:
-                before, polled = polled, poll()
+                result = poll()
                 poll_at = time.monotonic() + _POLL_SECONDS
-                if polled != before:
+                if result != last_result:
                     changed()
+                last_result = result
+
+            # ``drain`` discards the queued events, and returns whether one passed this test, as all link events do.
             if not (socket.readable(_WAKE_SECONDS) and socket.drain(may_move_default_route)):
                 continue
 
+            # Wait for the end of the burst. Sleep instead of reading each event, so as not to slow a move into a pod by
+            # this same process.
             deadline = time.monotonic() + longest
-            # Sleep instead of reading each event, so as not to slow a move into a pod by this same process.
-            while time.monotonic() < deadline and not stopped.wait(quiet) and socket.drain(may_move_default_route):
-                pass
+            while time.monotonic() < deadline:
+                if stopped.wait(quiet) or not socket.drain(may_move_default_route):
+                    break
             changed()
 
 

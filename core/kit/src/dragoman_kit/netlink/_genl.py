@@ -25,6 +25,7 @@ class GenericNetlink:
         from pyroute2.netlink import CTRL_CMD_GETFAMILY, GENL_ID_CTRL, NETLINK_GENERIC, ctrlmsg  # noqa: PLC0415 - lazy
 
         self._socket = Rtnl(connection=open_socket(NETLINK_GENERIC))
+        # The first request goes to the kernel's controller family, which looks up the wanted family's number.
         self._id, self._version = GENL_ID_CTRL, 1
         try:
             (description,) = self.request(ctrlmsg, CTRL_CMD_GETFAMILY, {"CTRL_ATTR_FAMILY_NAME": family})

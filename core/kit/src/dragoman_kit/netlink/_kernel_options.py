@@ -1,4 +1,4 @@
-"""Names the build option that a kernel lacks, when it refuses an rtnetlink request for that reason. Pure.
+"""Names the build option that a kernel lacks, for the error message when it refuses an rtnetlink request.
 
 The errno alone proves nothing: EOPNOTSUPP and ENOENT have many causes. So this goes by the kernel's own explanation.
 """

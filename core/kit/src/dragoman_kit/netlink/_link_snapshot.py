@@ -1,4 +1,4 @@
-"""The stored format of a link's snapshot. ``host/_snapshot.py`` takes one, and ``pod/_restore.py`` restores it."""
+"""The stored format of a link's *snapshot*: its state on the host, which is restored when it returns from a pod."""
 
 from typing import Any, NotRequired, TypedDict, cast
 
@@ -21,7 +21,7 @@ class RouteOrder(TypedDict):
 
 
 class LinkSnapshot(TypedDict):
-    """A link's state on the host: the JSON object that ``snapshot`` returns and ``Record.snapshot`` holds.
+    """A link's state on the host: the JSON object that ``dragoman_kit.pod.snapshot`` returns and the ledger stores.
 
     Addresses, routes, rules, nexthops and neighbours are entries of ``netlink.wire``, without those that the kernel
     creates by itself. The link's attributes are as in ``LinkInfo``. A key is optional if a partial snapshot or one of
@@ -32,6 +32,7 @@ class LinkSnapshot(TypedDict):
     name: str
     ifindex: int
     identity: str
+    """The text by which the link is recognized in any namespace, such as ``pci:0000:03:00.1``."""
     kind: str | None
     """None for hardware."""
     device: NotRequired[str | None]

@@ -128,9 +128,11 @@ def _fields(message: bytes) -> _Fields:
 def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, ...]) -> LinkInfo:
     decoded: dict[str, Any] = {"name": ""}
     for type_, value in zip(types, values, strict=True):
-        decoded |= _decode(type_, _without_timers(value) if type_ == _LINKINFO else value)
+        data = _without_timers(value) if type_ == _LINKINFO else value
+        decoded |= _decode(type_, data)
 
-    lower, namespace = decoded.pop("lower", None), decoded.pop("lower_namespace", None)
+    lower = decoded.pop("lower", None)
+    namespace = decoded.pop("lower_namespace", None)
     # A VXLAN link names the link below it in an option of its kind.
     lower = decoded.pop("vxlan_lower", lower)
     return LinkInfo(

@@ -1,4 +1,9 @@
-"""pyroute2's rtnetlink message classes, with what it lacks or gets wrong. ``test_pyroute2.py`` shows each case."""
+"""pyroute2's rtnetlink message classes, extended by the attributes that it lacks and corrected where it is wrong.
+
+In such a class, ``fields`` is the message's fixed header. ``nla_map`` lists its attributes, each with a name and the
+name of the class that encodes it. pyroute2 looks that class up on the message class, so a subclass can replace it, also
+by a function that chooses a class for each value. ``test_pyroute2.py`` shows each fault that is corrected here.
+"""
 
 # mypy: allow-subclassing-any
 from __future__ import annotations
@@ -76,7 +81,9 @@ class Link(ifinfbase, nlmsg):
     )
     l2addr = _HardwareAddress
     af_spec = _or_packed(ifinfbase.af_spec)
-    ifinfo, vflist, xdp = _or_packed(ifinfbase.ifinfo), _or_packed(_Vfs), _or_packed(ifinfbase.xdp)
+    ifinfo = _or_packed(ifinfbase.ifinfo)
+    vflist = _or_packed(_Vfs)
+    xdp = _or_packed(ifinfbase.xdp)
 
 
 @_compiled

@@ -19,9 +19,12 @@ from dragoman_kit.netlink._prefilters import Prefilter
 from dragoman_kit.netlink.wire import Entry
 
 _IFF_UP = 0x1
-# The message types that create an object (RTM_NEW…). Adding 1 gives the type that deletes it, and 2 the one that reads.
-_RTM_LINK, _RTM_ADDRESS, _RTM_ROUTE, _RTM_NEIGHBOUR, _RTM_RULE = 16, 20, 24, 28, 32
-_RTM_SETLINK, _RTM_NEWLINKPROP, _RTM_DELLINKPROP = 19, 108, 109
+_RTM_NEWLINK, _RTM_DELLINK, _RTM_GETLINK, _RTM_SETLINK = 16, 17, 18, 19
+_RTM_NEWADDR, _RTM_DELADDR, _RTM_GETADDR = 20, 21, 22
+_RTM_NEWROUTE, _RTM_DELROUTE, _RTM_GETROUTE = 24, 25, 26
+_RTM_NEWNEIGH, _RTM_DELNEIGH, _RTM_GETNEIGH = 28, 29, 30
+_RTM_NEWRULE, _RTM_DELRULE, _RTM_GETRULE = 32, 33, 34
+_RTM_NEWLINKPROP, _RTM_DELLINKPROP = 108, 109
 _RTEXT_FILTER_SKIP_STATS = 0x8
 _NTF_PROXY = 0x08
 _FAMILIES = (socket.AF_INET, socket.AF_INET6)
@@ -50,7 +53,7 @@ class Netlink(_rtnl.Rtnl):
 
     def links(self, *, mentioning: Sequence[str | bytes] = ("",)) -> list[LinkInfo]:
         """List all links. ``mentioning`` skips parsing those whose message has none of these values."""
-        messages = self.dump(wire.LINK, _RTM_LINK + 2, {"ext_mask": _RTEXT_FILTER_SKIP_STATS})
+        messages = self.dump(wire.LINK, _RTM_GETLINK, {"ext_mask": _RTEXT_FILTER_SKIP_STATS})
         # An empty value, which is the default, occurs in every message, so there is nothing to filter.
         if not all(mentioning):
             return _LISTINGS.parse(messages)
@@ -68,13 +71,13 @@ class Netlink(_rtnl.Rtnl):
 
     def sysctl_fingerprint(self, index: int) -> bytes:
         """Return a link's IPv4 and then its IPv6 sysctls as the kernel's raw arrays, mainly to detect a change."""
-        (message,) = self.request(wire.LINK, _RTM_LINK + 2, {"index": index, "ext_mask": _RTEXT_FILTER_SKIP_STATS})
+        (message,) = self.request(wire.LINK, _RTM_GETLINK, {"index": index, "ext_mask": _RTEXT_FILTER_SKIP_STATS})
         return parse_sysctls(message)
 
     def _link(self, selector: Entry) -> LinkInfo | None:
         wanted = {"ext_mask": _RTEXT_FILTER_SKIP_STATS, **selector}
         try:
-            return parse_link(self.request(wire.LINK, _RTM_LINK + 2, wanted)[0])
+            return parse_link(self.request(wire.LINK, _RTM_GETLINK, wanted)[0])
         except OSError as error:
             # ERANGE: longer than any name can be. EINVAL: there are no alternative names before Linux 5.5.
             if error.errno == errno.ENODEV or ("alt_ifname" in wanted and error.errno in (errno.ERANGE, errno.EINVAL)):
@@ -87,7 +90,7 @@ class Netlink(_rtnl.Rtnl):
         An option that pyroute2 does not know is left out, with a warning in the log.
         """
         options = {"ifname": name, "kind": kind, **options}
-        self.request(wire.LINK, _RTM_LINK, wire.new_link(options), _CREATE)
+        self.request(wire.LINK, _RTM_NEWLINK, wire.new_link(options), _CREATE)
 
     def set_link(self, index: int, *, up: bool | None = None, **changes: Any) -> None:
         """Change a link: ``up``, and attributes such as ``ifname``, ``mtu``, ``address``, ``ifalias``, ``master``,
@@ -102,11 +105,11 @@ class Netlink(_rtnl.Rtnl):
 
     def set_link_options(self, name: str, kind: str, **options: Any) -> None:
         """Change options of a link's kind, which are named as for ``add_link``."""
-        self.request(wire.LINK, _RTM_LINK, wire.new_link({"ifname": name, "kind": kind, **options}))
+        self.request(wire.LINK, _RTM_NEWLINK, wire.new_link({"ifname": name, "kind": kind, **options}))
 
     def delete_link(self, index: int) -> None:
         """Delete a link."""
-        self.request(wire.LINK, _RTM_LINK + 1, {"index": index})
+        self.request(wire.LINK, _RTM_DELLINK, {"index": index})
 
     def add_altname(self, index: int, name: str) -> None:
         """Give a link an alternative name."""
@@ -118,15 +121,15 @@ class Netlink(_rtnl.Rtnl):
 
     def addresses(self, index: int) -> list[Entry]:
         """List the addresses of a link; with index 0, those of all links."""
-        return self._entries(wire.ADDRESS, _RTM_ADDRESS, {"index": index})
+        return self._entries(wire.ADDRESS, _RTM_GETADDR, {"index": index})
 
     def add_address(self, entry: Entry, *, replace: bool = False) -> None:
         """Add an address. With ``replace``, change it if it exists; otherwise that raises ``FileExistsError``."""
-        self.request(wire.ADDRESS, _RTM_ADDRESS, entry, _REPLACE if replace else _CREATE)
+        self.request(wire.ADDRESS, _RTM_NEWADDR, entry, _REPLACE if replace else _CREATE)
 
     def delete_address(self, entry: Entry) -> None:
         """Delete an address."""
-        self.request(wire.ADDRESS, _RTM_ADDRESS + 1, entry)
+        self.request(wire.ADDRESS, _RTM_DELADDR, entry)
 
     def routes(self, index: int, *, where: Prefilter = bool) -> list[Entry]:
         """List the routes over a link, of all tables; multipath routes among them. With index 0, list all routes."""
@@ -150,45 +153,51 @@ class Netlink(_rtnl.Rtnl):
 
         ``replace`` replaces the first such route instead. ``append`` adds the route after them, unless one is equal.
         """
-        self.request(wire.ROUTE, _RTM_ROUTE, entry, _REPLACE if replace else _APPEND if append else _CREATE)
+        if replace:
+            flags = _REPLACE
+        elif append:
+            flags = _APPEND
+        else:
+            flags = _CREATE
+        self.request(wire.ROUTE, _RTM_NEWROUTE, entry, flags)
 
     def delete_route(self, entry: Entry) -> None:
         """Delete a route."""
-        self.request(wire.ROUTE, _RTM_ROUTE + 1, entry)
+        self.request(wire.ROUTE, _RTM_DELROUTE, entry)
 
     def rules(self, *, where: Prefilter = bool) -> list[Entry]:
         """List the policy rules."""
-        return self._entries(wire.RULE, _RTM_RULE, {}, where)
+        return self._entries(wire.RULE, _RTM_GETRULE, {}, where)
 
     def add_rule(self, entry: Entry, *, append: bool = False) -> None:
         """Add a policy rule, last in its priority; ``FileExistsError`` if it exists, unless ``append`` is set."""
-        self.request(wire.RULE, _RTM_RULE, entry, _APPEND if append else _CREATE)
+        self.request(wire.RULE, _RTM_NEWRULE, entry, _APPEND if append else _CREATE)
 
     def delete_rule(self, entry: Entry) -> None:
         """Delete a policy rule."""
-        self.request(wire.RULE, _RTM_RULE + 1, entry)
+        self.request(wire.RULE, _RTM_DELRULE, entry)
 
     def neighbours(self, index: int, *, where: Prefilter = bool) -> list[Entry]:
         """List the neighbours of a link."""
-        return self._entries(wire.NEIGHBOUR, _RTM_NEIGHBOUR, {"NDA_IFINDEX": index}, where)
+        return self._entries(wire.NEIGHBOUR, _RTM_GETNEIGH, {"NDA_IFINDEX": index}, where)
 
     def proxy_neighbours(self, index: int) -> list[Entry]:
         """List the addresses for which a link answers ARP or NDP on behalf of others."""
-        return self._entries(wire.NEIGHBOUR, _RTM_NEIGHBOUR, {"NDA_IFINDEX": index, "flags": _NTF_PROXY})
+        return self._entries(wire.NEIGHBOUR, _RTM_GETNEIGH, {"NDA_IFINDEX": index, "flags": _NTF_PROXY})
 
     def add_neighbour(self, entry: Entry) -> None:
         """Add a neighbour, or change the one that exists."""
-        self.request(wire.NEIGHBOUR, _RTM_NEIGHBOUR, entry, _REPLACE)
+        self.request(wire.NEIGHBOUR, _RTM_NEWNEIGH, entry, _REPLACE)
 
     def delete_neighbour(self, entry: Entry) -> None:
         """Delete a neighbour."""
-        self.request(wire.NEIGHBOUR, _RTM_NEIGHBOUR + 1, entry)
+        self.request(wire.NEIGHBOUR, _RTM_DELNEIGH, entry)
 
     def _routes(self, wanted: Entry, where: Prefilter) -> list[Entry]:
-        return _nexthops.expanded(self, self._entries(wire.ROUTE, _RTM_ROUTE, wanted, where))
+        return _nexthops.expanded(self, self._entries(wire.ROUTE, _RTM_GETROUTE, wanted, where))
 
     def _entries(self, kind: wire.MessageClass, type_: int, wanted: Entry, where: Prefilter = bool) -> list[Entry]:
-        messages = self.dump(kind, type_ + 2, {"family": socket.AF_UNSPEC} | wanted)
+        messages = self.dump(kind, type_, {"family": socket.AF_UNSPEC} | wanted)
         return [wire.entry_of(kind, message) for message in filter(_prefilters.is_ip, filter(where, messages))]
 
 

@@ -1,6 +1,9 @@
 """Fills in the links and gateways of routes that only name a nexthop object.
 
-The kernel lists routes in that short form with ``net.ipv4.nexthop_compat_mode=0``.
+A *nexthop object* (ip-nexthop(8)) is a link and a gateway, or a group of such objects, that routes name by its ID in
+``nh_id``. The kernel lists routes in that short form with ``net.ipv4.nexthop_compat_mode=0``.
+
+Routes and hops are dicts with the kernel's netlink fields, of which ``oif`` is the link's index.
 """
 
 from __future__ import annotations
@@ -20,12 +23,16 @@ _MEMBER = struct.Struct("=IBBH")
 
 def expanded(netlink: Rtnl, routes: Sequence[Entry]) -> list[Entry]:
     """Return the routes with the links and gateways of the nexthops that they name; the others as they are."""
-    if all("nh_id" not in route or "oif" in route or "multipath" in route for route in routes):
+    if all("nh_id" not in route or _has_hops(route) for route in routes):
         return list(routes)
     messages = netlink.dump(wire.NEXTHOP, _RTM_GETNEXTHOP, {})
     entries = [entry_of(wire.NEXTHOP, message) for message in messages]
     nexthops = {entry["id"]: entry for entry in entries}
-    return [route if "oif" in route or "multipath" in route else route | _hops(nexthops, route) for route in routes]
+    return [route if _has_hops(route) else route | _hops(nexthops, route) for route in routes]
+
+
+def _has_hops(route: Entry) -> bool:
+    return "oif" in route or "multipath" in route
 
 
 def gateway_of(hop: Entry) -> str | None:

@@ -17,16 +17,22 @@ from dragoman_kit.netlink.nfnetlink import descend, nested, number, string, text
 _IPV4, _IPV6 = 2, 10
 _LINK_NAME_BYTES = 16
 
-_LIST_ITEM = _DATA_VALUE = _REGISTER = 1
+# The numbers of nf_tables.h. They repeat, because each kind of attribute counts from 1.
+_LIST_ITEM = 1
+_DATA_VALUE = 1
+_REGISTER = 1
 _EXPRESSION_NAME, _EXPRESSION_DATA = 1, 2
 _EQUAL, _NOT_EQUAL = 0, 1
 _META_IIF, _META_IIFNAME, _META_OIFNAME, _META_IIFTYPE, _META_NFPROTO = 4, 6, 7, 8, 15
 _CT_STATUS, _STATUS_DNAT = 2, 0x20
-_COMPARE_DATA, _MATCH_NAME, _MATCH_INFO = 3, 1, 3
+_COMPARE_DATA = 3
+_MATCH_NAME, _MATCH_INFO = 1, 3
 _ETHER_TYPE_OFFSET = 12
 _LINK_HEADER, _NETWORK_HEADER = 0, 1
 _SNAT = 0
-_IMMEDIATE_REGISTER, _IMMEDIATE_DATA, _DATA_VERDICT, _VERDICT_CODE, _VERDICT_CHAIN = 1, 2, 2, 1, 2
+_IMMEDIATE_REGISTER, _IMMEDIATE_DATA = 1, 2
+_DATA_VERDICT = 2
+_VERDICT_CODE, _VERDICT_CHAIN = 1, 2
 _VERDICT_REGISTER = 0
 _DROP, _ACCEPT, _JUMP, _GOTO, _RETURN = 0, 1, -3, -4, -5
 _VERDICTS = {_DROP: "drop", _ACCEPT: "accept", _JUMP: "jump", _GOTO: "goto", _RETURN: "return"}
@@ -95,7 +101,8 @@ def has_original_destination() -> bytes:
 def has_mac(mac: str, *, as_source: bool) -> bytes:
     """``ether saddr MAC``, or ``daddr``"""
     value = bytes.fromhex(mac.replace(":", ""))
-    field = _expression("payload", _REGISTER, _LINK_HEADER, len(value) if as_source else 0, len(value))
+    offset = len(value) if as_source else 0  # A frame begins with the destination's MAC, and the source's follows.
+    field = _expression("payload", _REGISTER, _LINK_HEADER, offset, len(value))
     return _meta(_META_IIFTYPE) + _compare(_EQUAL, _ETHERNET) + field + _compare(_EQUAL, value)
 
 

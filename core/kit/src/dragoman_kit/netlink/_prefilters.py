@@ -16,7 +16,8 @@ from dragoman_kit.netlink.wire import Entry
 Prefilter = Callable[[bytes], bool]
 
 # Offsets in a message with its netlink header (rtnetlink(7)).
-_FAMILY, _ROUTE_DST_LEN, _ROUTE_PROTO, _ROUTE_TYPE, _ROUTE_ATTRIBUTES = 16, 17, 21, 23, 28
+_FAMILY = 16
+_ROUTE_DST_LEN, _ROUTE_PROTO, _ROUTE_TYPE, _ROUTE_ATTRIBUTES = 17, 21, 23, 28
 _NEIGHBOUR_STATE = slice(24, 26)
 
 _PROTO_KERNEL, _TYPE_UNICAST, _NUD_PERMANENT = 2, 1, 0x80
@@ -56,7 +57,8 @@ def has_hops_or_metrics(message: bytes) -> bool:
 
 def may_share_destination(route: Entry) -> Prefilter:
     """Return a test that passes every route with the destination of that one, and few others."""
-    length, packed = route["dst_len"], ipaddress.ip_address(route["dst"]).packed if "dst" in route else b""
+    length = route["dst_len"]
+    packed = ipaddress.ip_address(route["dst"]).packed if "dst" in route else b""
     return lambda message: message[_ROUTE_DST_LEN] == length and packed in message
 
 

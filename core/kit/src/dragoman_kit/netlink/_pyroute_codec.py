@@ -1,4 +1,8 @@
-"""The part of ``wire`` that imports pyroute2, so that commands and controllers can load plugins without it."""
+"""Converts between netlink messages and *entries*, dicts of their fields and attributes, with pyroute2's classes.
+
+Callers use the module ``wire``, which imports this one on first use. So commands and controllers can load plugins
+without importing pyroute2, which is slow.
+"""
 
 from __future__ import annotations
 
@@ -40,9 +44,11 @@ def encode(kind: MessageClass, entry: Entry, type_: int, flags: int, sequence: i
     attributes = []
     fields = dict(kind.fields)
     for key, value in entry.items():
+        # A key can be both a field of the header and an attribute, as a route's ``table`` is.
         if key in fields:
-            message[key] = narrow(key, value) if fields[key] == "B" else value
-        name = key if key.isupper() else kind.name2nla(key)
+            is_one_byte = fields[key] == "B"
+            message[key] = narrow(key, value) if is_one_byte else value  # ``narrow`` makes the value fit.
+        name = key if key.isupper() else kind.name2nla(key)  # "mtu" becomes "IFLA_MTU"
         if message.valid_nla(name):
             # The name of a link need not be UTF-8.
             is_raw = isinstance(value, str) and not value.isascii()
@@ -95,7 +101,8 @@ def _unknown_link_options(entry: Entry, options: JsonObject) -> Iterator[str]:
 
     # pyroute2 accepts these two without looking them up.
     kind, peer = options.get("kind"), options.get("peer")
-    if "mode" in options and "mode" not in entry and not any(name.endswith("mode") for name in _options_of_kind(kind)):
+    is_mode_passed_to_kind = "mode" in options and "mode" not in entry
+    if is_mode_passed_to_kind and not any(name.endswith("mode") for name in _options_of_kind(kind)):
         yield "mode"
     if kind == "veth" and isinstance(peer, dict):
         yield from (f"peer.{key}" for key in peer if not message.valid_nla(LINK.name2nla(key)))
@@ -115,6 +122,7 @@ def header_only(fields: tuple[tuple[str, str], ...]) -> MessageClass:
 
 
 def _plain(value: Any) -> Any:
+    """Return a decoded value as JSON, with bytes as hex digits."""
     if isinstance(value, (nlmsg, nla_base, dict)):
         return {key: _plain(part) for key, part in value.items() if key != "header"}
     if isinstance(value, nla_slot):

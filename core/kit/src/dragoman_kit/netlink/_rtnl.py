@@ -135,7 +135,7 @@ class Rtnl:
             )
         )
 
-        pending = sum(bool(flags & NLM_F_ACK) or flags == NLM_F_DUMP for _, flags, _ in requests)
+        pending = sum(1 for _, flags, _ in requests if flags & NLM_F_ACK or flags == NLM_F_DUMP)
         replies: list[bytes] = []
         while pending > 0:
             for reply_type, flags, payload in self._receive(sequence):
@@ -189,7 +189,12 @@ class Rtnl:
             length, type_, flags, number, _ = _HEADER.unpack_from(data, offset)
             if number == sequence:
                 yield type_, flags, data[offset : offset + length]
-            offset += max(_HEADER.size, (length + 3) & ~3)  # Messages are padded to a multiple of four bytes.
+            offset += max(_HEADER.size, _padded(length))
+
+
+def _padded(length: int) -> int:
+    """Round up to a multiple of four bytes, to which netlink pads messages and attributes."""
+    return (length + 3) & ~3
 
 
 def _open(groups: int) -> socket.socket:
@@ -227,11 +232,11 @@ def _explanation(payload: bytes, flags: int, *, done: bool) -> str:
     # The attributes follow the error code and, in NLMSG_ERROR, a copy of the request: only its header if "capped".
     offset = _HEADER.size + 4
     if not done:
-        echoed = _HEADER.unpack_from(payload, offset)[0]
-        offset += _HEADER.size if flags & _NLM_F_CAPPED else (echoed + 3) & ~3
+        request_length = _HEADER.unpack_from(payload, offset)[0]
+        offset += _HEADER.size if flags & _NLM_F_CAPPED else _padded(request_length)
     while offset + 4 <= len(payload):
         length, type_ = struct.unpack_from("=HH", payload, offset)
         if type_ == _NLMSGERR_ATTR_MSG:
             return payload[offset + 4 : offset + length].rstrip(b"\0").decode(errors="replace")
-        offset += max(4, (length + 3) & ~3)
+        offset += max(4, _padded(length))
     return ""

@@ -11,22 +11,31 @@ from typing import NamedTuple
 
 from dragoman_kit.netlink._socket_filters import ACCEPT, DROP, JUMP_IF_EQUAL, LOAD_BYTE, LOAD_SHORT, Program, attach
 
-# rtnetlink.h
-LINKS, ADDRESSES, ROUTES, NAMESPACE_IDS, NEXTHOPS = 0x1, 0x10 | 0x100, 0x40 | 0x400, 1 << 27, 1 << 31
-NEWLINK, DELLINK, NEWADDR, DELADDR, NEWROUTE, DELROUTE, DELNSID = 16, 17, 20, 21, 24, 25, 89
+# rtnetlink.h: the bit masks of multicast groups, and the types of messages.
+LINKS = 0x1
+ADDRESSES = 0x10 | 0x100  # of IPv4 and IPv6
+ROUTES = 0x40 | 0x400
+NAMESPACE_IDS = 1 << 27
+NEXTHOPS = 1 << 31
+NEWLINK, DELLINK = 16, 17
+NEWADDR, DELADDR = 20, 21
+NEWROUTE, DELROUTE = 24, 25
+DELNSID = 89
 
 _SOL_NETLINK, _NETLINK_LISTEN_ALL_NSID, _SO_RCVBUFFORCE = 270, 8, 33
 _QUEUE_BYTES = 1 << 20
 _RECEIVE_BYTES = 1 << 16
 
-_LOAD_TYPE = (LOAD_SHORT, 0, 0, 4)  # in network byte order
+# Socket filters in classic BPF. An instruction is a code, how many to skip if true and if false, and an operand.
+_LOAD_TYPE = (LOAD_SHORT, 0, 0, 4)  # the message's type, read in network byte order
 REMOVED_LINKS: Program = (_LOAD_TYPE, (JUMP_IF_EQUAL, 0, 1, socket.htons(DELLINK)), ACCEPT, DROP)
+"""Accepts only the events of deleted links."""
 NO_SPECIFIC_ROUTES: Program = (
     _LOAD_TYPE,
-    (JUMP_IF_EQUAL, 1, 0, socket.htons(NEWROUTE)),
-    (JUMP_IF_EQUAL, 0, 2, socket.htons(DELROUTE)),
-    (LOAD_BYTE, 0, 0, 17),  # rtm_dst_len
-    (JUMP_IF_EQUAL, 0, 1, 0),
+    (JUMP_IF_EQUAL, 1, 0, socket.htons(NEWROUTE)),  # a new route: go to its prefix length
+    (JUMP_IF_EQUAL, 0, 2, socket.htons(DELROUTE)),  # no deleted route either: accept
+    (LOAD_BYTE, 0, 0, 17),  # the prefix length, rtm_dst_len
+    (JUMP_IF_EQUAL, 0, 1, 0),  # accept only 0
     ACCEPT,
     DROP,
 )
@@ -84,6 +93,7 @@ class Subscription:
                     raise
                 yield None
                 continue
+            # The only ancillary data is the namespace's id, as (level, type, data).
             namespace = int.from_bytes(ancillary[0][2], sys.byteorder) if ancillary else None
             type_ = int.from_bytes(message[4:6], sys.byteorder)
             yield None if flags & socket.MSG_TRUNC else Event(type_, message, namespace)

@@ -13,6 +13,7 @@ __all__ = ["attributes", "commit", "connect", "descend", "message", "nested", "n
 _NETLINK_NETFILTER = 12
 _NETLINK_HEADER_BYTES = 16
 _HEADER = struct.Struct("!BxH")
+"""``struct nfgenmsg``: the family, and in a batch's first and last message the subsystem."""
 _NFTABLES, _BATCH_BEGIN, _BATCH_END = 10, 16, 17
 
 

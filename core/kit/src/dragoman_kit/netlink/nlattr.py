@@ -29,7 +29,7 @@ def split(data: bytes, offset: int = 0) -> list[tuple[int, bytes]]:
     while offset <= last:
         length, type_ = unpack(data, offset)
         attributes.append((type_ & _TYPE_MASK, data[offset + 4 : offset + length]))
-        offset += (length + 3) & ~3 or 4
+        offset += ((length + 3) & ~3) or 4  # Round up to four bytes, and advance even past a length of 0.
     return attributes
 
 
@@ -73,15 +73,22 @@ class Selector:
         return shape.types, shape.values.unpack_from(data)
 
     def _compile(self, data: bytes) -> _Shape:
-        headers = values = "="
-        offset, header_end, value_end, types = self._offset, 0, 0, []
+        """Build two ``struct`` formats that skip (``x``) to each header, and to each wanted value."""
+        headers_format = "="
+        values_format = "="
+        types = []
+        header_end = 0  # how far each format has got in the message
+        value_end = 0
+        offset = self._offset
         for type_, value in split(data, offset):
-            headers += f"{offset - header_end}xI"
+            headers_format += f"{offset - header_end}xI"
             header_end = offset + 4
             if type_ in self._types:
-                values += f"{header_end - value_end}x{len(value)}s"
+                values_format += f"{header_end - value_end}x{len(value)}s"
                 value_end = header_end + len(value)
                 types.append(type_)
-            offset = header_end + len(value) + -len(value) % 4
-        check = struct.Struct(headers)
-        return _Shape(check, check.unpack_from(data), struct.Struct(values), tuple(types))
+            padding = -len(value) % 4
+            offset = header_end + len(value) + padding
+
+        headers = struct.Struct(headers_format)
+        return _Shape(headers, headers.unpack_from(data), struct.Struct(values_format), tuple(types))

@@ -60,24 +60,26 @@ def differing(proc: Path, interface: str, fingerprint: Hashable = None) -> dict[
     These are what must be restored, because a link that leaves a namespace and comes back has the defaults again. The
     IPv6 MTU follows the link's and is left out.
 
-    This reads about 200 files. A ``fingerprint`` saves most of that: it stands for the namespace and for the values
-    that netlink reports. For a minute, links with an equal fingerprint read only the sysctls that differed on the first
-    such link, and those that netlink does not report.
+    This reads about 200 files. The optional ``fingerprint`` saves most of that. It is any value that identifies the
+    namespace and the link's sysctls as netlink reports them. Links with an equal fingerprint differ in the same
+    sysctls. So for a minute, only those are read again, together with the few that netlink does not report.
     """
     by_family = {}
     for family in ("ipv4", "ipv6"):
         folder = f"{proc}/sys/net/{family}/conf"
-        memo = _memo(folder, fingerprint, time.monotonic() // _MEMO_SECONDS) if fingerprint else {}
-        leaves = memo["leaves"] if memo else _leaves(f"{folder}/{interface}")
-        by_family[family] = {leaf: value for leaf in leaves if (value := _if_differing(folder, interface, leaf))}
-        if leaves:
-            memo.setdefault("leaves", [leaf for leaf in leaves if leaf in by_family[family] or leaf not in _IN_NETLINK])
+        minute = time.monotonic() // _MEMO_SECONDS
+        memo = _memo(folder, fingerprint, minute) if fingerprint else {}
+        leaves = memo["leaves"] if memo else _leaves(f"{folder}/{interface}")  # A leaf is the last part of a name.
+        values = {leaf: value for leaf in leaves if (value := _if_differing(folder, interface, leaf))}
+        by_family[family] = values
+        if leaves and not memo:
+            memo["leaves"] = [leaf for leaf in leaves if leaf in values or leaf not in _IN_NETLINK]
     return by_family
 
 
 @functools.lru_cache(maxsize=32)
 def _memo(*key: Hashable) -> dict[str, list[str]]:
-    """Return the slot for the sysctls that can differ on links with one fingerprint."""
+    """Return the same dict for the same key, in which the caller remembers the sysctls that are worth reading."""
     return {}
 
 
@@ -92,7 +94,10 @@ def _if_differing(folder: str, interface: str, leaf: str) -> str:
     """Return a sysctl's value if it is writable and differs from the default, or else ""."""
     path = f"{folder}/{interface}/{leaf}"
     value = _read(path)
-    return value if value and value != _read(f"{folder}/default/{leaf}") and Path(path).stat().st_mode & S_IWUSR else ""
+    if not value or value == _read(f"{folder}/default/{leaf}"):
+        return ""
+    is_writable = Path(path).stat().st_mode & S_IWUSR
+    return value if is_writable else ""
 
 
 def _read(path: str) -> str:

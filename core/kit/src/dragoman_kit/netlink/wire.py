@@ -59,13 +59,15 @@ def decode(kind: MessageClass, data: bytes) -> Any:
 
 def decode_attribute(kind: MessageClass, number: int, value: bytes, *, family: int = 0) -> Any:
     """Decode one attribute of a message of that class. pyroute2 would spend time on each of the others too."""
+    # Wrap the attribute in an otherwise empty message, and take the value of that message's first attribute.
     body = bytes([family]).ljust(kind.get_size(), b"\0") + nlattr.pack(number, value)
     return decode(kind, _HEADER.pack(_HEADER.size + len(body), 0, 0, 0, 0) + body)["attrs"][0][1]
 
 
 def encode(kind: MessageClass, entry: Entry, type_: int, flags: int, sequence: int) -> bytes:
     """Encode an entry as a request. Keys that the class does not know are left out."""
-    if type_ % _RTM_KINDS == _RTM_GET and all(isinstance(value, int | str) for value in entry.values()):
+    is_query = type_ % _RTM_KINDS == _RTM_GET
+    if is_query and all(isinstance(value, int | str) for value in entry.values()):  # Only these can be a cache's key.
         body = _encode_query(_class(kind), *entry.items())
         return _HEADER.pack(_HEADER.size + len(body), type_, flags, sequence, 0) + body
     return bytes(load().encode(_class(kind), entry, type_, flags, sequence))
@@ -90,7 +92,7 @@ def narrow(key: str, value: int) -> int:
 
 
 def _class(kind: MessageClass) -> MessageClass:
-    """Return the message class itself, for which a released ``dragoman_kit.layouts.Layout`` may stand."""
+    """Return the message class itself. Older plugins pass a ``dragoman_kit.layouts.Layout``, which wraps one."""
     return kind if isinstance(kind, type) else kind.message_class
 
 
