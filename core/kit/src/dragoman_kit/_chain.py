@@ -3,9 +3,9 @@
 A NodeReport is the Kubernetes object in which a node's agent describes its state.
 
 Each device manager passes the same *chain* of steps, from an installed package to a published device. The agent records
-a *stop* wherever a manager loses devices: all of them, as when it is disabled, or some, as when one of two parents is
-missing. A stop of the second kind explains only a request for one of its ``values``. The later steps are the
-scheduler's and the claim's: a device is selected, is free, and takes the parameters.
+a *stop* wherever a manager loses devices. A manager may lose all of them, as when it is disabled, or only some, as when
+the parent ``eth2`` is missing. That stop then lists ``eth2`` in its ``values``, and explains only a request for that
+parent. What can go wrong after a device is published, in the scheduler or with the claim, is not covered here.
 
 Most managers of a node are unused. To keep reports small, the agent records no stop for those. This module creates
 their stop, such as "has no settings", when the report is read.
@@ -144,7 +144,8 @@ class NodeChain(_Record, frozen=True, kw_only=True):
         return [stop.problem() for manager in used for stop in manager.stops if stop.step is not Step.IN_POOL]
 
     def _with_unread_sections(self, stop: Stop) -> Stop:
-        """Add the sections that no plugin reads to the cause: the manager's settings may be under a wrong key."""
+        """Add to the cause the sections of the settings that no plugin reads. One may be this manager's, misspelt."""
+        # The agent reports such a section as a manager without a known type and without a package.
         unread = [manager.type for manager in self.managers if manager.type_unknown and not manager.package]
         if not unread:
             return stop
@@ -155,6 +156,7 @@ class NodeChain(_Record, frozen=True, kw_only=True):
         for manager in self.managers:
             if manager.type == type_ or (manager.type_unknown and _letters(manager.type) == _letters(type_)):
                 return manager
+        # The manager may belong to a plugin that failed to load, and whose type is therefore unknown.
         unidentified = [manager for manager in self.managers if manager.type_unknown]
         stops = [stop for manager in unidentified for stop in manager.stops]
         for stop in stops:

@@ -84,13 +84,16 @@ class StatusData(_Part, frozen=True, kw_only=True):
     depends_on: tuple[str, ...] = ()
     advertised: _Advertised = msgspec.field(default_factory=_Advertised)
     addresses: _Addresses | None = None
-    """The address provider's answer: ``addresses``, ``gateways``, ``needs_link`` and ``state``."""
+    """The address provider's answer. ``needs_link`` means that it answers only once the link exists."""
     target: _Target | None = _Target()
     """What goes into the pod. None for a device with nothing to attach."""
     attachment: _Attachment | None = None
     """Has ``pod_name`` and ``pod_uid`` while a pod has the device."""
     unrepaired_link_plugins: tuple[str, ...] | None = None
-    """The link plugins whose drift is not repaired. None without drift, and from an agent before 0.1.3."""
+    """The link plugins whose work has changed in the pod (*drift*) and is not repaired.
+
+    None without drift, and from an agent before 0.1.3.
+    """
     warnings: tuple[_Warning, ...] = ()
     """What the manager finds wrong now, each with ``reason``, ``message`` and ``advice``."""
     truncated: tuple[str, ...] = ()
@@ -118,8 +121,10 @@ class StatusData(_Part, frozen=True, kw_only=True):
 
     @property
     def autoconfigured(self) -> tuple[str, ...] | None:
-        """Its addresses from router advertisements, or None if an agent before 0.1.3 reports it in a pod."""
-        return self.attachment.attached.autoconfigured if self.attachment and self.attachment.attached else ()
+        """Its addresses from router advertisements. None if it is in a pod and its agent, before 0.1.3, omits them."""
+        if self.attachment and self.attachment.attached:
+            return self.attachment.attached.autoconfigured
+        return ()
 
     @property
     def parent(self) -> str:
@@ -145,7 +150,9 @@ class StatusData(_Part, frozen=True, kw_only=True):
     def wire(self, parameters: JsonObject) -> tuple[str, int]:
         """Return its uplink and VLAN. The parent ``bond0.100`` counts as VLAN 100 of ``bond0``."""
         vlan = self.vlan(parameters)
-        if not vlan and self.manager in ("macvlan", "ipvlan") and (named := _VLAN_LINK.fullmatch(self.uplink)):
+        may_be_on_vlan_link = not vlan and self.manager in ("macvlan", "ipvlan")
+        named = _VLAN_LINK.fullmatch(self.uplink) if may_be_on_vlan_link else None
+        if named:
             return named[1], int(named[2])
         return self.uplink, vlan
 

@@ -1,9 +1,11 @@
-"""Common causes of a missing or unhealthy device, and the causes that a node reports to the cluster.
+"""Why a device is missing or unhealthy: managers build such a *cause*, and commands read it back from the cluster.
 
-Each node's agent reports its problems in a Kubernetes object, the NodeReport. Each problem and cause there has a
-sentence for people, and may have ``facts`` for programs. Readers decide by the facts alone, through ``NodeCauses``.
-A plugin or an older agent may send no facts, and an older CRD prunes them; the sentence is then shown as it is.
-Releases up to 0.1.2 still parse the sentences about unhealthy and missing devices.
+A cause is a ``Problem``. ``link_outage`` and ``not_offered`` build the common ones. The agent writes its causes to its
+NodeReport, each with a sentence for people and optional ``facts`` for programs. ``NodeCauses`` reads them, and decides
+by the facts alone. A plugin or an older agent may send no facts, and an older CRD prunes them; the sentence is then
+shown as it is. Releases up to 0.1.2 still parse the sentences about unhealthy and missing devices.
+
+``DeviceOutage`` is the annotation by which a pod's event records when one of its devices did not work.
 """
 
 from __future__ import annotations
@@ -99,7 +101,10 @@ class NodeCauses:
     warnings: tuple[str, ...]
     """Managers' warnings that came as text alone, so that it is unknown which entry they concern."""
     absent: Mapping[tuple[str, str], Problem]
-    """Why no device has a value of the attribute ``pool`` or ``deviceManager``, by attribute and value."""
+    """Why no device is in some device pool or from some manager, by a key such as ``("pool", "fast")``.
+
+    The first part of a key is the attribute ``pool`` or ``deviceManager``.
+    """
 
     @classmethod
     def of(cls, report: JsonObject, driver: str) -> NodeCauses | None:

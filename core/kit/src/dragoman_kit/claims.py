@@ -1,4 +1,4 @@
-"""The devices that a ResourceClaim's status reports, for controllers and commands."""
+"""Reads from a ResourceClaim what the agent reports about its prepared devices, for controllers and commands."""
 
 from __future__ import annotations
 
@@ -60,11 +60,12 @@ class ReportedDevice:
                 if (subnet := ip_interface(address).network).num_addresses > 1:
                     subnets.append(Route(destination=str(subnet)))
 
-        written, answer = _routes(self.parameters.get("routes")), self.status.addresses
+        written = _routes(self.parameters.get("routes"))
+        provider_answer = self.status.addresses
+        from_provider = _routes(provider_answer.routes) if provider_answer else []
+        # A subnet route or a route of the parameters replaces the provider's route to the same destination.
         replaced = {(route.destination, route.table) for route in (*written, *subnets)}
-        provided = [
-            route for route in _routes(answer and answer.routes) if (route.destination, route.table) not in replaced
-        ]
+        provided = [route for route in from_provider if (route.destination, route.table) not in replaced]
         return tuple(dict.fromkeys((*subnets, *provided, *written)))
 
     @property
@@ -74,12 +75,13 @@ class ReportedDevice:
         They can come from DHCP, be inherited from the node, or come from an address provider whose answer the status
         lacks because it is given only once the link exists.
         """
-        parameters, answer = self.parameters, self.status.addresses
-        is_late = answer is None or answer.needs_link
+        parameters = self.parameters
+        provider_answer = self.status.addresses
         is_dhcp = values.BOOLEAN.normalise(parameters.get("dhcp")) is True
-        return (
-            is_dhcp or "routes" in str(parameters.get("inherit")) or (bool(parameters.get("addressFrom")) and is_late)
-        )
+        inherits_routes = "routes" in str(parameters.get("inherit"))
+        answers_late = provider_answer is None or provider_answer.needs_link
+        has_late_provider = bool(parameters.get("addressFrom")) and answers_late
+        return is_dhcp or inherits_routes or has_late_provider
 
 
 def _routes(listed: object) -> list[Route]:
@@ -116,7 +118,9 @@ def reported_devices(claim: JsonObject, driver: str) -> list[ReportedDevice]:
 
 
 def _device(claim: JsonObject, entry: JsonObject, data: StatusData) -> ReportedDevice | None:
-    allocation, network = claim["status"]["allocation"]["devices"], entry.get("networkData") or {}
+    """Combine a status entry with its allocation result and parameters. Return None for admin access."""
+    allocation = claim["status"]["allocation"]["devices"]
+    network = entry.get("networkData") or {}
     keys = ("driver", "pool", "device", "shareID")
     result = next(
         allocated for allocated in allocation["results"] if all(allocated.get(key) == entry.get(key) for key in keys)

@@ -19,7 +19,7 @@ UNUSED: Final = "DeviceNodesUnused"
 _WITH_OWN_RDMA: Final = (None, "netdev", "sr-iov")
 """The managers whose devices have their own RDMA device; None stands for a device without ``deviceManager``.
 
-This matters only for programs written against 0.1.3, which pass ``expected`` the devices of any manager.
+This matters only for programs written against 0.1.3, which call ``expected`` for the devices of any manager.
 """
 
 
@@ -41,6 +41,7 @@ def expected(attributes: Mapping[str, object], parameters: JsonObject) -> list[s
 
     paths = []
     is_rdma_card = attributes.get("linkLayer") == "InfiniBand" or attributes.get("driver") == "efa"
+    # The attribute ``rdma`` decides. A device without it has RDMA if its other attributes suggest so.
     rdma = attributes.get("rdma", is_rdma_card or "rdmaDevice" in attributes)
     has_rdma = rdma is True and attributes.get("deviceManager") in _WITH_OWN_RDMA
     if "vfio" in str(parameters.get("driver") or attributes.get("driver")):
@@ -88,6 +89,8 @@ def _reaches_a_container(spec: JsonObject, names: Sequence[str], request: str) -
             case {"securityContext": {"privileged": True}} if container in main:
                 return True
             case {"resources": {"claims": list(uses)}}:
-                if any(use and use.get("name") in names and use.get("request") in (None, "", request) for use in uses):
+                # A use without a request stands for all requests of its claim.
+                of_claim = (use for use in uses if use and use.get("name") in names)
+                if any(use.get("request") in (None, "", request) for use in of_claim):
                     return True
     return False

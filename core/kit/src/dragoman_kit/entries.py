@@ -1,6 +1,7 @@
-"""Named entries of a manager's settings, which are what a ConfigFragment can add to a node.
+"""Names for the *entries* of a manager's settings: the items of a list such as ``ifaces``, which each yield devices.
 
-Their class has the fields ``name`` and ``optional``, and their devices have the attribute ``entry``.
+A ConfigFragment can add entries to a node only if they have names. The dataclass of such an entry has the fields
+``name`` and ``optional``, and its devices have the attribute ``entry``.
 """
 
 from __future__ import annotations

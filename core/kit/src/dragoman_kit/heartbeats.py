@@ -37,17 +37,22 @@ class Heartbeat:
         for entry in objects_at(body, "metadata", "managedFields"):
             fields = object_at(entry, "fieldsV1")
             recorded = parse_time(text_at(entry, "time"))
-            # An entry has one time for all its fields, so that time is usable only if the entry has one renewTime.
-            # Before 0.1.5, two agents of a node shared an entry.
-            if recorded is not None and "f:renewTime" in object_at(fields, *keys) and _count_renewals(fields) == 1:
+            # An entry has one time for all its fields. Before 0.1.5, two agents of a node could have their renewTimes
+            # in one entry, whose time then says nothing about either.
+            is_only_renewal = "f:renewTime" in object_at(fields, *keys) and _count_renewals(fields) == 1
+            if recorded is not None and is_only_renewal:
                 return cls(recorded, is_server_time=True)
         return cls(written)
 
     def age(self, now: datetime) -> float:
-        """Return the seconds since then. ``now`` should be ``ClusterReader.server_time`` from before the read."""
+        """Return the seconds since then.
+
+        ``now`` should be ``ClusterReader.server_time`` from before the object was read. With a later time, a slow read
+        would make a healthy writer look late.
+        """
         return now.timestamp() - self.time
 
 
 def _count_renewals(fields: JsonObject) -> int:
-    nested = sum(_count_renewals(object_at(fields, key)) for key in fields)
-    return nested + ("f:renewTime" in fields)
+    own = 1 if "f:renewTime" in fields else 0
+    return own + sum(_count_renewals(object_at(fields, key)) for key in fields)

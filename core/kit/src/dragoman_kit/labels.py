@@ -36,7 +36,9 @@ class LabelRequirement:
     def matches(self, labels: Mapping[str, str]) -> bool:
         """Return whether an object with these labels meets the condition."""
         has_label = labels.get(self.key) in self.values if self.values else self.key in labels
-        return has_label == (self.operator in {"In", "Exists"})
+        if self.operator in {"In", "Exists"}:
+            return has_label
+        return not has_label
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -74,7 +74,9 @@ def opened(netns: Netns | str) -> Iterator[int]:
         raise
 
     try:
-        if not _is_network_namespace(handle) or (isinstance(netns, Netns) and cookie(handle) != netns.cookie):
+        if not _is_network_namespace(handle):
+            raise _gone(path)
+        if isinstance(netns, Netns) and cookie(handle) != netns.cookie:
             raise _gone(path)
         yield handle
     finally:
@@ -134,8 +136,9 @@ def create(path: str) -> Netns:
 
 def remove(path: str) -> None:
     """Remove a mount from ``create``, if it exists. The kernel destroys the namespace with its last reference."""
-    if _libc.umount2(path.encode(), _MNT_DETACH) and ctypes.get_errno() not in (errno.EINVAL, errno.ENOENT):
-        _check(-1, path)
+    result = _libc.umount2(path.encode(), _MNT_DETACH)
+    if result and ctypes.get_errno() not in (errno.EINVAL, errno.ENOENT):  # These two: it is not mounted, or missing.
+        _check(result, path)
     Path(path).unlink(missing_ok=True)
 
 

@@ -72,7 +72,8 @@ def numa_token(resource: str) -> str:
 class VfCount:
     """The names for the shared device through which a node publishes how many VFs it has.
 
-    The device is called ``DEVICE``, and has the attribute ``ATTRIBUTE`` if its agent counts.
+    The device's name is ``DEVICE``. If the node's agent counts VFs, the device has the attribute ``ATTRIBUTE``, and one
+    capacity for each resource name.
     """
 
     DEVICE: Final = "vf-count"

@@ -14,8 +14,11 @@ from dragoman_kit.json_access import objects_at, text_at
 __all__ = ["NODE_DOWN", "NodeState", "shutdown_advice"]
 
 NODE_DOWN = "NodeDown"
-"""The reason of a problem or cause that lies with such a node. ``explain`` shows that cause before all others,
-and ``status`` leaves out the failed prepares of that problem's ``pod_uids``."""
+"""The reason of a problem whose cause is a node that is down.
+
+``dragoman explain`` shows that cause before all others. ``dragoman status`` leaves out the failed prepares of the pods
+in that problem's ``pod_uids``.
+"""
 _OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 
 

@@ -94,10 +94,12 @@ def redact(value: Any) -> Any:
     if isinstance(value, Mapping):
         # An entry such as {"name": "DB_PASSWORD", "value": ...} has its key in the field "name".
         names_secret = is_secret(str(value.get("name", "")))
-        return {
-            _redact_key(key): REDACTED if is_secret(key) or (names_secret and key == "value") else redact(item)
-            for key, item in value.items()
-        }
+        copy = {}
+        for key, item in value.items():
+            shown_key = _redact_key(key)
+            is_hidden = is_secret(key) or (names_secret and key == "value")
+            copy[shown_key] = REDACTED if is_hidden else redact(item)
+        return copy
     if isinstance(value, list | tuple):
         # Pair each item with the one before it, to find the value after a flag such as "--password".
         pairs = zip([None, *value], value, strict=False)
@@ -139,7 +141,9 @@ def described(error: BaseException) -> str:
 
 def secrets_in(value: object) -> Iterator[str]:
     """Yield the strings and numbers under the secret-looking keys of JSON data."""
-    pending, seen = [(value, False)], set()
+    # Each pending item comes with whether it is below a secret-looking key.
+    pending = [(value, False)]
+    seen = set()
     while pending:
         item, hidden = pending.pop()
         # A value that failed validation may contain itself.
@@ -189,12 +193,15 @@ def _values(text: str) -> Iterator[tuple[int, int]]:
         else:
             # The value's end is uncertain. Keep a validator's message, and hide the rest of the line or block.
             complaint = _COMPLAINT.match(text, start) if key_match["colon"] else None
-            position = start = complaint.end() if complaint else start
+            if complaint:
+                start = complaint.end()
+            position = start
             is_only_complaint = complaint and not complaint["value_follows"]
             if not is_only_complaint and not _NO_VALUE.match(text, start):
                 position = _end_of_block(text, start)
-                # Keep one space after the separator.
-                yield start + text.startswith(" ", start), position
+                if text.startswith(" ", start):  # Keep one space after the separator.
+                    start += 1
+                yield start, position
 
 
 def _introduces_secret(key_match: re.Match[str]) -> bool:
@@ -211,8 +218,10 @@ def _introduces_secret(key_match: re.Match[str]) -> bool:
 
 def _end_of_block(text: str, start: int) -> int:
     """Return the end of the line, or of the lines below it that continue its value in YAML or formatted JSON."""
-    first_line, rest = _line(text, text.rfind("\n", 0, start) + 1), _line(text, start)
-    end, depth = rest.end(), len(first_line["indent"])
+    first_line = _line(text, text.rfind("\n", 0, start) + 1)
+    depth = len(first_line["indent"])
+    rest = _line(text, start)  # of the first line, after the key
+    end = rest.end()
     while end < len(text):
         line = _line(text, end + 1)
         # A YAML list below a key may be indented no deeper than the key.

@@ -1,4 +1,4 @@
-"""Wording for errors about input that holds no objects."""
+"""Wording for the errors of commands whose input files hold no Kubernetes objects."""
 
 from __future__ import annotations
 

@@ -99,7 +99,10 @@ class Manifest:
         if origin is None or origin.positions is None:
             return self.source
         position = origin.positions.find(origin.document, f"{origin.items}.{fault.location or fault.path}")
-        return f"{origin.file}:{position[0]}:{position[1]}" if position else self.source
+        if position is None:
+            return self.source
+        line, column = position
+        return f"{origin.file}:{line}:{column}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,7 +138,10 @@ class File:
         return self.content.replace(b"\0", b"").decode(errors="replace")
 
     def contents(self, kinds: Collection[str] | None) -> Contents:
-        """Return its objects and what the method ``objects`` would skip. Prints no notes. Raises ``Unreadable``."""
+        """Return its objects and everything else in it, without reporting what is skipped. Raises ``Unreadable``.
+
+        See ``read`` for ``kinds``.
+        """
         if not self.in_folder or kinds is None:
             return Contents(list(parse(self.content, self.name)))
         with within_limits(self.name):
@@ -203,14 +209,16 @@ def unique(found: Iterable[Manifest], namespace: str = "default") -> list[Manife
     for manifest in found:
         # An object without a name gets a key that equals no other, so it is always kept.
         key = _identity(manifest.body, namespace) or object()
-        old, new = kept.setdefault(key, manifest), manifest
-        if old is new or same(old.body, new.body):
+        earlier = kept.setdefault(key, manifest)
+        if earlier is manifest or same(earlier.body, manifest.body):
             continue
-        if _revision(old) > _revision(new) > 0:
-            old, new = new, old
-        kept[key] = new
-        name = f"{new.body['kind']} {new.body['metadata']['name']}"
-        _warn(f"{name} is given twice with different content: using {new.source}, not {old.source}")
+
+        later_revision = _revision(manifest)
+        is_outdated = later_revision > 0 and later_revision < _revision(earlier)
+        used, dropped = (earlier, manifest) if is_outdated else (manifest, earlier)
+        kept[key] = used
+        name = f"{used.body['kind']} {used.body['metadata']['name']}"
+        _warn(f"{name} is given twice with different content: using {used.source}, not {dropped.source}")
     return list(kept.values())
 
 
@@ -290,7 +298,7 @@ def _content(path: Path) -> bytes:
 def _read_limited(stream: BinaryIO, path: Path) -> bytes:
     chunks, size = [], 0
     with within_limits(source_name(path)):
-        while chunk := stream.read(1 << 24):
+        while chunk := stream.read(16 * 2**20):
             chunks.append(chunk)
             size += len(chunk)
             _check_size(size, path)
@@ -337,14 +345,16 @@ def _related(text: bytes, source: str, kinds: Collection[str]) -> Contents:
                 skipped.append(origin.source)
                 for index, item in enumerate(document if isinstance(document, list) else ()):
                     if isinstance(item, dict):
-                        others.append(Manifest(origin.source, item, True, replace(origin, items=f"[{index}]")))
+                        item_origin = replace(origin, items=f"[{index}]")
+                        others.append(Manifest(origin.source, item, in_list=True, _origin=item_origin))
     except Unreadable as error:
         # Dropping the zero bytes lets the patterns match UTF-16 too.
         searchable = text.replace(b"\0", b"")
         relevant = any(match[1].decode() in kinds for match in _KIND.finditer(searchable))
         # A file with "resourceVersion" is a dump from a cluster, even if its annotations contain templates. Skipping a
         # damaged dump would give a wrong answer.
-        if relevant and (not _TEMPLATE.search(searchable) or b"resourceVersion" in searchable):
+        is_template = _TEMPLATE.search(searchable) and b"resourceVersion" not in searchable
+        if relevant and not is_template:
             raise
         return Contents(error=str(error))
 
@@ -387,9 +397,9 @@ def _flatten(source: str, document: Any, origin: _Origin) -> Iterator[Manifest]:
         raise Unreadable(f"{source} has the kind {kind!r}; did you mean List?")
 
     # Some kinds end in "List" without being lists, such as AccessList. Such an object has a name and no items.
-    is_named = "items" not in document and _identity(document, "") is not None
-    if is_named or not (isinstance(kind, str) and kind.endswith("List")):
-        yield Manifest(source, document, bool(origin.items), origin)
+    is_single_object = "items" not in document and _identity(document, "") is not None
+    if is_single_object or not (isinstance(kind, str) and kind.endswith("List")):
+        yield Manifest(source, document, in_list=bool(origin.items), _origin=origin)
         return
 
     if not isinstance(items, list | None):

@@ -1,4 +1,4 @@
-"""Reads a cluster for a command, with the rights of its user."""
+"""Reads Kubernetes objects for a ``dragoman`` command, with the rights of the command's user."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ class ClusterReader:
 
     A kind of ``resource.k8s.io/v1`` is read in the newest version that is served, and is not converted. Each object has
     its ``apiVersion`` and ``kind``. An empty ``namespace`` means all. A CRD that is not installed has no objects.
-    ``denied`` has the kinds for which ``list`` has returned None.
+    ``denied`` collects the kinds that the method ``list`` was not allowed to read.
     """
 
     def __init__(self, cluster: Cluster) -> None:
@@ -169,8 +169,11 @@ class CompactReader(ClusterReader):
 
         def read(path: str, header: JsonObject) -> tuple[Sequence[JsonObject], int | None]:
             page = self._cluster.get(with_query(path, {"limit": count}))
-            objects, metadata = [body | header for body in page.get("items") or ()], object_at(page, "metadata")
-            remaining = metadata.get("remainingItemCount") if metadata.get("continue") else 0
+            objects = [body | header for body in page.get("items") or ()]
+            metadata = object_at(page, "metadata")
+            if not metadata.get("continue"):
+                return objects, len(objects)
+            remaining = metadata.get("remainingItemCount")
             return objects, None if remaining is None else len(objects) + remaining
 
         return self._in_served_version(kind, namespace, read) or ((), 0)

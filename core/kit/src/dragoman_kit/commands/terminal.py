@@ -26,15 +26,19 @@ def status_line(delay: float = 0.5) -> Iterator[Callable[[str], None]]:
 
     Nothing is shown in the first ``delay`` seconds, or if standard error is not a terminal.
     """
-    stream, due, shown = sys.stderr, time.monotonic() + delay, False
-    terminal = stream.isatty()
+    stream = sys.stderr
+    is_terminal = stream.isatty()
+    due = time.monotonic() + delay
+    shown = False
 
     def show(text: str) -> None:
         nonlocal due, shown
-        if terminal and (now := time.monotonic()) >= due:
-            due, shown = now + _INTERVAL, True
+        if is_terminal and (now := time.monotonic()) >= due:
+            due = now + _INTERVAL
+            shown = True
             # Only the end of a long text is shown, because a line that wraps cannot be erased.
-            stream.write(_ERASE_LINE + printable(text)[1 - shutil.get_terminal_size().columns :])
+            width = shutil.get_terminal_size().columns - 1
+            stream.write(_ERASE_LINE + printable(text)[-width:])
             stream.flush()
 
     try:
@@ -65,8 +69,8 @@ def table(
     column, so that it does not push the other rows off the screen.
     """
     header = [re.sub(r"(?<=[a-z])(?=[A-Z])", " ", column).upper() for column in columns]
-    cells = zip(header, *(map(_cell, row) for row in rows), strict=True)
-    shown = [column for column in cells if not (omit_empty and set(column[1:]) == {_EMPTY})]
+    all_columns = zip(header, *(map(_cell, row) for row in rows), strict=True)  # each with its heading first
+    shown = [column for column in all_columns if not (omit_empty and set(column[1:]) == {_EMPTY})]
     widths = [max((len(cell) for cell in column if len(cell) <= max_width), default=0) for column in shown]
     return ["  ".join(map(str.ljust, line, widths)).rstrip() for line in zip(*shown, strict=True)]
 

@@ -77,8 +77,9 @@ def pod_templates(body: JsonObject, *, include_missing: bool = False) -> list[Po
         return []
 
     # A built-in kind is recognized even if its apiVersion lacks the group, which authors easily forget.
-    layout = _LAYOUTS.get((group or BUILT_IN.get(kind, "").rpartition("/")[0], kind))
-    root = _Field(body, "", [])
+    layout_group = group or BUILT_IN.get(kind, "").rpartition("/")[0]
+    layout = _LAYOUTS.get((layout_group, kind))
+    root = _Field(body, path="", faults=[])
     known = [template for template in layout(root) if template.body or include_missing] if layout else []
 
     # Report resourceClaims that were put into the workload's own spec. A Pod (whose prefix is "") has them there.
@@ -144,11 +145,13 @@ def _by_shape(root: _Field, known: Collection[str | None]) -> Iterator[PodTempla
             continue
         children = [*field.members().values(), *field.entries()]
         # On the way down to a known template, something like a pod spec is a misplaced field, not another template.
-        if not any(prefix and prefix.startswith(field.prefix) for prefix in known):
+        leads_to_known = any(prefix.startswith(field.prefix) for prefix in known if prefix)
+        if not leads_to_known:
+            # The root and a field named "spec" are no bare pod specs. The latter is yielded with its parent.
+            may_be_bare_spec = field is not root and field.path.rpartition(".")[2] != "spec"
             if _is_pod_spec(field["spec"]):
                 yield replace(field.template(), partial=True)
-            # A pod spec under another key than "spec". One under "spec" was yielded with its parent, just above.
-            elif field is not root and field.path.rpartition(".")[2] != "spec" and _is_pod_spec(field):
+            elif may_be_bare_spec and _is_pod_spec(field):
                 yield PodTemplate(body={"spec": field.value}, prefix=None, spec_path=field.path, partial=True)
         pending += reversed(children)
 
@@ -177,13 +180,18 @@ def _daemon_set(root: _Field) -> Iterator[PodTemplate]:
 
 def _surges(strategy: _Field, default: str) -> bool:
     """Return whether an update strategy starts extra pods. ``default`` is Kubernetes' ``maxSurge`` for the kind."""
-    surge = strategy["rollingUpdate"]["maxSurge"].value
-    return strategy["type"].text() in ("", "RollingUpdate") and (default if surge is None else surge) not in (0, "0%")
+    if strategy["type"].text() not in ("", "RollingUpdate"):
+        return False
+    max_surge = strategy["rollingUpdate"]["maxSurge"].value
+    if max_surge is None:
+        max_surge = default
+    return max_surge not in (0, "0%")
 
 
 def _job(job: _Field) -> Iterator[PodTemplate]:
     parallelism = job["spec"]["parallelism"].count()
-    yield job["spec"]["template"].template(min(parallelism, job["spec"]["completions"].count(parallelism)))
+    completions = job["spec"]["completions"].count(default=parallelism)
+    yield job["spec"]["template"].template(min(parallelism, completions))
 
 
 def _job_set(root: _Field) -> Iterator[PodTemplate]:

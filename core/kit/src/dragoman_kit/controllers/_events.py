@@ -28,6 +28,7 @@ def warn(
     ``subject`` is an object reference: ``apiVersion``, ``kind``, ``name``, ``uid`` and, if it has one, ``namespace``.
     The event's ``annotations`` are for facts that a program needs. ``component`` is shown as its source.
     """
+    # The event's name is derived from its content, so the API server refuses a duplicate with a conflict.
     digest = hashlib.sha256(repr((subject["uid"], reason, message)).encode()).hexdigest()
     event = _event(digest[:20], subject, "Warning", reason, message) | {"source": {"component": component}}
     if annotations:

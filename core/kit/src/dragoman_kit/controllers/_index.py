@@ -1,4 +1,4 @@
-"""Secondary keys for an informer's cache."""
+"""Finds the objects in an informer's cache by something other than their names, such as pods by their node."""
 
 from __future__ import annotations
 

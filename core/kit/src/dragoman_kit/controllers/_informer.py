@@ -138,7 +138,10 @@ class Informer(Generic[T]):
     def _replace(self) -> None:
         """Make the list that has been read the cache, and report every key of the old and the new one."""
         old, new = self._items, self._listing or {}
-        self._items, self._listing, self.refusal, self.synced = new, None, None, True
+        self._items = new
+        self._listing = None
+        self.refusal = None
+        self.synced = True
         for key in old | new:
             self._changed(key, old.get(key), new.get(key))
         self._ready.set()

@@ -34,7 +34,8 @@ class Notices(Generic[K]):
     A notice for which ``repeats`` returns False is written once. With a ``logger``, an event that the API server
     refuses, as in a namespace that is being deleted, is logged and counts as written.
 
-    Calls for different keys may overlap.
+    The caller reports all present notices under a *key* of its choice, such as the name of the object that it
+    reconciles. Calls for different keys may run concurrently.
     """
 
     def __init__(
@@ -50,6 +51,7 @@ class Notices(Generic[K]):
         self._repeats = repeats
         self._logger = logger
         self._due: dict[K, dict[Notice, float]] = {}
+        """For each key, when each of its notices is next written."""
 
     def report(
         self, key: K, notices: Iterable[Notice], *, annotations: Mapping[Notice, Mapping[str, str]] | None = None
@@ -59,7 +61,8 @@ class Notices(Generic[K]):
         ``annotations`` are those of the events, by notice.
         Returns the seconds after which to call it again, or None if no notice will be due.
         """
-        now, known = time.monotonic(), self._due.pop(key, {})
+        now = time.monotonic()
+        known = self._due.pop(key, {})
         due = {notice: known.get(notice, now + self._settle_seconds) for notice in notices}
         if not due:
             return None

@@ -1,4 +1,8 @@
-"""Decides when a write that others keep undoing may be repeated. It has no clock, so threads and asyncio share it."""
+"""Decides when a write to a Kubernetes object may be repeated, if another program keeps undoing it.
+
+Without a pause, the two would *fight* in an endless loop. The caller passes the time, so threads and asyncio can both
+use this.
+"""
 
 from __future__ import annotations
 
@@ -33,8 +37,10 @@ class RepairBackoff:
 
     def record(self, content: object, now: float) -> None:
         """Note a write."""
-        self._repairs = self._repairs + 1 if self.repeats(content) and not self.is_over(now) else 0
-        self._content, self._written_at = content, now
+        is_repair = self.repeats(content) and not self.is_over(now)
+        self._repairs = self._repairs + 1 if is_repair else 0
+        self._content = content
+        self._written_at = now
 
     def is_over(self, now: float) -> bool:
         """Return whether the last write has stayed long enough for the fight to count as over.
@@ -48,7 +54,10 @@ class RepairBackoff:
 
 
 def timeless(status: JsonObject) -> JsonObject:
-    """Return a status without the times of its conditions, which are new whenever somebody has removed them."""
+    """Return a status without the times of its conditions, so that a repair has the same content as the first write.
+
+    A condition that somebody has removed is written again with a new time.
+    """
     return status | {
         "conditions": [condition | {"lastTransitionTime": ""} for condition in status.get("conditions") or ()]
     }

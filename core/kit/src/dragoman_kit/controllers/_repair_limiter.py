@@ -46,7 +46,7 @@ class _History:
 
 
 class RepairLimiter:
-    """A ``Cluster`` that slows down the repair of an object that something else keeps changing back. Thread-safe.
+    """Wraps a ``Cluster``, the API client, to slow the repair of an object that something keeps undoing. Thread-safe.
 
     A write that repeats the last one to its object passes three times. Further repetitions must be 3, 9, 27 and then 60
     seconds apart. One that comes sooner raises ``ApiRefused`` with status 429, which a ``WorkQueue`` retries, and the
@@ -119,7 +119,8 @@ class RepairLimiter:
         self._cluster.delete(path, uid=uid, **version)
         with self._lock:
             history = self._record("delete", path, b"")
-            history.deleted_uid, history.deleted_at = uid, self._clock()
+            history.deleted_uid = uid
+            history.deleted_at = self._clock()
 
     def _write(self, verb: str, path: str, body: JsonObject, send: Callable[[], JsonObject]) -> JsonObject:
         """Call ``send`` unless the write must be delayed, and record the write if it has changed the object."""
@@ -132,14 +133,18 @@ class RepairLimiter:
             history = self._histories.get(path, _History())
             # A write that changes nothing keeps the resourceVersion. It causes no watch event and so cannot loop, and
             # is not recorded.
-            if metadata["resourceVersion"] not in (history.version, body["metadata"].get("resourceVersion")):
-                # If the object was recreated with other content, its deletion was no repair and does not count.
-                if verb == "create" and verb in history.backoffs and not history.backoffs[verb].repeats(content):
-                    history.backoffs.pop("delete", None)
-                history = self._record(verb, path, content)
-                history.version = metadata["resourceVersion"]
-                history.subject = {key: stored[key] for key in ("apiVersion", "kind")}
-                history.subject |= {key: metadata[key] for key in ("namespace", "name", "uid") if metadata.get(key)}
+            previous_versions = (history.version, body["metadata"].get("resourceVersion"))
+            if metadata["resourceVersion"] in previous_versions:
+                return stored
+
+            # If the object was recreated with other content, its deletion was no repair and does not count.
+            earlier = history.backoffs.get(verb)
+            if verb == "create" and earlier is not None and not earlier.repeats(content):
+                history.backoffs.pop("delete", None)
+            history = self._record(verb, path, content)
+            history.version = metadata["resourceVersion"]
+            history.subject = {key: stored[key] for key in ("apiVersion", "kind")}
+            history.subject |= {key: metadata[key] for key in ("namespace", "name", "uid") if metadata.get(key)}
         return stored
 
     def _admit(self, verb: str, path: str, content: bytes) -> None:
@@ -148,7 +153,8 @@ class RepairLimiter:
             history = self._histories.get(path, _History())
             if verb not in history.backoffs or not history.backoffs[verb].delay(content, self._clock()):
                 return
-            subject, is_new = history.subject, not history.reported
+            subject = history.subject
+            is_new = not history.reported
             history.reported = True
 
         name = f"{subject['kind']} {subject['name']}" if subject else path
@@ -183,10 +189,13 @@ def _content(verb: str, path: str, body: JsonObject) -> bytes:
         parts = timeless(body["status"])
     else:
         parts = {key: value for key, value in body.items() if key not in ("metadata", "status")}
-    labels_and_annotations = [
-        {key: value for key, value in (metadata.get(part) or {}).items() if verb != "update" or "dragoman.dev/" in key}
-        for part in ("labels", "annotations")
-    ]
+
+    labels_and_annotations = []
+    for part in ("labels", "annotations"):
+        entries = metadata.get(part) or {}
+        if verb == "update":  # It also carries those of other programs.
+            entries = {key: value for key, value in entries.items() if "dragoman.dev/" in key}
+        labels_and_annotations.append(entries)
     text = json.dumps(
         [parts, labels_and_annotations, metadata.get("uid"), metadata.get("ownerReferences")], sort_keys=True
     )

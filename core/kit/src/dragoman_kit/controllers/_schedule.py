@@ -56,7 +56,8 @@ class Schedule(Generic[K]):
         """Start no further attempt for the key, and reset its backoff."""
         self._due.pop(key, None)
         self._failures.pop(key, None)
-        self._discarded |= self._running & {key}
+        if key in self._running:
+            self._discarded.add(key)
 
     def due(self, key: K) -> float:
         """Return the time of the key's next attempt, or infinity."""
@@ -76,7 +77,8 @@ class Schedule(Generic[K]):
         """Return the keys to attempt now. Report each outcome with ``finish`` or ``interrupt``."""
         keys = []
         while self._next_first_attempt() <= now:
-            keys.append(self._start(heapq.heappop(self._heap)[2]))
+            _, _, key = heapq.heappop(self._heap)
+            keys.append(self._start(key))
 
         may_retry = not self._retrying and self._next_retry <= now
         due = [failed for failed in self._failures if self.due(failed) <= now] if may_retry else []
@@ -91,32 +93,39 @@ class Schedule(Generic[K]):
         """Return the seconds after which to call ``start_due`` again. None: not until another method was called."""
         due = self._next_first_attempt()
         if self._failures and not self._retrying:
-            due = min(due, self._next_retry if self._next_retry > now else min(map(self.due, self._failures)))
+            is_pausing = self._next_retry > now
+            retry_due = self._next_retry if is_pausing else min(map(self.due, self._failures))
+            due = min(due, retry_due)
         return None if due == math.inf else due - now
 
     def finish(self, key: K, now: float, *, succeeded: bool) -> None:
         """Record the outcome of an attempt."""
         if key in self._retrying and not succeeded:
             self._next_retry = now + RETRY_PAUSE
-        if not self._release(key):
+        outcome_counts = self._release(key)
+        if not outcome_counts:
             return
         if succeeded:
             self._failures.pop(key, None)
         else:
-            self._due[key] = now + min(2.0 ** min(self.failures(key), _MAX_DOUBLINGS), self._max_backoff)
+            backoff = min(2.0 ** min(self.failures(key), _MAX_DOUBLINGS), self._max_backoff)
+            self._due[key] = now + backoff
             self._failures[key] = self.failures(key) + 1
 
     def interrupt(self, now: float) -> None:
         """Record that all running attempts were cancelled. They are due again at once."""
         for key in list(self._running):
-            if self._release(key) and key not in self._due:
+            outcome_counts = self._release(key)
+            if outcome_counts and key not in self._due:
                 self.add(key, now)
 
     def _next_first_attempt(self) -> float:
         """Return when the next first attempt is due, or infinity if there is none or no worker is free."""
         while self._heap and len(self._running - self._retrying) < self._workers:
             due, _, key = self._heap[0]
-            if self.due(key) == due and key not in self._running and key not in self._failures:
+            is_current = self.due(key) == due
+            # A running key is pushed again when it is released, and a failed one waits for a retry instead.
+            if is_current and key not in self._running and key not in self._failures:
                 return due
             heapq.heappop(self._heap)
         return math.inf

@@ -57,7 +57,7 @@ class WorkQueue(Generic[K]):
                     for key in self._schedule.start_due(now):
                         threading.Thread(target=self._work, args=(key,), name="reconcile", daemon=True).start()
                     delay = self._schedule.delay(now)
-                    self._changed.wait(delay and min(delay, threading.TIMEOUT_MAX))
+                    self._changed.wait(None if delay is None else min(delay, threading.TIMEOUT_MAX))
             except RuntimeError as error:  # No thread could be started.
                 self.error = error
 

@@ -29,7 +29,7 @@ def documents(text: str) -> Iterator[Any]:
         while (gap := _SEPARATOR.match(text, end)) and gap.end() < len(text):
             value, end = decoder.raw_decode(text, gap.end())
             if _SURROGATE.search(text, gap.end(), end):
-                # JSON can escape half of a surrogate pair, which no UTF-8 output can hold.
+                # JSON can escape half of a surrogate pair, which no UTF-8 output can hold. Encoding it raises.
                 json.dumps(value, ensure_ascii=False).encode()
             yield value
     except json.JSONDecodeError as error:

@@ -46,7 +46,9 @@ class Positions:
         if document >= len(self._documents):
             return None
         offset = _find(self._text, self._documents[document], path)
-        return self._text.count("\n", 0, offset) + 1, offset - self._text.rfind("\n", 0, offset)
+        line = self._text.count("\n", 0, offset) + 1
+        column = offset - self._text.rfind("\n", 0, offset)
+        return line, column
 
     @cached_property
     def _text(self) -> str:
@@ -63,11 +65,14 @@ class Positions:
 
 
 def _find(text: str, node: Any, path: str) -> int:
-    """Return the offset of the last key or item of ``path`` that exists."""
+    """Return the offset in ``text`` of the last key or item of ``path`` that exists below the YAML ``node``."""
     position: int = node.start_mark.index
-    while path and (child := next(_children(node, path.removeprefix(".")), None)):
-        named, node, path = child
-        position = named.start_mark.index
+    while path:
+        child = next(_children(node, path.removeprefix(".")), None)
+        if child is None:
+            break
+        key_or_item, node, path = child
+        position = key_or_item.start_mark.index
     if not path or not isinstance(node, yaml.ScalarNode):
         return position
 
@@ -92,9 +97,12 @@ def _children(node: Any, path: str) -> Iterator[tuple[Any, Any, str]]:
     entries = [entry for entry in reversed(node.value) if isinstance(entry[0], yaml.ScalarNode)]
     for key, value in sorted(entries, key=lambda entry: -len(entry[0].value)):
         for spelling in (key.value, f'["{key.value}"]'):
-            if path.startswith(spelling) and path[len(spelling) :][:1] in ("", ".", "[", "@"):
-                yield key, value, path[len(spelling) :]
+            rest = path[len(spelling) :]
+            ends_after_key = rest == "" or rest.startswith((".", "[", "@"))
+            if path.startswith(spelling) and ends_after_key:
+                yield key, value, rest
 
+    # The key may also come from the mappings that YAML's merge key brings in.
     merged = [value for key, value in entries if key.value == "<<"]
     for value in merged:
         for source in value.value if isinstance(value, yaml.SequenceNode) else (value,):
@@ -137,7 +145,8 @@ def _visible(text: str, node: Any) -> Iterator[re.Match[str]]:
     end = node.end_mark.index
     # Skip the header line of a block scalar, or the quotes of a quoted one.
     if node.style in ("|", ">"):
-        start = text.find("\n", start, end) + 1 or end
+        header_end = text.find("\n", start, end)
+        start = end if header_end == -1 else header_end + 1
     elif node.style:
         start, end = start + 1, end - 1
 

@@ -43,11 +43,13 @@ JSON: Final = Schema(
     re.compile(r"-?(?:0|[1-9][0-9]*)"),
     re.compile(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?"),
 )
+"""For settings: only JSON's words and numbers, so that ``no`` and ``0x10`` stay text."""
 KUBERNETES: Final = Schema(
     {**JSON.words, **_spellings({"yes": True, "on": True, "no": False, "off": False})},
     re.compile(r"[-+]?(?:0|[1-9][0-9]*|0x[0-9a-fA-F]+)"),
     re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+\.[0-9]*)(?:[eE][-+]?[0-9]+)?"),
 )
+"""For manifests: what kubectl reads as booleans and numbers."""
 
 
 def finite(text: str) -> float:

@@ -31,7 +31,9 @@ _TOML_ERROR: Final = re.compile(r"(?P<problem>.*) \(at line (?P<line>\d+), (?P<c
 
 
 def parse_settings(data: bytes, *, toml: bool = False) -> list[Any]:
-    """Return the non-empty documents of a YAML or JSON file, read with ``json_scalars``, or that of a TOML file.
+    """Return the non-empty documents of a YAML or JSON file, or the one document of a TOML file.
+
+    In YAML, unquoted ``yes``, ``on`` and ``0x10`` stay strings.
 
     Unlike ``parse``, it refuses no-break spaces and invisible characters outside quotes and comments. TOML's dates and
     ``inf`` are returned although JSON lacks them. Raises ``DocumentError``.
@@ -40,9 +42,9 @@ def parse_settings(data: bytes, *, toml: bool = False) -> list[Any]:
     if not text.isascii():
         _refuse_misplaced_characters(text)
     try:
-        return (
-            [_toml(text)] if toml else [document for document in parse(text, json_scalars=True) if document is not None]
-        )
+        if toml:
+            return [_toml(text)]
+        return [document for document in parse(text, json_scalars=True) if document is not None]
     except DocumentError:
         # The parser often stops at a later line, for a reason that does not help.
         for pattern, advice in _FOREIGN_LINES.items():

@@ -1,4 +1,4 @@
-"""Detects the encoding and the format of an input, and writes YAML."""
+"""Parses YAML or JSON, whichever the input is and in any Unicode encoding, and writes YAML."""
 
 from __future__ import annotations
 
@@ -67,14 +67,15 @@ def _json_or_yaml(text: str, schema: _scalars.Schema) -> list[Any]:
         return list(_json_stream.documents(text))
     except _json_stream.NotJson as error:
         try:
-            return list(_yaml(text, schema, None))
+            return list(_yaml(text, schema, progress=None))
         except DocumentError:
             raise error from None
     except DocumentError as error:
+        # The JSON is well-formed but has an error such as a duplicate key, and JSON's parser does not know its line.
+        # If YAML's parser finds the same error, report that one, which has the line.
         try:
-            list(_yaml(text, schema, None))
+            list(_yaml(text, schema, progress=None))
         except DocumentError as with_line:
-            # Only YAML's parser knows the line of a duplicate key.
             if str(error) in str(with_line):
                 raise with_line from None
         raise

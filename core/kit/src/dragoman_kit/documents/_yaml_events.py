@@ -25,11 +25,10 @@ MAX_DEPTH: Final = 256
 """Levels of nesting in YAML, with aliases expanded."""
 MAX_ALIASED_VALUES: Final = 5_000_000
 """Values that aliases may add to one input; a string counts once more for every 16 characters."""
-_ALIASED_PER_BYTE, _ALWAYS_ALIASED = 100, 100_000
-"""A small input has a lower limit, so that a few lines cannot keep a command busy for minutes.
-
-That limit is the first number for each byte of the input, but at least the second.
-"""
+_ALIASED_PER_BYTE = 100
+"""A small input has a lower limit, so that a few lines cannot keep a command busy for minutes."""
+_ALWAYS_ALIASED = 100_000
+"""The limit is never lower than this."""
 
 _COLLECTION_TAGS: Final = frozenset({None, "!", f"{_scalars.TAG}map", f"{_scalars.TAG}seq"})
 """The tags that a mapping or a list may have: none, or the standard ones."""
@@ -102,13 +101,14 @@ class _Builder:
         self._anchors: dict[str, Any] = {}
         self._measured: dict[int, tuple[int, int, object]] = {}
         """The results of ``_measure`` by the value's ``id``, each with the value itself."""
-        self._aliased, self._max_aliased = 0, max_aliased
-        """How many values aliases have added in all documents so far, and the limit for that."""
+        self._aliased = 0
+        """How many values aliases have added in all documents so far."""
+        self._max_aliased = max_aliased
 
     def document(self) -> Any:
         self._anchors.clear()
         self._measured.clear()
-        return self._value(self._next(), 0)
+        return self._value(self._next(), depth=0)
 
     def _value(self, event: Any, depth: int) -> Any:
         """Build the value that begins with ``event``, and remember it if it has an anchor."""
@@ -185,14 +185,20 @@ class _Builder:
 
     def _measure(self, value: Any) -> tuple[int, int]:
         """Return the number of values and the levels of nesting in ``value``, visiting shared parts once."""
+        if isinstance(value, str):
+            return 1 + len(value) // 16, 0
         if not isinstance(value, dict | list):
-            return 1 + (len(value) // 16 if isinstance(value, str) else 0), 0
+            return 1, 0
+
         if id(value) not in self._measured:
-            parts = list(map(self._measure, [*value, *value.values()] if isinstance(value, dict) else value))
-            height = 1 + max((part[1] for part in parts), default=0)
+            parts = [*value, *value.values()] if isinstance(value, dict) else value
+            sizes = list(map(self._measure, parts))
+            count = 1 + sum(part_count for part_count, _ in sizes)
+            height = 1 + max((part_height for _, part_height in sizes), default=0)
             # Holding on to the value keeps its id from being reused.
-            self._measured[id(value)] = 1 + sum(part[0] for part in parts), height, value
-        return self._measured[id(value)][:2]
+            self._measured[id(value)] = count, height, value
+        count, height, _ = self._measured[id(value)]
+        return count, height
 
 
 def _key_text(key: Any, event: Any) -> str:

@@ -4,6 +4,9 @@ A key is its field's name in camel case (``dragoman_hookspecs.json_key``); unkno
 spelling that ``dragoman_hookspecs.values`` defines, such as ``"3"`` for an ``int``. Lists become tuples or frozensets.
 Every error has the path of its key, and possible secrets are removed from its message. That also holds for the errors
 that a ``__post_init__`` raises as ``InvalidConfig``.
+
+``decode`` and ``encode`` convert between JSON and instances. ``keys`` and ``types_at`` look into a class. ``dotted``
+and ``below`` format the path of an error, and ``close_keys`` finds the keys that a misspelt one resembles.
 """
 
 from dragoman_kit.schema._annotations import annotations_at, field_types, keys, types_at

@@ -1,4 +1,7 @@
-"""Looks up paths in the type annotations of settings and parameter classes."""
+"""Finds the type that a value has at some path, such as ``pools[0].name``, in a dataclass of settings or parameters.
+
+A *hint* is a type annotation, and a path is a sequence of JSON keys and list indexes.
+"""
 
 from __future__ import annotations
 
@@ -20,14 +23,18 @@ def field_types(cls: type) -> Mapping[str, Any]:
 
 
 def _members(hint: Any) -> Iterator[Any]:
-    """Take unions apart. Each member keeps the metadata of the union."""
+    """Yield the members of a union, or else the hint itself. ``Annotated[A | B, m]`` yields both with ``m``."""
     base = _bare(hint)
-    if get_origin(base) in {Union, types.UnionType}:
-        metadata = get_args(hint)[1:] if base is not hint else ()
-        for member in get_args(base):
-            yield from _members(Annotated[member, *metadata] if metadata and member is not types.NoneType else member)
-    else:
+    if get_origin(base) not in {Union, types.UnionType}:
         yield hint
+        return
+
+    metadata = get_args(hint)[1:] if get_origin(hint) is Annotated else ()
+    for member in get_args(base):
+        if metadata and member is not types.NoneType:
+            yield from _members(Annotated[member, *metadata])
+        else:
+            yield from _members(member)
 
 
 def _bare(hint: Any) -> Any:

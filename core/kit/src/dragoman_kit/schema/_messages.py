@@ -50,7 +50,8 @@ class _Mismatch(NamedTuple):
 
     @property
     def message(self) -> str:
-        return f"must be {self.expected}, not {self.found}{self.advice and '; '}{self.advice}"
+        advice = f"; {self.advice}" if self.advice else ""
+        return f"must be {self.expected}, not {self.found}{advice}"
 
 
 def from_errors(hint: Any, data: object, errors: Iterable[Mapping[str, Any]]) -> list[Fault]:
@@ -85,18 +86,20 @@ def _real_path(data: Any, error: Mapping[str, Any]) -> tuple[Segment, ...]:
     """Return an error's path in the data. pydantic's location has further steps, such as the names of union members."""
     path: list[Segment] = []
     # A step that is not in the data is dropped, except for the last one of these errors, which names the key at fault.
-    absent = error["type"] in {"missing", "unexpected_keyword_argument"}
+    is_about_key = error["type"] in {"missing", "unexpected_keyword_argument"}
     for position, step in enumerate(error["loc"], start=1):
         if _holds(data, step):
             data = data[step]
-        elif not absent or position < len(error["loc"]):
-            continue
-        path.append(step)
+            path.append(step)
+        elif is_about_key and position == len(error["loc"]):
+            path.append(step)
     return tuple(path)
 
 
 def _holds(data: Any, step: Segment) -> bool:
-    return step in data if isinstance(data, dict) else isinstance(data, list) and step in range(len(data))
+    if isinstance(data, dict):
+        return step in data
+    return isinstance(data, list) and step in range(len(data))
 
 
 def _faults(hint: Any, path: Sequence[Segment], error: Mapping[str, Any]) -> Sequence[Fault | _Mismatch]:
@@ -132,7 +135,9 @@ def _merge(path: str, faults: Sequence[Fault | _Mismatch]) -> Fault:
     """Join alternatives: ``must be text, not 1.5`` and ``must be null, not 1.5``."""
     distinct = list(dict.fromkeys(faults))
     mismatches = [fault for fault in distinct if isinstance(fault, _Mismatch)]
-    if len(mismatches) == len(distinct) > 1 and len({mismatch.found for mismatch in mismatches}) == 1:
+    are_all_mismatches = len(mismatches) == len(distinct)
+    have_same_value = len({mismatch.found for mismatch in mismatches}) == 1
+    if len(distinct) > 1 and are_all_mismatches and have_same_value:
         # The advice is left out, because the advice for one alternative may be wrong for another.
         expected = " or ".join(mismatch.expected for mismatch in mismatches)
         return Fault(path, _Mismatch(path, expected, mismatches[0].found).message)

@@ -38,4 +38,5 @@ def dotted(path: Iterable[Segment]) -> str:
 
 def below(prefix: str, path: str) -> str:
     """Join two formatted paths."""
-    return prefix + path if not prefix or not path or path.startswith("[") else f"{prefix}.{path}"
+    needs_dot = prefix and path and not path.startswith("[")
+    return f"{prefix}.{path}" if needs_dot else prefix + path

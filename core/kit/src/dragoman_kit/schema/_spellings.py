@@ -26,7 +26,7 @@ The type is represented by its ``id``, because not every annotation can be hashe
 
 def normalise(hint: Any, data: Any, path: Sequence[Segment] = ()) -> Any:
     """Return a copy of ``data``, which is at ``path`` of the type. What is invalid or ambiguous stays as it is."""
-    return _normalise(annotations_at(hint, path), data, {})
+    return _normalise(annotations_at(hint, path), data, known={})
 
 
 def format_of(hint: Any) -> values.Format[Any] | None:
@@ -34,7 +34,7 @@ def format_of(hint: Any) -> values.Format[Any] | None:
     if get_origin(hint) is not Annotated:
         return _format_of_type(hint)
     base, *metadata = get_args(hint)
-    # A plugin's own pydantic validator gets the value as it was typed.
+    # A format is itself a pydantic validator. If the last validator is a plugin's own, that gets the value as typed.
     validators = [marker for marker in metadata if hasattr(marker, "__get_pydantic_core_schema__")]
     if not validators:
         return _format_of_type(base)
@@ -69,8 +69,11 @@ def _normalise(hints: Sequence[Any], data: Any, known: _Parts) -> Any:
         return [_normalise(_below(hints, index, known), item, known) for index, item in enumerate(data)]
 
     formats = [format_of(hint) for hint in hints if hint is not NoneType]
-    if data is None or None in formats:  # such as "4" for int | str
+    # A type without a format takes the value as it is. So "4" stays text for int | str.
+    if data is None or None in formats:
         return data
+
+    # Rewrite the value only if all formats that can read it agree on its meaning.
     readings: dict[str, Any] = {}  # by repr, because True == 1
     for value_format in filter(None, formats):
         with contextlib.suppress(ValueError):
