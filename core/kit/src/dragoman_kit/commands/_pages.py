@@ -45,7 +45,9 @@ def read_pages(cluster: Cluster, kind: ObjectKind, path: str, reduce: Callable[[
                 if error.status != HTTPStatus.GONE or "continue" not in query:
                     raise
                 # The continue token expired. An unpaginated list cannot expire.
-                reduced, query = [], {"limit": 0}
+                query = {"limit": 0}
+                reduced = []
+                count = 0
                 continue
 
             items, metadata = page.get("items") or [], object_at(page, "metadata")
