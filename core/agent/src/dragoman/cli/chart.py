@@ -81,10 +81,16 @@ class Values(NamedTuple):
 
 
 def component(body: JsonObject) -> str:
-    """Return ``settings``, ``agent``, ``controller`` or ``class`` for that rendered object, and "" for any other."""
+    """Return which part of the chart a rendered object is: ``settings``, ``agent``, ``controller`` or ``class``.
+
+    Returns "" for any other object.
+    """
     labels = object_at(body, "metadata", "labels")
     name = text_at(labels, "app.kubernetes.io/component")
-    return name if LABELS.items() <= labels.items() and _COMPONENT_KINDS.get(name, "") == body.get("kind") else ""
+    is_ours = LABELS.items() <= labels.items()
+    if is_ours and _COMPONENT_KINDS.get(name, "") == body.get("kind"):
+        return name
+    return ""
 
 
 def instance(body: JsonObject) -> str:
@@ -123,7 +129,11 @@ def admitted_parameters(body: JsonObject) -> list[str]:
 
 
 def find_values(document: JsonObject, installed: Installed, *, is_named: bool = False) -> list[Values]:
-    """Return our values in a values file, or in an object that holds some. ``is_named``: the user chose this file."""
+    """Return our values in a values file, or in an object that holds some.
+
+    ``installed`` has the plugins on this machine, whose settings help to recognise our values. ``is_named`` means that
+    the user has named this file, so that a weaker sign is enough.
+    """
     our_values = []
     for chart, values in _candidates(document):
         is_our_chart = chart.rstrip("/").rpartition("/")[2] == NAME or resembles_values(values.unparsed)
@@ -141,7 +151,7 @@ def resembles_values(text: str) -> bool:
 
 
 def _candidates(document: JsonObject) -> Iterator[tuple[str, Values]]:
-    """Yield the values of any chart that a document holds, each after the chart's name, or after "" if not known."""
+    """Yield the values of any chart that a document holds, as (chart name, values). The name is "" if not known."""
     spec = object_at(document, "spec")
     match document.get("kind"):
         case None:  # a plain values file
@@ -165,9 +175,11 @@ def _candidates(document: JsonObject) -> Iterator[tuple[str, Values]]:
 
 def _read(path: str, content: Any, elsewhere: str = "") -> Values:
     """Read values that are written as an object, or as a string of YAML."""
-    text = content if isinstance(content, str) else ""
+    text, data = "", content
     try:
-        data = next(iter(documents.parse(text.encode(errors="replace"))), None) if isinstance(content, str) else content
+        if isinstance(content, str):
+            text = content
+            data = next(iter(documents.parse(text.encode(errors="replace"))), None)
     except documents.DocumentError as error:
         return Values(path, {}, error=f"the values in this string cannot be read: {error}", unparsed=text)
     if not isinstance(data, dict | None):
@@ -192,7 +204,8 @@ def _is_unmistakable(values: JsonObject, installed: Installed) -> bool:
 
     # A plugin's section, pools and classes are weaker signs. They count only if there is no foreign key.
     sections = section_schemas(installed.descriptors)[PLUGIN_PART]
-    has_section = any(
+    has_plugin_setting = any(
         object_at(values, key).keys() & set(schema.keys(sections[key])) for key in sections.keys() & values.keys()
     )
-    return bool(has_section or "pools" in settings or object_at(values, "deviceClasses")) and _has_only_our_keys(values)
+    has_weak_sign = has_plugin_setting or "pools" in settings or bool(object_at(values, "deviceClasses"))
+    return has_weak_sign and _has_only_our_keys(values)

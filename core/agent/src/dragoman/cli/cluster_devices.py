@@ -45,10 +45,9 @@ def devices(slices: Iterable[Slice], claims: Sequence[Claim], driver: str) -> di
         pool = resource_slice.spec.pool
         views = generations[pool.name].setdefault(pool.generation, {})
         for device in resource_slice.spec.devices or ():
-            # Version v1beta1 of the API has a device's fields below ``basic``.
-            view = _device(
-                device.name, device.basic or device, holders.get(DeviceId(pool.name, device.name), ()), driver
-            )
+            fields = device.basic or device  # version v1beta1 of the API has a device's fields below ``basic``
+            held = holders.get(DeviceId(pool.name, device.name), ())
+            view = _device(device.name, fields, held, driver)
             view = distinct.setdefault(msgspec.json.encode(view), view)
             views[view.device] = view
 
@@ -90,7 +89,7 @@ def _device(name: str, device: SliceDevice, held: Sequence[tuple[str, Allocation
         capacity={key: amount(key, capacity.value, consumed, driver) for key, capacity in device.capacity.items()},
         health=Health.UNHEALTHY if unhealthy else Health.UNKNOWN,
         holders=tuple(claim for claim, _ in held),
-        note=taints and f"tainted: {taints}",
+        note=f"tainted: {taints}" if taints else "",
     )
 
 
@@ -99,7 +98,7 @@ def _allocation(
 ) -> AllocationView:
     """Build an allocation's row. ``entry`` is what the node has reported in the claim's status, if anything."""
     # ``data`` is the driver's own part of the entry. Where it is missing, the claim and the slice fill the row.
-    data = StatusData.decode(entry and entry.data) or StatusData()
+    data = StatusData.decode(entry.data if entry else None) or StatusData()
     pods = [(pod.name, pod.uid) for pod in claim.reserved_for]
     if data.attachment:
         pods = [(data.attachment.pod_name, data.attachment.pod_uid)]

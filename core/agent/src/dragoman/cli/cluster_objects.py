@@ -86,10 +86,12 @@ class _HoldingClaims:
     def __iter__(self) -> Iterator[JsonObject]:
         for claim in self.claims:
             results = objects_at(claim, "status", "allocation", "devices", "results")
-            if any(
-                result.get("driver") == self.driver and self.node in (None, result.get("pool")) for result in results
-            ):
+            if any(map(self._is_wanted, results)):
                 yield claim
+
+    def _is_wanted(self, result: JsonObject) -> bool:
+        # A DRA pool is named after its node.
+        return result.get("driver") == self.driver and (self.node is None or result.get("pool") == self.node)
 
 
 def read(reader: ClusterReader, driver: str, node: str | None = None) -> ClusterObjects:

@@ -45,6 +45,7 @@ def show_cluster(scope: Scope, output: str) -> None:
         raise DragomanError("you may not list nodereports")
 
     rows, notes = grouped(reports, driver, reader.server_time)
+    # For each row, a table shows the number of nodes and the first few. JSON and YAML list all.
     cells = [(*row, f"{len(nodes)}: {some(nodes)}" if output == "table" else nodes) for row, nodes in rows.items()]
     show([*Row._fields, "nodes"], cells, output)
     for note in notes:
@@ -64,6 +65,7 @@ def grouped(
             continue
         heartbeat = Heartbeat.of(body, "status")
         if heartbeat.age(now) > report.status.valid_seconds:
+            # The age is certain only if both times are by the API server's clock.
             doubt = "" if server_time and heartbeat.is_server_time else ", or a clock is off"
             remarks[f"not checked, because the agent does not report{doubt}"].append(node)
         elif chain := NodeChain.of(body["status"]):
@@ -75,7 +77,9 @@ def grouped(
             remarks["not checked, because the agent or the NodeReport CRD is older than 0.1.4"].append(node)
 
     notes = [f"node {some(sorted(nodes))}: {remark}" for remark, nodes in remarks.items()]
-    return _rows(chains), notes if notes or chains else [f"no node has a NodeReport of {driver}"]
+    if not notes and not chains:
+        notes = [f"no node has a NodeReport of {driver}"]
+    return _rows(chains), notes
 
 
 def _rows(chains: dict[str, NodeChain]) -> dict[Row, list[str]]:

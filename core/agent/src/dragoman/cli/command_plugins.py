@@ -104,9 +104,8 @@ def commands(
     by_name: dict[str, click.Command] = {}
     problems: list[str] = []
     owners = dict.fromkeys(taken, "dragoman itself")
-    for owner, command in _registered(
-        "register_commands", lambda add: RegisterCommands(add=add, **services), entries, problems
-    ):
+    registered = _registered("register_commands", lambda add: RegisterCommands(add=add, **services), entries, problems)
+    for owner, command in registered:
         if not isinstance(command, click.Command) or not command.name:
             problems.append(f"{owner} registered {command!r}, which is not a named click command")
         elif (other := owners.setdefault(command.name, owner)) != owner:
@@ -162,9 +161,8 @@ def explainers(entries: Iterable[EntryPoint] | None = None) -> tuple[list[Explai
     """Return the plugins' explainers, and a warning for each that is left out."""
     accepted: list[Explainer] = []
     problems: list[str] = []
-    for owner, function in _registered(
-        "register_explainers", lambda add: RegisterExplainers(add=add), entries, problems
-    ):
+    registered = _registered("register_explainers", lambda add: RegisterExplainers(add=add), entries, problems)
+    for owner, function in registered:
         if callable(function):
             accepted.append(function)
         else:
@@ -173,7 +171,7 @@ def explainers(entries: Iterable[EntryPoint] | None = None) -> tuple[list[Explai
 
 
 def status_explainers(entries: Iterable[EntryPoint] | None = None) -> tuple[list[tuple[str, Any]], list[str]]:
-    """Return the plugins' explainers for ``status``, each after its owner, and a warning for each that is left out."""
+    """Return the plugins' explainers for ``status`` as (owner, function), and a warning for each that is left out."""
     problems: list[str] = []
     return list(_registered("register_explainers", _status_request, entries, problems)), problems
 

@@ -23,7 +23,10 @@ from dragoman_hookspecs import Connection, DragomanError
 
 
 def cluster_settings(options: Options) -> Settings:
-    """Load the settings for a command that needs only the driver name and the API server."""
+    """Load the settings for a command that needs only the driver name and the API server.
+
+    If they are invalid, load them as the controller does, which ignores errors in the parts that only agents use.
+    """
     try:
         return options.load().settings
     except DragomanError:
@@ -69,6 +72,7 @@ def _default_access(ctx: click.Context) -> Access:
     options = ctx.find_object(Options) or Options()
     access = configured_access(cluster_settings(options))
     if options.config is not None:
+        # ``--config`` may name a sandbox's settings file. The socket of its API server is then in the same folder.
         socket = options.config.with_name(sandboxes.API_SOCKET)
         return replace(access, socket=socket) if socket.is_socket() else access
 
@@ -82,7 +86,8 @@ def _default_access(ctx: click.Context) -> Access:
 
 
 def _environment_names_a_cluster() -> bool:
-    default = os.path.lexists(os.path.expanduser("~/.kube/config"))  # noqa: PTH111 - pathlib needs a home
+    # Unlike pathlib, ``expanduser`` does not raise for a user without a home folder.
+    default = os.path.lexists(os.path.expanduser("~/.kube/config"))  # noqa: PTH111
     return default or any(map(os.environ.get, ("KUBECONFIG", "KUBERNETES_SERVICE_HOST")))
 
 

@@ -31,17 +31,19 @@ def for_option(option: str, words: Sequence[str]) -> str:
     if option not in (*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS):
         return ""
 
-    # The options that stay before the command, and kubectl's options, which the hint moves behind it.
-    kept: list[str] = []
-    moved: list[str] = []
+    # For example, ``--debug -o json status`` becomes ``--debug status -o json``.
+    before_command: list[str] = []
+    after_command: list[str] = []
     rest = list(words)
     while rest and rest[0].startswith("-"):
         # An option with a value takes two words.
         count = 2 if rest[0] in (*_KUBECTL_OPTIONS, "--config") else 1
-        target = moved if rest[0].startswith((*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS)) else kept
+        is_kubectl_option = rest[0].startswith((*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS))
+        target = after_command if is_kubectl_option else before_command
         target.extend(rest[:count])
         del rest[:count]
 
     rest = rest or ["COMMAND"]
-    end = rest.index("--") if "--" in rest else len(rest)
-    return f"A command's options go after it: dragoman {shlex.join([*kept, *rest[:end], *moved, *rest[end:]])}"
+    end = rest.index("--") if "--" in rest else len(rest)  # options must precede a ``--``
+    corrected = [*before_command, *rest[:end], *after_command, *rest[end:]]
+    return f"A command's options go after it: dragoman {shlex.join(corrected)}"

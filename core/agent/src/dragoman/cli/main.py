@@ -14,7 +14,7 @@ from dragoman import logs
 from dragoman.cli import hints
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
-from dragoman.cli.output import FULL, complete
+from dragoman.cli.output import WRITE_ERRNOS, reporting_write_errors
 from dragoman.model.packages import package_note
 from dragoman.model.standard_plugins import COMMAND_FOLDERS
 from dragoman_hookspecs import DragomanError
@@ -75,7 +75,7 @@ class Program(LazyGroup):
     def main(self, *args: Any, **kwargs: Any) -> Any:
         """Run the program; output that cannot be written is an error."""
         gc.set_threshold(10_000)  # with Python's 700, collections are an eighth of an agent's start
-        with complete():
+        with reporting_write_errors():
             return super().main(*args, **kwargs)
 
     def invoke(self, ctx: click.Context) -> Any:
@@ -87,8 +87,9 @@ class Program(LazyGroup):
         except (click.ClickException, click.exceptions.Exit, click.Abort, BrokenPipeError):
             raise
         except Exception as error:
-            # An error in writing the output has no file name. It is passed on for ``complete`` in ``main`` to report.
-            if ctx.params["debug"] or (isinstance(error, OSError) and error.errno in FULL and not error.filename):
+            # An error in writing the output has no file name. It is passed on, for ``main`` to report.
+            is_write_error = isinstance(error, OSError) and error.errno in WRITE_ERRNOS and not error.filename
+            if ctx.params["debug"] or is_write_error:
                 raise
             if isinstance(error, MemoryError):
                 raise OneLineError("out of memory: use a smaller input, or allow more memory") from None

@@ -10,12 +10,12 @@ from collections.abc import Iterator
 
 import click
 
-FULL = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO})
+WRITE_ERRNOS = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO})
 """Errors of a full or failing output device."""
 
 
 @contextlib.contextmanager
-def complete() -> Iterator[None]:
+def reporting_write_errors() -> Iterator[None]:
     """Exit with a one-line error if the output could not be written in full."""
     try:
         try:
@@ -25,7 +25,7 @@ def complete() -> Iterator[None]:
             if sys.stdout is not None:
                 sys.stdout.flush()
     except OSError as error:
-        if error.errno not in FULL:
+        if error.errno not in WRITE_ERRNOS:
             raise
         with contextlib.suppress(OSError):
             click.echo(f"Error: cannot write: {error.strerror}", err=True)

@@ -1,4 +1,8 @@
-"""The options with which commands choose between this node and the cluster."""
+"""The options with which commands choose between this node and the cluster, and the access to whichever they choose.
+
+A command asks the local agent about this node, and the API server about the cluster. ``Scope`` makes that choice for
+any command. ``Listing`` adds what ``dragoman devices`` and ``dragoman allocations`` share: reading slices and claims.
+"""
 
 from __future__ import annotations
 
@@ -25,13 +29,15 @@ _DEFAULT = "[default: the node if an agent ran here]"
 
 def scope_options(command: _Command) -> _Command:
     """Add the options that ``Scope`` takes."""
-    return click.option("--cluster/--node", default=None, help=f"What to look at. {_DEFAULT}")(access_options(command))
+    cluster_or_node = click.option("--cluster/--node", default=None, help=f"What to look at. {_DEFAULT}")
+    return cluster_or_node(access_options(command))
 
 
 def listing_options(command: _Command) -> _Command:
     """Add the options that ``Listing.of`` takes."""
-    command = click.option("--node", metavar="NAME", help="Only this node. Implies --cluster.")(access_options(command))
-    return click.option("--cluster", is_flag=True, help=f"Read all nodes from the API server. {_DEFAULT}")(command)
+    node = click.option("--node", metavar="NAME", help="Only this node. Implies --cluster.")
+    cluster = click.option("--cluster", is_flag=True, help=f"Read all nodes from the API server. {_DEFAULT}")
+    return cluster(node(access_options(command)))
 
 
 def access_options(command: _Command) -> _Command:
@@ -62,7 +68,9 @@ class Scope:
         """Return whether to look at the cluster. The agent's run folder marks a node, even if the agent is dead."""
         if self.cluster is not None:
             return self.cluster
-        return bool(self.kubeconfig or self.context or self.driver) or not self.options.control_socket.parent.exists()
+        if self.kubeconfig or self.context or self.driver:
+            return True
+        return not self.options.control_socket.parent.exists()
 
     def driver_name(self) -> str:
         """Return the driver to look for."""
@@ -96,7 +104,8 @@ class Listing:
         """Create a listing from the values of ``listing_options``."""
         if node is not None and (error := checks.dns_subdomain(node)):
             raise click.BadParameter(error, param_hint="--node")
-        return cls(Scope(options, cluster=True if cluster or node else None, **access), node)
+        chosen = True if cluster or node else None  # with None, ``Scope.is_cluster`` decides
+        return cls(Scope(options, cluster=chosen, **access), node)
 
     @property
     def names_the_cluster(self) -> bool:

@@ -71,6 +71,7 @@ class KubeCluster:
 
     def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
         """Follow a collection until ``stopped``; ``changed`` is called in the caller's thread."""
+        # The watch runs in the event loop, and puts functions into this queue, which the caller's thread then calls.
         calls: queue.SimpleQueue[Callable[[], object]] = queue.SimpleQueue()
 
         def emit(type_: str, item: JsonObject) -> None:

@@ -1,7 +1,8 @@
 """Finds the cluster's own networks for claims with the parameter ``keepClusterRoutes`` or ``confineRoutes``.
 
-These are the Service ranges, the pod ranges, and the addresses of the API servers and of this node. They are added to
-the claim's parameter ``clusterNetworks``, and are read only when a claim needs them.
+Both parameters keep a claim's routes from taking over the pod's traffic within the cluster, so they need its networks:
+the Service ranges, the pod ranges, and the addresses of the API servers and of this node. These are added to the claim's
+parameter ``clusterNetworks``, and are read only when a claim needs them.
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ import asyncio
 import ipaddress
 from collections.abc import Callable, Sequence
 from http import HTTPStatus
-from typing import Final
+from typing import Final, NamedTuple
 
 import msgspec
 
@@ -43,6 +44,11 @@ class _Page(msgspec.Struct):
     items: list[_Item] | None = None
 
 
+class _CachedList(NamedTuple):
+    expires: float
+    items: Sequence[_Item]
+
+
 class NetworkFinder:
     """Reads the cluster's networks from the API server. Claims that are prepared within a minute share one reading."""
 
@@ -51,7 +57,7 @@ class NetworkFinder:
         self._clock = clock
         self._facts = facts
         self._lock = asyncio.Lock()
-        self._cached: dict[str, tuple[float, Sequence[_Item]]] = {}
+        self._cached: dict[str, _CachedList] = {}
 
     async def complete(self, parameters: JsonObject) -> JsonObject:
         """Return the parameters with the cluster's networks added, if they ask for that. Raises ``DragomanError``."""
@@ -60,16 +66,19 @@ class NetworkFinder:
             return parameters
 
         configured = parameters.get("clusterNetworks") or []
-        services = await self._list(_SERVICE_CIDRS, {}, required=keeps_routes and not configured)
+        # ``keepClusterRoutes`` cannot work without any networks, so it needs the lists unless the user has named some.
+        required = keeps_routes and not configured
+        services = await self._list(_SERVICE_CIDRS, {}, required=required)
         nodes: Sequence[_Item] = ()
         if keeps_routes or _has_specific_routes(parameters):
-            nodes = await self._list(_NODES, {"limit": str(_SAMPLED_NODES)}, required=keeps_routes and not configured)
+            nodes = await self._list(_NODES, {"limit": str(_SAMPLED_NODES)}, required=required)
 
         facts = self._facts()
         discovered = [
             *(cidr for service in services for cidr in service.spec.cidrs or ()),
             *sorted({_widened(cidr) for node in nodes for cidr in node.spec.pod_cidrs or ()}),
-            # eBPF data planes replace a Service's address with a backend's before the pod's routes are consulted.
+            # The API servers. eBPF data planes replace a Service's address with that of a backend before the pod's
+            # routes are consulted.
             *(address for address, _ in facts.backends),
             *facts.addresses,
         ]
@@ -79,7 +88,7 @@ class NetworkFinder:
     async def _list(self, path: str, query: dict[str, str], *, required: bool) -> Sequence[_Item]:
         """Return a cached list. Unless it is ``required``, it is empty if the kind is not served or is forbidden."""
         async with self._lock:
-            if path not in self._cached or self._clock.monotonic() > self._cached[path][0]:
+            if path not in self._cached or self._clock.monotonic() > self._cached[path].expires:
                 try:
                     page = decode(path, await self._client.get(path, query), _Page)
                 except ApiError as error:
@@ -91,8 +100,8 @@ class NetworkFinder:
                         f"keepClusterRoutes cannot read the cluster's networks: {error}; it needs Kubernetes 1.33 and "
                         "the right to list servicecidrs and nodes, or else the ranges in clusterNetworks"
                     ) from error
-                self._cached[path] = self._clock.monotonic() + _CACHE_SECONDS, page.items or ()
-            return self._cached[path][1]
+                self._cached[path] = _CachedList(self._clock.monotonic() + _CACHE_SECONDS, page.items or ())
+            return self._cached[path].items
 
 
 def _has_specific_routes(parameters: JsonObject) -> bool:

@@ -30,6 +30,7 @@ class TransitionTimes:
 
     def __init__(self) -> None:
         self._claims: OrderedDict[str, dict[tuple[EntryKey, str], tuple[str, str]]] = OrderedDict()
+        """By claim UID, and then by (entry, condition type): the condition's (status, lastTransitionTime)."""
 
     def knows(self, uid: str) -> bool:
         """Return whether the claim is cached, even with no entries."""
@@ -37,20 +38,19 @@ class TransitionTimes:
 
     def learn(self, uid: str, entries: Iterable[Mapping[str, Any]]) -> None:
         """Remember the conditions of a claim's entries, as the API has them."""
-        self._claims[uid] = {
-            (entry_key(entry), str(condition.get("type"))): (
-                str(condition.get("status")),
-                str(condition.get("lastTransitionTime") or ""),
-            )
-            for entry in entries
-            for condition in entry.get("conditions") or ()
-        }
+        conditions = {}
+        for entry in entries:
+            for condition in entry.get("conditions") or ():
+                since = str(condition.get("lastTransitionTime") or "")
+                conditions[entry_key(entry), str(condition.get("type"))] = str(condition.get("status")), since
+
+        self._claims[uid] = conditions
         self._claims.move_to_end(uid)
         if len(self._claims) > _CLAIMS:
             self._claims.popitem(last=False)
 
     def time_of(self, uid: str, entry: EntryKey, kind: str, status: str, now: str) -> str:
-        """Return the time since which the condition has this status."""
+        """Return the time since which the condition of type ``kind`` has this status, or ``now`` if that is new."""
         known = self._claims.get(uid, {}).get((entry, kind))
         if known is None:
             return now

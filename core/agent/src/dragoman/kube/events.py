@@ -21,11 +21,11 @@ from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
 from dragoman_kit.timestamps import format_time
 
-_QUEUE = 256
+_MAX_WAITING = 256
 """Distinct events that may wait; further ones are dropped and counted."""
-_SERIES = 512
+_MAX_REMEMBERED = 512
 """How many written events are remembered, so that a repeat increments their count."""
-_MESSAGE = 1024
+_MAX_MESSAGE_BYTES = 1024
 """The most bytes of an event's message. The rest is cut off."""
 _TRIES = 5
 """How often a write is attempted while the API server is unavailable."""
@@ -68,8 +68,7 @@ class EventWriter:
         self._queue = WorkQueue(self._attempt, clock, workers=_WORKERS)
         self._written: OrderedDict[Event, _Written] = OrderedDict()
         self._task: asyncio.Task[None] | None = None
-        self._names = 0
-        """How many event names have been generated."""
+        self._name_counter = 0
         self.dropped = 0
         """How many events found the queue full or could not be written."""
 
@@ -77,8 +76,9 @@ class EventWriter:
         """Write the event in the background, or count it with an equal one. Never raises, never waits."""
         now = format_time(self._clock.now())
         if known := self._waiting.get(event):
-            known.count, known.last = known.count + 1, now
-        elif len(self._waiting) >= _QUEUE:
+            known.count += 1
+            known.last = now
+        elif len(self._waiting) >= _MAX_WAITING:
             self.dropped += 1
         else:
             self._waiting[event] = _Waiting(now, now)
@@ -106,7 +106,8 @@ class EventWriter:
             if isinstance(error, Unavailable) and self._queue.failures(event) + 1 < _TRIES:
                 # Put it back, together with the occurrences that arrived during the request.
                 if repeated := self._waiting.get(event):
-                    waiting.count, waiting.last = waiting.count + repeated.count, repeated.last
+                    waiting.count += repeated.count
+                    waiting.last = repeated.last
                 self._waiting[event] = waiting
                 return False
             logger.debug("event {} is dropped: {}", event.reason, error)
@@ -136,14 +137,14 @@ class EventWriter:
         self._written.move_to_end(event)
 
     async def _create(self, event: Event, waiting: _Waiting) -> None:
-        self._names += 1
+        self._name_counter += 1
         # Named as client-go's event recorder does: the object, a dot, and nanoseconds in hexadecimal. The counter
         # keeps names unique if the clock has not advanced. The cut at 200 keeps them within the limit of 253.
-        name = f"{event.subject.name[:200]}.{int(self._clock.now() * 1_000_000_000):x}{self._names:x}"
+        name = f"{event.subject.name[:200]}.{int(self._clock.now() * 1_000_000_000):x}{self._name_counter:x}"
         raw = await self._client.request("POST", _collection(event), body=self._body(event, waiting, name))
         stored = decode("event", raw, dict[str, Any])
         self._written[event] = _Written(stored["metadata"]["name"], waiting.count)
-        if len(self._written) > _SERIES:
+        if len(self._written) > _MAX_REMEMBERED:
             self._written.popitem(last=False)
 
     def _body(self, event: Event, waiting: _Waiting, name: str) -> JsonObject:
@@ -161,7 +162,7 @@ class EventWriter:
                 "uid": subject.uid,
             },
             "reason": event.reason,
-            "message": event.message.encode()[:_MESSAGE].decode(errors="ignore"),
+            "message": event.message.encode()[:_MAX_MESSAGE_BYTES].decode(errors="ignore"),
             "type": "Warning" if event.warning else "Normal",
             "count": waiting.count,
             "firstTimestamp": waiting.first,

@@ -99,6 +99,7 @@ class NodeReader:
         threads = DaemonThreads("resolver", 1)
 
         async def position() -> Position:
+            """Read all facts, and return the path and query of the watch. The ``Reflector`` calls this before each."""
             await self._fetch(threads)
             seen()
             # Without a version the watch begins with the object as it is then, so nothing is missed.
@@ -137,7 +138,8 @@ class NodeReader:
 
     def _adopt(self, node: _Node) -> None:
         # A Node that was registered again has no addresses until the kubelet or the cloud provider has set them.
-        addresses = _primary(node.status.addresses or () if node.status else ()) or self.facts.addresses
+        listed = node.status.addresses if node.status else None
+        addresses = _primary(listed or ()) or self.facts.addresses
         self.facts = msgspec.structs.replace(self.facts, labels=node.metadata.labels or {}, addresses=addresses)
 
     async def _resolve(self, threads: DaemonThreads) -> Endpoints:

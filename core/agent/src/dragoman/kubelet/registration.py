@@ -88,7 +88,7 @@ class Registrar:
         """Register, and register again when needed, until cancelled."""
         while True:
             await self._round()
-            await self._settled()
+            await self._wait_for_next_round()
 
     async def wait_registered(self) -> None:
         """Wait until the kubelet has registered the driver, and will not drop it again.
@@ -128,7 +128,8 @@ class Registrar:
         self._update(refused=False)
         # ``lost`` is also true before the socket was first created, and after ``_withdraw``.
         if self._listener.lost():
-            self._has_replaced_socket |= self._listener.path.is_socket()
+            if self._listener.path.is_socket():
+                self._has_replaced_socket = True
             try:
                 await self._listener.open()
             except SocketFailed as error:
@@ -146,25 +147,25 @@ class Registrar:
             await self._watch(lambda state: state.registered or state.refused, self._retry.timeout)
         return self.state.value.registered
 
-    async def _settled(self) -> None:
-        """Wait until a new round is needed."""
+    async def _wait_for_next_round(self) -> None:
+        """Wait until the registration has ended, or, after a round that failed, until another attempt may succeed."""
         if not self.state.value.registered:
-            await self._idle()
+            await self._wait_for_activity()
             return
 
-        await self._watch(lambda state: not state.registered, None)
+        await self._watch(lambda state: not state.registered, seconds=None)
         if self.state.value.refused:
             await self._withdraw()
-        else:
+        else:  # ``_watch`` has ended because the socket file is gone
             self._update(registered=False, reason=f"the registration socket {self._listener.path} was lost")
 
-    async def _idle(self) -> None:
+    async def _wait_for_activity(self) -> None:
         """Wait for a call from the kubelet or a change in the folder."""
-        if self._listener.lost():
+        if self._listener.lost():  # ``_watch`` would return at once, and the rounds would spin
             await self._clock.sleep(POLL_SECONDS)
         asked = self.state.value.asked
         folder = _fingerprint(self._listener.path.parent)
-        await self._watch(lambda state: state.registered or state.asked > asked, None, folder)
+        await self._watch(lambda state: state.registered or state.asked > asked, seconds=None, folder=folder)
 
     async def _watch(
         self, wanted: Callable[[RegistrationState], bool], seconds: float | None, folder: object = None

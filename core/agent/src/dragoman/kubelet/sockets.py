@@ -50,12 +50,14 @@ def dra_socket(plugins: Path, driver: str, pod_uid: str = "") -> Path:
 
     The shortest name leaves room for a driver name of 63 bytes below the default root. Raises ``SocketPathTooLong``.
     """
+    if not pod_uid:
+        return _first_fit(plugins / driver, ["dra.sock"])
     stems = [pod_uid, _digest(pod_uid, 8), _digest(pod_uid, 6)]
-    return _first_fit(plugins / driver, [f"dra-{stem}.sock" for stem in stems] if pod_uid else ["dra.sock"])
+    return _first_fit(plugins / driver, [f"dra-{stem}.sock" for stem in stems])
 
 
 def temporary_socket(path: Path, number: int) -> Path:
-    """Return a hidden name beside ``path`` under which it is bound before it is renamed; ``number`` is one digit.
+    """Return the hidden name under which a socket is bound before it is renamed to ``path``. It ends in one digit.
 
     The kubelet ignores hidden names. The name is the same in every run of the process, so that what a crash left
     is found.

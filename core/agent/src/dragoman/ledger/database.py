@@ -107,6 +107,6 @@ class Database:
             raise LedgerDamaged(f"ledger {self._path} is damaged: {error}") from error
         except sqlite3.Error as error:
             code = getattr(error, "sqlite_errorcode", None)
-            if code is not None and code & _PRIMARY_CODE in _DAMAGE:
+            if code is not None and (code & _PRIMARY_CODE) in _DAMAGE:
                 raise LedgerDamaged(f"ledger {self._path} is damaged: {error}") from error
             raise LedgerError(f"ledger {self._path} cannot be used: {error}") from error

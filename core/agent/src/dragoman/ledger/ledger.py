@@ -38,8 +38,9 @@ from dragoman.model.allocations.states import (
 __all__ = ["Ledger", "LedgerDamaged", "LedgerError", "LedgerTooNew"]
 
 _FILE = "ledger.db"
-_BOOT_ID, _BOOT_ID_COPY = "ledger.boot-id", "ledger.boot-id.again"
-"""Stored twice, because one damaged copy would drop the attachments of all running pods."""
+_BOOT_ID = "ledger.boot-id"
+_BOOT_ID_COPY = "ledger.boot-id.again"
+"""The boot id is stored twice, because one damaged copy would look like a reboot, and drop all attachments."""
 _REBUILDING = "ledger.rebuilding"
 """Key in the table ``meta`` that is set while rows may be missing. Its value is a JSON list with the UIDs of the claims
 that lost rows. Any other text means that the whole file was lost."""
@@ -133,6 +134,7 @@ class Ledger:
         self._database.prepare()
         version = schema.upgrade(self._database, self._path)
         schema.verify(self._database, self._path)
+        is_known_schema = version in schema.STEPS
 
         try:
             self._meta = dict(read_meta(self._database))
@@ -144,12 +146,10 @@ class Ledger:
                 for row in self._attachments.rows()
                 if self._allocations.get(row.key.allocation) is None
             ]
-            # ``schema.STEPS`` has the schema versions that this release knows. With such a version, damaged rows are
-            # dropped below. With a newer one, the handler turns this error into ``LedgerTooNew``.
-            if damaged and version not in schema.STEPS:
-                raise LedgerDamaged(str(damaged[0]))
+            if damaged and not is_known_schema:
+                raise LedgerDamaged(str(damaged[0]))  # becomes ``LedgerTooNew`` below
         except LedgerDamaged as damage:
-            if version in schema.STEPS:
+            if is_known_schema:
                 raise
             # A newer release's data can look damaged to this one. Refusing to start is better than losing it.
             raise LedgerTooNew(
@@ -189,8 +189,10 @@ class Ledger:
         """Record that rows are missing, and drop those that are known to be out of date, with their attachments."""
         self._check_open()
         self._drop(set(map(as_bytes, outdated)), {key.claim_uid for key in outdated})
-        self.rebuilt, self._partial = True, _claims_in(self._meta[_REBUILDING])
-        self._sorted, self._freed_while_rebuilding = None, set()
+        self.rebuilt = True
+        self._partial = _claims_in(self._meta[_REBUILDING])
+        self._sorted = None
+        self._freed_while_rebuilding = set()
 
     def _drop(self, lost: set[tuple[bytes, ...]], claims: set[str]) -> None:
         """Delete the ``lost`` allocations with their attachments, and record that these claims need a rebuild.
@@ -235,6 +237,7 @@ class Ledger:
             written = self._allocations.write(self._database, allocations)
             attached = self._attachments.write(self._database, attachments)
 
+        # Only now that the transaction has succeeded do the rows go into memory.
         self._allocations.take(written)
         self._sorted = None
         self._attachments.take(attached)
@@ -252,7 +255,8 @@ class Ledger:
         with self._database.transaction("finish_rebuild"):
             self._database.execute("DELETE FROM meta WHERE key=?", (_REBUILDING,))
         self._meta.pop(_REBUILDING, None)
-        self.rebuilt, self._partial = False, set()
+        self.rebuilt = False
+        self._partial = set()
 
     @property
     def revision(self) -> int:

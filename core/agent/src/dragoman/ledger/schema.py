@@ -45,7 +45,8 @@ class Version:
     @classmethod
     def of_number(cls, number: int) -> Version:
         """Read it from the header of the file."""
-        return cls(number >> _MINOR_BITS, number & (1 << _MINOR_BITS) - 1)
+        major, minor = divmod(number, 1 << _MINOR_BITS)
+        return cls(major, minor)
 
 
 _ALLOCATION_COLUMNS = ", ".join(f"{name} TEXT NOT NULL" for name in ALLOCATION_KEY)

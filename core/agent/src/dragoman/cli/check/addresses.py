@@ -39,12 +39,15 @@ class AddressUse:
     source_path: str
     """Where to report that the source refuses the request."""
     routes_path: str
-    """Where to report a route; empty if the class reports it."""
+    """Where to report an unreachable gateway. Empty if the check of the class reports it already."""
     namespace: str = ""
 
 
 def warnings(use: AddressUse, preview: AddressPreview) -> Iterator[Fault]:
-    """Yield what the node would refuse. The cluster may have another version of the source, so nothing is certain."""
+    """Yield a warning for each thing that a node would refuse. ``preview`` stands for one address provider.
+
+    These are not errors, because the cluster may have another version of the source than the checked files.
+    """
     if not (source := text_at(use.values, "addressFrom", preview.type)):
         return
     try:
@@ -68,7 +71,8 @@ def warnings(use: AddressUse, preview: AddressPreview) -> Iterator[Fault]:
 def _unreachable_gateways(parameters: Parameters, assigned: AssignedAddresses) -> Sequence[Fault]:
     """Return the errors of the routes whose gateway cannot be reached with the assigned addresses."""
     merged = with_addresses(parameters, assigned)
-    # The routes that the user wrote go before the provider's, so that a fault's path has the user's index.
-    provided = merged.routes[: len(merged.routes) - len(parameters.routes)]
-    complete = replace(merged, address_from=Parameters().address_from, routes=(*parameters.routes, *provided))
+    # ``merged`` has the provider's routes first. Move the user's to the front, so that a fault's path has the index
+    # that the user sees. ``addressFrom`` is cleared, because its addresses are filled in now.
+    provider_routes = merged.routes[: len(merged.routes) - len(parameters.routes)]
+    complete = replace(merged, address_from=Parameters().address_from, routes=(*parameters.routes, *provider_routes))
     return [fault for fault in check_parameters(complete) if isinstance(fault, UnreachableGateway)]

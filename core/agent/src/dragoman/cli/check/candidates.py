@@ -27,7 +27,7 @@ from dragoman_kit.json_access import list_at, object_at
 ANY_DEVICE: Final = Kind.of("network", COMMON_KEYS, None, in_place=False)
 """The kind of device that takes only the parameters that are common to all managers."""
 _BROKEN: Final = ""
-"""Stands for the types of the plugins that cannot be imported, which are not known."""
+"""A placeholder in ``Candidates.missing`` for plugins that cannot be imported, because their types are not known."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +60,10 @@ class Candidates:
 
     def can_judge(self, fault: Fault) -> bool:
         """Return whether a fault is certain, no matter which parameters the managers that are missing here take."""
-        return not self.missing or not fault.path or key_of(fault) in ANY_DEVICE.keys
+        if not self.missing:
+            return True
+        concerns_whole_entry = not fault.path
+        return concerns_whole_entry or key_of(fault) in ANY_DEVICE.keys
 
     @property
     def why_unchecked(self) -> str:
@@ -104,18 +107,27 @@ class Plugins:
         return may_be_unimported(name, known, self.installed) or (has_unknown_plugins and not near_miss(name, known))
 
     def with_unchecked_links(self, names: Iterable[str]) -> Plugins:
-        """Add a link plugin that accepts any parameters, for each of these names that may be elsewhere."""
+        """Return a copy with a placeholder for each of these link plugins that may be installed only elsewhere.
+
+        A placeholder accepts any parameters.
+        """
         known = [link.type for link in self.links]
-        unchecked = [
-            LinkPlugin(type=name, settings_key=name, create=lambda *_: None, parameters=cast("Any", dict[str, Any]))
-            for name in sorted(set(names))
-            if name.isalnum() and name.isidentifier() and not iskeyword(name) and self.may_be_elsewhere(name, known)
-        ]
-        return replace(self, links=[*self.links, *unchecked])
+        any_parameters = cast("Any", dict[str, Any])
+        placeholders = []
+        for name in sorted(set(names)):
+            is_valid_type = name.isalnum() and name.isidentifier() and not iskeyword(name)
+            if is_valid_type and self.may_be_elsewhere(name, known):
+                placeholders.append(
+                    LinkPlugin(type=name, settings_key=name, create=lambda *_: None, parameters=any_parameters)
+                )
+        return replace(self, links=[*self.links, *placeholders])
 
     def for_parameters(self, candidates: Candidates, parameters: Mapping[str, Any]) -> Candidates:
-        """Add the missing plugins that declare one of these parameters, if the selectors leave the manager open."""
-        # ``allowed`` and ``locked`` are the parameters by which a class limits others, and name those by their paths.
+        """Return the candidates, plus the plugins of ``elsewhere`` that declare a parameter which no candidate takes.
+
+        Nothing is added if the selectors name the manager.
+        """
+        # A class limits what claims may set with ``allowed`` and ``locked``. Both list parameters by their paths.
         used = {*parameters, *object_at(parameters, "allowed"), *map(str, list_at(parameters, "locked"))}
         known_keys = {key for kind in candidates.kinds for key in kind.keys}
         unknown = {key.partition(".")[0] for key in used} - known_keys
@@ -134,23 +146,28 @@ class Plugins:
 
     def selected(self, selection: Selection) -> Candidates:
         """Return the managers whose devices the selectors can match."""
-        # ``named`` are the types that the selectors require, directly or through a pool. ``allowed`` are those of them,
-        # or else of all installed managers, that no selector rules out.
-        named = selection.required("deviceManager") or self._of_pools(selection.required("pool"))
-        allowed = [type_ for type_ in named or self.managers if selection.allows({"deviceManager": type_})]
-        if named and allowed:
+        required = selection.required("deviceManager") or self._of_pools(selection.required("pool"))
+        considered = required or self.managers
+        allowed = [type_ for type_ in considered if selection.allows({"deviceManager": type_})]
+        if required and allowed:
             return self.named(allowed)
+
+        # The selectors name no possible manager, so the candidates are open.
         if self.installed.broken:  # a plugin that cannot be imported may be the manager, so the others prove nothing
             return Candidates(missing=[_BROKEN], is_open=True)
-        return Candidates(self._with_attributes(self.named(allowed or self.managers).managers, selection), is_open=True)
+        managers = self.named(allowed or self.managers).managers
+        return Candidates(self._with_attributes(managers, selection), is_open=True)
 
     def _of_pools(self, names: Sequence[str]) -> list[str]:
-        """Return the managers that the filters of these pools name, or none if one pool is unknown or takes any."""
+        """Return the manager types that the filters of these pools name.
+
+        The list is empty if one of the pools is unknown, or takes the devices of any manager.
+        """
         pools = [pool for pool in self.pools if pool["name"] in names]
-        lists = [(pool.get("filter") or {}).get("deviceManagers") or () for pool in pools]
-        if {pool["name"] for pool in pools} != set(names) or not all(lists):
+        types_by_pool = [(pool.get("filter") or {}).get("deviceManagers") or () for pool in pools]
+        if {pool["name"] for pool in pools} != set(names) or not all(types_by_pool):
             return []
-        return [type_ for types in lists for type_ in types]
+        return [type_ for types in types_by_pool for type_ in types]
 
     def _with_attributes(self, managers: Sequence[DeviceManager], selection: Selection) -> Sequence[DeviceManager]:
         """Drop the managers whose devices lack an attribute that the selectors need, unless that leaves none.
@@ -162,9 +179,8 @@ class Plugins:
         declared = {name for manager in managers for name in manager.attributes or ()}
         of_pools = {name.rpartition("/")[2] for pool in self.pools for name in pool.get("attributes") or ()}
         needed = set(filter(selection.needs, declared - of_pools))
-        return [
-            manager for manager in managers if manager.attributes is None or needed.issubset(manager.attributes)
-        ] or managers
+        fitting = [manager for manager in managers if manager.attributes is None or needed.issubset(manager.attributes)]
+        return fitting or managers
 
 
 def selection_of(selectors: Iterable[DeviceSelector], driver: str) -> Selection:

@@ -187,7 +187,10 @@ def _layer(values: JsonObject, name: str, installed: Installed) -> Layer:
     for plugin, entry in object_at(values, "plugins").items():
         package = f"{chart.NAME}-{plugin}"
         if object_at(entry).get("enabled") is False and installed.named([package]):
-            derived.setdefault("blockedPlugins", [*list_at(values, "settings", "blockedPlugins")]).append(package)
+            if "blockedPlugins" not in derived:
+                # This list replaces the one under ``settings``, so it starts as a copy of that.
+                derived["blockedPlugins"] = [*list_at(values, "settings", "blockedPlugins")]
+            derived["blockedPlugins"].append(package)
 
     # A file can extend a list with the marker ``dynaconf_merge``. The values cannot, because the chart's schema refuses
     # the marker, so these layers do not count as files.
@@ -197,12 +200,15 @@ def _layer(values: JsonObject, name: str, installed: Installed) -> Layer:
 
 def _in_values(manifest: Manifest, values: chart.Values, fault: Fault) -> LayeredFault:
     """Return an error in the rendered settings at the path in the values where the user wrote that setting."""
-    path = fault.path.removeprefix(f"{PLUGIN_PART}.")
-    is_top_level = path.partition(".")[0] in values.data.keys() & {"driverName", *chart.SECTION_KEYS}
-    return _placed(manifest, values, Fault(path if is_top_level else f"settings.{fault.path}", fault.message))
+    section_path = fault.path.removeprefix(f"{PLUGIN_PART}.")
+    top_level_keys = values.data.keys() & {"driverName", *chart.SECTION_KEYS}
+    is_top_level = section_path.partition(".")[0] in top_level_keys
+    path = section_path if is_top_level else f"settings.{fault.path}"
+    return _placed(manifest, values, Fault(path, fault.message))
 
 
 def _placed(manifest: Manifest, values: chart.Values, fault: Fault) -> LayeredFault:
+    """Locate a fault, whose path is relative to the values, in the document that holds them."""
     path = schema.below(values.path, fault.path)
     return LayeredFault(path, fault.message, manifest.place(Fault(path, "")))
 

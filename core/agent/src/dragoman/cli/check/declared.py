@@ -23,7 +23,10 @@ _CONTAINER_PREFIX: Final = "plugin-"
 
 @dataclass(slots=True)
 class Declared:
-    """The third-party names in all checked values together, because any of them may be for a manifest's cluster."""
+    """The third-party names from all checked values.
+
+    They are pooled, because the check cannot tell which values are installed in the cluster that a manifest is for.
+    """
 
     other_names: set[str] = field(default_factory=set)
     """The value ``thirdPartyNames``."""
@@ -40,9 +43,11 @@ class Declared:
     def missing_plugins(self, installed: Installed) -> dict[str, set[str]]:
         """Return the plugins that are not installed here, each with its parameters."""
         installed_keys = {key for kind in Plugins.of(installed, ()).kinds for key in kind.keys}
-        of_any_plugin = self.admitted - installed_keys - COMMON_KEYS - policy.KEYS
+        # The rendered chart does not say which plugin has which parameter. So a plugin without a list of its own gets
+        # all admitted parameters that nothing installed here accounts for.
+        unowned_keys = self.admitted - installed_keys - COMMON_KEYS - policy.KEYS
         return {
-            name: keys or of_any_plugin
+            name: keys or unowned_keys
             for name, keys in self.parameters.items()
             if not installed.named([name, f"dragoman-{name}"])
         }

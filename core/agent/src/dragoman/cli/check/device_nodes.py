@@ -13,8 +13,11 @@ from dragoman_kit import device_nodes
 
 
 def check(spec: JsonObject, requests: Iterable[tuple[Sequence[str], Request]]) -> Iterator[ConfigWarning]:
-    """Check a pod's spec. Each request comes with the names that its claim has there."""
-    # ``certain`` has the nodes that follow from the manifests, and ``possible`` those if each device also had RDMA.
+    """Yield at most one warning for a pod's spec.
+
+    ``requests`` has the device requests of the pod's claims, each with the names that its claim has in the pod.
+    """
+    # ``certain`` has the device nodes that follow from the manifests. ``possible`` assumes that each device has RDMA.
     certain, possible = [], []
     for names, request in requests:
         attributes = _attributes(request)

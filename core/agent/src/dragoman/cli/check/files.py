@@ -46,6 +46,8 @@ _KIND: Final = re.compile(r"^kind: *(\w+)", re.MULTILINE)
 """Finds the top-level ``kind`` lines in a file that cannot be parsed."""
 _SETTINGS_KEY: Final = re.compile(rb"^\[{0,2}(?:deviceManagerConfigs|pluginConfigs)[:.\]]", re.MULTILINE)
 """A top-level key that only our settings have, at the start of a line of YAML or TOML."""
+_TYPO_SIMILARITY: Final = 0.9
+"""A kind that is at least this similar to one of ours is taken for a typing error, which the check then reports."""
 
 
 def check_paths(
@@ -69,7 +71,7 @@ def check_files(
     """Check files that have been read already, as ``check_paths`` does."""
     given = list(given)
     checker = _Checker(installed, checks, patches.Patches(given))
-    # In a repository, and above all one with a Helm chart or Flux's ``postBuild``, values may still hold variables.
+    # These two decide whether a value such as ``${VLAN}`` is an error, or a variable that Helm or Flux will replace.
     checker.results.is_repository = all(file.in_folder for file in given)
     checker.results.has_renderer = any(file.path.name == "Chart.yaml" or b"postBuild" in file.content for file in given)
     if installed.broken:
@@ -156,23 +158,14 @@ class _Checker:
 
         try:
             documents = self._objects(file) if objects_only else list(file.objects())
-            # A drop-in may hold a ConfigFragment. It has a kind, but the agent reads it with its settings files.
-            is_fragment = files.is_drop_in(file.path) and any(
-                files.is_fragment(manifest.body) for manifest in documents
-            )
-            # A file without documents is empty settings, unless it is a Kubernetes List with no ``items``.
-            if is_fragment or (
-                not objects_only and _holds_settings(documents) and (documents or b"items" not in file.content)
-            ):
+            if _is_fragment_drop_in(file, documents) or (not objects_only and _is_settings_file(file, documents)):
                 self._settings_or_values(file, documents)
             else:
                 self._manifests(file, documents)
 
             # kubectl may change a number that is written without quotes. An agent reads its own files without kubectl.
             if documents and not is_settings_path:
-                unquoted = values.unquoted_numbers(file.content)
-                for manifest in documents if unquoted else ():
-                    self.results.add(manifest, values.changed_by_kubectl(manifest.body, unquoted))
+                self._check_unquoted_numbers(file, documents)
         except manifests.Unreadable as error:
             is_settings = is_settings_path or "kind" not in file.text
             faults = _syntax_errors(file) if is_settings else ()
@@ -180,6 +173,11 @@ class _Checker:
                 self.results.faults += faults
             else:
                 self._unreadable(file, error)
+
+    def _check_unquoted_numbers(self, file: manifests.File, documents: Sequence[manifests.Manifest]) -> None:
+        if unquoted := values.unquoted_numbers(file.content):
+            for manifest in documents:
+                self.results.add(manifest, values.changed_by_kubectl(manifest.body, unquoted))
 
     def _kustomize_file(self, file: manifests.File) -> None:
         """Read a patch or a kustomization. Neither holds settings, even without a kind."""
@@ -198,7 +196,8 @@ class _Checker:
         The file's other documents go to the plugins whose patterns match them. Raises ``Unreadable`` if a file that
         seems to hold our chart's values cannot be parsed.
         """
-        contents, is_wanted = file.contents(self._kinds), self.plugin_kinds.is_wanted(file.text)
+        contents = file.contents(self._kinds)
+        is_wanted = self.plugin_kinds.is_wanted(file.text)  # whether a plugin's pattern matches anywhere in the file
 
         # A file that cannot be parsed may be a template. It gets a warning only if it seems to concern Dragoman.
         if contents.error and seems_our_values(file) and not has_variable(file.text):
@@ -209,9 +208,13 @@ class _Checker:
         elif contents.error:
             self.skipped.unreadable.append(file.name)
 
-        matched = sum(map(self.plugin_kinds.add_matching, contents.others)) if is_wanted else 0
-        if matched:
-            self.results.checked += matched
+        matched = 0
+        if is_wanted:
+            for document in contents.others:
+                if self.plugin_kinds.add_matching(document):
+                    matched += 1
+        self.results.checked += matched
+
         if self._has_unapplied_patch(file, contents):
             self.skipped.patches.append(file.name)
         elif not matched:
@@ -266,8 +269,7 @@ class _Checker:
                 continue
 
             kind = str(body.get("kind"))
-            # A kind that is at least 90% like one of ours is taken for a typing error, which the check then reports.
-            if closest(kind, _CONFIG_KINDS, 0.9) and _may_be_ours(body):
+            if closest(kind, _CONFIG_KINDS, _TYPO_SIMILARITY) and _may_be_ours(body):
                 # The checks of settings are not run on an object that is not plain JSON, such as one nested too deeply.
                 if too_deep := json_errors(body):
                     self.results.checked += 1
@@ -275,17 +277,18 @@ class _Checker:
                 else:
                     self.settings.add_object(name, body)
             else:
-                self._other_object(file, manifest, is_matched=is_wanted and self.plugin_kinds.add_matching(manifest))
+                is_matched = is_wanted and self.plugin_kinds.add_matching(manifest)
+                self._other_object(file, manifest, is_matched=is_matched)
 
     def _other_object(self, file: manifests.File, manifest: manifests.Manifest, *, is_matched: bool) -> None:
         """Check an object that holds no settings: a DRA object, a workload, or one of a plugin's kinds.
 
-        ``is_matched`` is whether a plugin's pattern matches the object. ``share`` passes it to the plugins' checks too.
+        ``is_matched`` is whether a plugin's pattern matches the object. Each ``add`` returns whether it took it.
         """
         kind = str(manifest.body.get("kind"))
-        lacks_whole_pods = file.in_folder and unrelated.only_resembles_pods(manifest.body)
-        if not lacks_whole_pods and self.objects.add(manifest):
-            self.plugin_kinds.share(manifest)
+        is_false_workload = file.in_folder and unrelated.only_resembles_pods(manifest.body)
+        if not is_false_workload and self.objects.add(manifest):
+            self.plugin_kinds.share(manifest)  # plugins may check it too, such as a pod's annotations
         elif self.plugin_kinds.add(manifest):
             return
         elif is_matched:
@@ -338,14 +341,25 @@ def _may_be_ours(body: JsonObject) -> bool:
     return "." not in group or bool(closest(group, [API_VERSION.partition("/")[0]]))
 
 
-def _holds_settings(documents: Sequence[manifests.Manifest]) -> bool:
+def _is_fragment_drop_in(file: manifests.File, documents: Sequence[manifests.Manifest]) -> bool:
+    """Return whether a drop-in holds a ConfigFragment. That has a kind, but the agent reads it with its settings."""
+    return files.is_drop_in(file.path) and any(files.is_fragment(manifest.body) for manifest in documents)
+
+
+def _is_settings_file(file: manifests.File, documents: Sequence[manifests.Manifest]) -> bool:
     """Return whether a file's documents are to be read as a settings file instead of as Kubernetes objects."""
+    if not documents:
+        # The file is empty settings, unless it is a Kubernetes List whose ``items`` are empty.
+        return b"items" not in file.content
     if any(document.in_list for document in documents):
         return False
+
+    # Plain settings have neither ``kind`` nor ``apiVersion``.
     bodies = [document.body for document in documents]
-    # Settings have neither ``kind`` nor ``apiVersion``. A settings file may also be written as a NodeConfig, so that
-    # counts too, unless the file has several documents and one of them is a whole object with an ``apiVersion``.
-    bare = any({"kind", "apiversion"}.isdisjoint(map(str.lower, body)) for body in bodies)
-    return bare or all(
-        body.get("kind") == NODE_CONFIG and (len(bodies) == 1 or "apiVersion" not in body) for body in bodies
-    )
+    if any({"kind", "apiversion"}.isdisjoint(map(str.lower, body)) for body in bodies):
+        return True
+
+    # A settings file may also be written as a NodeConfig. But several documents with an ``apiVersion`` are manifests.
+    if not all(body.get("kind") == NODE_CONFIG for body in bodies):
+        return False
+    return len(bodies) == 1 or not any("apiVersion" in body for body in bodies)

@@ -63,8 +63,11 @@ def _findings(
 ) -> ParameterFindings:
     """Separate what a node is sure to refuse from what only the plugins installed here refuse."""
     candidates = Candidates.union([request.candidates for request in resolved])
-    errors, uncertain, warnings = list[Fault](), list[Fault](), list[Fault]()
-    for fault, key in dict(requests.errors_by_key(resolved, entries, plugins, claim.metadata.namespace)).items():
+    errors: list[Fault] = []
+    uncertain: list[Fault] = []
+    warnings: list[Fault] = []
+    key_of_fault = dict(requests.errors_by_key(resolved, entries, plugins, claim.metadata.namespace))
+    for fault, key in key_of_fault.items():
         if isinstance(fault, ConfigWarning):
             if not claim.status.devices:  # once a node has written the claim's status, it reports the warnings itself
                 warnings.append(fault)
@@ -113,7 +116,7 @@ def _requests(
     driver: str,
     plugins: Plugins,
 ) -> Iterator[requests.Request]:
-    """Yield the claim's requests for the driver.
+    """Yield the claim's requests for the driver, each with its merged parameters. ``own`` are the claim's entries.
 
     If the claim is allocated, only the requests that the scheduler has chosen count. Their classes' parameters then
     come from the copy in the allocation, which is what the node uses.
@@ -135,15 +138,14 @@ def _requests(
     # selector makes ``resolve`` count the request as the driver's, as the allocation shows it to be.
     driver_selector = decode(DeviceSelector, {"cel": {"expression": f'device.driver == "{driver}"'}})
     for _, name, part in requests.parts(claim.spec.devices):
-        if name in chosen:
-            selectors = classes.get(part.device_class_name, requests.Class((), ())).selectors
-            as_allocated = requests.Class(
-                [*selectors, driver_selector], [entry for entry in copied if covers(entry, name)]
-            )
-            resolved = requests.resolve(
-                claim.spec.devices, own, {part.device_class_name: as_allocated}, driver, plugins
-            )
-            yield from (request for request in resolved if request.name == name)
+        if name not in chosen:
+            continue
+        class_name = part.device_class_name
+        selectors = classes[class_name].selectors if class_name in classes else ()
+        class_entries = [entry for entry in copied if covers(entry, name)]
+        as_allocated = requests.Class([*selectors, driver_selector], class_entries)
+        resolved = requests.resolve(claim.spec.devices, own, {class_name: as_allocated}, driver, plugins)
+        yield from (request for request in resolved if request.name == name)
 
 
 def _of_class(configs: Sequence[ClaimConfig] | None, driver: str) -> list[OpaqueConfig]:

@@ -26,12 +26,16 @@ _IN_POD: Final = (
     ("ResourceClaimTemplate", "write resourceClaimTemplateName"),
     ("DeviceClass", "name a ResourceClaimTemplate that requests it"),
 )
+"""The kinds that a pod may name by mistake in ``resourceClaims``, each with the advice on how to use that kind."""
 
 
 def misspelt_driver(name: str, drivers: Sequence[str], plugins: Plugins) -> str | None:
     """Return an error message if the name is a near miss of a driver that is checked."""
-    meant = None if name in plugins.installed.declared else near_miss(name, drivers)
-    return meant and f"{name!r} is not the driver's name; did you mean {meant}? (If it is, pass it as --driver.)"
+    if name in plugins.installed.declared:  # the chart's values declare it as a third party's name
+        return None
+    if meant := near_miss(name, drivers):
+        return f"{name!r} is not the driver's name; did you mean {meant}? (If it is, pass it as --driver.)"
+    return None
 
 
 def selector_errors(selectors: Sequence[DeviceSelector], drivers: Sequence[str], plugins: Plugins) -> Iterator[Fault]:
@@ -43,7 +47,10 @@ def selector_errors(selectors: Sequence[DeviceSelector], drivers: Sequence[str],
         except CompileError:
             continue  # reported with the object's structure
 
-        named_drivers, managers, domains = list[str](), list[str](), set[str]()
+        # A read is one field of the device that the expression uses, with the values that it is compared to.
+        named_drivers: list[str] = []
+        managers: list[str] = []
+        domains: set[str] = set()
         for read in device_reads:
             match read.path:
                 case ["driver"]:

@@ -184,6 +184,7 @@ class Objects:
         for entry in entries.values():
             candidates = plugins.for_parameters(candidates, entry.parameters)
 
+        # A list, so that the entries after an invalid one are checked too.
         valid = [
             self._check_entry(place, f"spec.{path}", entry, candidates, plugins) for path, entry in entries.items()
         ]
@@ -192,7 +193,8 @@ class Objects:
         self._results.add(place, class_warnings(list(entries.values()), candidates, plugins), "spec")
 
         if source_path := _last_with("addressFrom", entries, "spec"):
-            merged, routes_path = merge(list(entries.values()), driver, ""), _last_with("routes", entries, "spec")
+            merged = merge(list(entries.values()), driver, "")
+            routes_path = _last_with("routes", entries, "spec")
             use = AddressUse(place=place, values=merged, source_path=source_path, routes_path=routes_path)
             self.address_uses.append(use)
         return requests.Class(selectors, list(entries.values()))
@@ -206,10 +208,10 @@ class Objects:
         """
         requested = [request.name for request in claim.devices.requests or ()]
         entries = _for_driver(claim.devices.config, "FromClaim", driver)
-        valid = [
-            self._check_entry(claim.place, f"{claim.path}.{path}", entry, self._reached(claim, entry, plugins), plugins)
-            for path, entry in entries.items()
-        ]
+        valid = []
+        for path, entry in entries.items():
+            candidates = self._entry_candidates(claim, entry, plugins)
+            valid.append(self._check_entry(claim.place, f"{claim.path}.{path}", entry, candidates, plugins))
         if not all(valid):
             return pods.Claim(requested, ())
 
@@ -221,7 +223,7 @@ class Objects:
         ]
         return pods.Claim(requested, resolved)
 
-    def _reached(self, claim: _Claim, entry: OpaqueConfig, plugins: Plugins) -> Candidates:
+    def _entry_candidates(self, claim: _Claim, entry: OpaqueConfig, plugins: Plugins) -> Candidates:
         """Return the managers of the requests that an entry is for."""
         of_classes = {
             device_class.metadata.name: device_class.spec.selectors or () for _, device_class in self._classes
@@ -253,7 +255,9 @@ class Objects:
 
         for claim in self._claims:
             for path, _, part in requests.parts(claim.devices):
-                base = f"{claim.path}.{path}{'.exactly' if isinstance(part, ExactRequest) else ''}"
+                base = f"{claim.path}.{path}"
+                if isinstance(part, ExactRequest):
+                    base += ".exactly"
                 self._results.add(claim.place, names.selector_errors(part.selectors or (), drivers, plugins), base)
                 self._references.add(claim.place, names.of_request(base, part, drivers))
 
@@ -285,25 +289,33 @@ def _address_use(claim: _Claim, request: requests.Request, entries: Mapping[str,
     own = {path: entry for path, entry in entries.items() if covers(entry, request.name)}
     request_path = f"{claim.path}.{request.path}"
     source_path = _last_with("addressFrom", own, claim.path)
+    routes_path = _last_with("routes", own, claim.path)
+    if source_path and not routes_path:
+        routes_path = request_path  # the class's routes meet the claim's addresses only here
     return AddressUse(
         place=claim.place,
         values=request.values,
         source_path=source_path or request_path,
-        routes_path=_last_with("routes", own, claim.path) or (request_path if source_path else ""),
+        routes_path=routes_path,
         namespace=claim.metadata.namespace or "",
     )
 
 
 def _last_with(key: str, entries: Mapping[str, OpaqueConfig], base: str) -> str:
     """Return the path of the last entry that sets a parameter, which overrides the earlier ones, or ""."""
-    return next((f"{base}.{path}" for path, entry in reversed(list(entries.items())) if key in entry.parameters), "")
+    for path, entry in reversed(list(entries.items())):
+        if key in entry.parameters:
+            return f"{base}.{path}"
+    return ""
 
 
 def _problems(body: JsonObject) -> list[Problem]:
     """Return what the API server would refuse, in whichever of ``_RELEASES`` refuses less."""
     newest, older = _RELEASES
     in_newest = problems(body, newest)
-    return in_newest and min(in_newest, problems(body, older), key=len)
+    if not in_newest:
+        return []
+    return min(in_newest, problems(body, older), key=len)
 
 
 def _for_driver(configs: Sequence[ClaimConfig] | None, source: str, driver: str) -> dict[str, OpaqueConfig]:
@@ -311,7 +323,7 @@ def _for_driver(configs: Sequence[ClaimConfig] | None, source: str, driver: str)
 
 
 def opaque_configs(configs: Sequence[ClaimConfig] | None, source: str) -> Iterator[tuple[str, OpaqueConfig]]:
-    """Yield the entries that have parameters, each after the path of its parameters.
+    """Yield (path of the parameters, entry) for each entry that has parameters.
 
     ``source`` is Kubernetes' word for their origin, ``FromClass`` or ``FromClaim``, or "" where that does not matter.
     """

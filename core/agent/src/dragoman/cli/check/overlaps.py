@@ -47,10 +47,13 @@ def warnings(configs: Sequence[Config]) -> Iterator[tuple[str, ConfigWarning]]:
 
 def _covers(wide: LabelSelector, narrow: LabelSelector) -> bool:
     """Return whether ``wide`` selects every agent's node that ``narrow`` selects."""
-    premises, wanted = [*_conditions(narrow), *_OF_EVERY_AGENT], _conditions(wide)
-    values = {_UNMENTIONED}.union(*(condition.values for condition in (*premises, *wanted)))
-    for key in {condition.key for condition in (*premises, *wanted)}:
+    premises = [*_conditions(narrow), *_OF_EVERY_AGENT]
+    wanted = _conditions(wide)
+    conditions = [*premises, *wanted]
+    values = {_UNMENTIONED}.union(*(condition.values for condition in conditions))
+    for key in {condition.key for condition in conditions}:
         samples = [{}, *({key: value} for value in values)]
+        # Without a possible sample, ``narrow`` selects no node at all, which is no conflict.
         possible = [labels for labels in samples if _hold(premises, key, labels)]
         if not possible or not all(_hold(wanted, key, labels) for labels in possible):
             return False

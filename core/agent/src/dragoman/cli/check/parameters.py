@@ -30,11 +30,15 @@ def entry_errors(config: OpaqueConfig, candidates: Candidates, plugins: Plugins)
     """Check one entry: a key is wrong if none of the candidates that take it accepts its value."""
     request = next(iter(config.requests), "")
     by_kind = {kind: _errors_alone(config, request, kind, plugins) for kind in candidates.kinds}
-    accepted = {key for kind, faults in by_kind.items() for key in kind.keys - set(map(key_of, faults))}
-    refused = [fault for faults in by_kind.values() for fault in faults if key_of(fault) not in accepted]
-    # The dict removes the errors that several kinds report alike.
-    worded = dict.fromkeys(_as_unknown(fault, candidates, plugins) for fault in refused if candidates.can_judge(fault))
-    return list(worded or _unknown_providers(config, plugins))
+    accepted_keys: set[str] = set()
+    for kind, faults in by_kind.items():
+        accepted_keys |= kind.keys - {key_of(fault) for fault in faults}
+
+    refused = [fault for faults in by_kind.values() for fault in faults if key_of(fault) not in accepted_keys]
+    certain = [_as_unknown(fault, candidates, plugins) for fault in refused if candidates.can_judge(fault)]
+    if certain:
+        return list(dict.fromkeys(certain))  # several kinds may report the same error
+    return list(_unknown_providers(config, plugins))
 
 
 def unchecked_keys(config: OpaqueConfig, candidates: Candidates) -> list[str]:
@@ -71,7 +75,7 @@ def request_errors(
     class_known: bool,
     namespace: str | None,
 ) -> Sequence[Fault]:
-    """Check the merged entries as a prepare does.
+    """Merge the entries of one request, and check the result as the agent does when it prepares a device.
 
     Only the ``kinds`` that know the most of the keys are tried. The result is that of the kind with the fewest errors.
 
@@ -80,11 +84,12 @@ def request_errors(
     """
     driver = configs[0].driver
     keys = merge(configs, driver, request).keys()
-    most = max(len(keys & kind.keys) for kind in kinds)
+    most_known = max(len(keys & kind.keys) for kind in kinds)
+    best_kinds = [kind for kind in kinds if len(keys & kind.keys) == most_known]
 
     # ``effective`` is the agent's own merging and validation. If that passes, the manager's own check runs.
     verdicts: list[Sequence[Fault]] = []
-    for kind in (candidate for candidate in kinds if len(keys & candidate.keys) == most):
+    for kind in best_kinds:
         manager = plugins.managers.get(kind.type)
         try:
             _, parameters = effective(
@@ -97,11 +102,18 @@ def request_errors(
                 installed=(*plugins.kinds, *plugins.links),
                 namespace=namespace,
             )
-            verdicts.append(list(manager.check_parameters(parameters)) if manager and manager.check_parameters else [])
+            if manager and manager.check_parameters:
+                verdicts.append(list(manager.check_parameters(parameters)))
+            else:
+                verdicts.append([])
         except InvalidConfig as error:
             verdicts.append([fault for fault in error.faults if class_known or not _may_be_set_elsewhere(fault)])
 
-    return min(verdicts, key=lambda faults: sum(not isinstance(fault, ConfigWarning) for fault in faults))
+    return min(verdicts, key=_count_errors)
+
+
+def _count_errors(faults: Sequence[Fault]) -> int:
+    return len([fault for fault in faults if not isinstance(fault, ConfigWarning)])
 
 
 def class_warnings(configs: Sequence[OpaqueConfig], candidates: Candidates, plugins: Plugins) -> list[Fault]:
@@ -149,7 +161,8 @@ def _as_unknown(fault: Fault, candidates: Candidates, plugins: Plugins) -> Fault
     The new text is the same for all candidates, so that it is reported once.
     """
     key, known = fault.path, _keys(candidates)
-    if not key or key != key_of(fault) or key in known | COMMON_KEYS | policy.KEYS:
+    is_top_level_key = bool(key) and key == key_of(fault)
+    if not is_top_level_key or key in known | COMMON_KEYS | policy.KEYS:
         return fault
     if not candidates.is_open or near_miss(key, known):
         return Fault(key, unknown_key(key, sorted(known)))

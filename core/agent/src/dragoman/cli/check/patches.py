@@ -63,6 +63,7 @@ def _listed(body: JsonObject) -> Iterator[str]:
 def has_inline_patch(kustomization: JsonObject) -> bool:
     """Return whether a kustomization has the text of a patch, instead of only the names of files."""
     entries = [entry for key in _LISTS for entry in list_at(kustomization, key)]
+    # An entry that is a string is either a file name, or the YAML of a patch.
     return any(": " in entry if isinstance(entry, str) else text_at(entry, "patch") for entry in entries)
 
 
@@ -86,7 +87,9 @@ def is_certain(patch: JsonObject, fault: Fault) -> bool:
         return False
     # The metadata is left out, because a patch for which the kustomization names a target may have any name.
     value: Any = {key: inner for key, inner in patch.items() if key != "metadata"}
-    for key in (fault.location or fault.path).partition("[")[0].split("."):
+    # Follow the fault's path into the patch, as far as the first list.
+    path_before_list = (fault.location or fault.path).partition("[")[0]
+    for key in path_before_list.split("."):
         if not isinstance(value, dict):
             break
         value = value.get(key)

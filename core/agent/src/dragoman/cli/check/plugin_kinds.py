@@ -114,9 +114,8 @@ class PluginKinds:
         for kind_check in self._checks:
             if inputs := self._input(kind_check):
                 with self._reporting_crash(kind_check.owner, f"check of {kind_check.kind}"):
-                    for manifest, faults in zip(
-                        inputs, kind_check.check([document.body for document in inputs]), strict=True
-                    ):
+                    faults_by_input = kind_check.check([document.body for document in inputs])
+                    for manifest, faults in zip(inputs, faults_by_input, strict=True):
                         self._results.add(manifest, faults)
 
     def check_addresses(self, uses: Sequence[addresses.AddressUse]) -> None:

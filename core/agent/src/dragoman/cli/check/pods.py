@@ -124,7 +124,7 @@ def _keys(place: Manifest, template: PodTemplate) -> dict[str, Key]:
 
 
 def _named_requests(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[tuple[list[str], Request]]:
-    """Yield each request, after the names that its claim has in the pod.
+    """Yield (the names that a claim has in the pod, request) for each request of the pod's claims.
 
     A ResourceClaim that the pod lists twice is one claim with two names. A template yields a new claim for each name.
     """
@@ -173,7 +173,9 @@ def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: 
     # The reaches at which replicas cannot meet. Those of a DaemonSet (``per_node``) are all on different nodes.
     unshared = {"pod", "node"} if template.per_node else {"pod"}
     for name, key in keys.items():
-        for request in claims[key].ours if key.kind == "ResourceClaimTemplate" else ():
+        if key.kind != "ResourceClaimTemplate":
+            continue
+        for request in claims[key].ours:
             if not (mac := request.values.get("mac")):
                 continue
             reaches = {manager.reach for manager in request.candidates.managers}
@@ -210,12 +212,14 @@ def _repeated(claim: str, parameter: str, address: str) -> Fault:
 
 def _name_clashes(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
     """Yield an error where two claims of a pod could give their links the same name."""
-    owners: dict[str, str] = {}
+    owners: dict[str, str] = {}  # each explicit link name, and the first claim that sets it
     for name, key in keys.items():
-        for interface in (interface for request in claims[key].ours for interface in request.interfaces):
+        interfaces = [interface for request in claims[key].ours for interface in request.interfaces]
+        for interface in interfaces:
             other = owners.setdefault(interface, name)
             # A template that is named twice generates two claims; a claim that is named twice is one.
-            if other != name and not (key.kind == "ResourceClaim" and keys[other] == key):
+            is_same_claim = other == name or (key.kind == "ResourceClaim" and keys[other] == key)
+            if not is_same_claim:
                 yield Fault("resourceClaims", f"claims {other} and {name} both set podIfName {interface}")
 
     # A ``podIfName`` may also be a pattern, which gets a free number. Claims are prepared in any order, so that number

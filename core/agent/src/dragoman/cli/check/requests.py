@@ -80,17 +80,20 @@ def resolve(
         selection = selection_of([*of_class.selectors, *(part.selectors or ())], driver)
         configs = [*of_class.configs, *(entry for entry in own if covers(entry, name))]
 
-        # A request is ours if its selectors name the driver, or if it has parameters for the driver and its selectors
-        # do not rule the driver out (``allows({})``). A claim's entry that names no requests applies to all of them. If
-        # they have different classes, such an entry does not show which of them are the driver's, and does not count.
-        one_class = all(other.device_class_name == part.device_class_name for _, _, other in all_parts)
-        addressed = of_class.configs or any(one_class or entry.requests for entry in configs)
-        if not (selection.names_driver or (addressed and selection.allows({}))):
+        # A claim's entry that names no requests applies to all of them. If they have different classes, such an entry
+        # does not show which of them are the driver's, and does not count.
+        has_one_class = all(other.device_class_name == part.device_class_name for _, _, other in all_parts)
+        has_our_parameters = bool(of_class.configs) or any(has_one_class or entry.requests for entry in configs)
+        # ``allows({})`` is false if the selectors rule out every device of the driver.
+        is_ours = selection.names_driver or (has_our_parameters and selection.allows({}))
+        if not is_ours:
             continue
 
-        values, candidates = merge(configs, driver, name), plugins.selected(selection)
+        values = merge(configs, driver, name)
+        candidates = plugins.selected(selection)
         for config in configs:
             candidates = plugins.for_parameters(candidates, config.parameters)
+        new_interface = "" if _in_place(part, candidates) else values.get("podIfName")
         yield Request(
             name=name,
             path=path,
@@ -100,7 +103,7 @@ def resolve(
             values=values,
             candidates=candidates,
             selection=selection,
-            new_interface="" if _in_place(part, candidates) else values.get("podIfName") or "",
+            new_interface=new_interface or "",
             others=[other for _, other, _ in all_parts if base_request(other) != base_request(name)],
         )
 
@@ -132,11 +135,10 @@ def errors_by_key(
                 if covers(entry, request.name) and key_of(fault) in entry.parameters
             ]
             finding = ConfigWarning if isinstance(fault, ConfigWarning) else Fault
-            placed = (
-                finding(below(entry_paths[-1], fault.path), fault.message)
-                if entry_paths
-                else finding(request.path, str(fault))
-            )
+            if entry_paths:
+                placed = finding(below(entry_paths[-1], fault.path), fault.message)
+            else:
+                placed = finding(request.path, str(fault))
             yield placed, key_of(fault)
 
 
@@ -148,7 +150,8 @@ def _parameter_errors(
     # The kinds of the claim's other devices, for which a parameter may be meant. A request for several devices may get
     # them from different managers, so its own kinds count too.
     others = [kind for other in beside for kind in other.candidates.kinds]
-    others += kinds if request.count != 1 else ()
+    if request.count != 1:
+        others += kinds
     if any(other.candidates.missing for other in beside):
         others.append(Kind(type="", applies=frozenset(request.values)))  # that device may take any of the keys
     faults = request_errors(
@@ -175,15 +178,20 @@ def _beside(request: Request, requests: Iterable[Request]) -> list[Request]:
 def _in_place(part: ExactRequest | DeviceSubRequest, candidates: Candidates) -> bool:
     """Return whether ``podIfName`` selects an interface that the pod already has, instead of naming a new link.
 
-    That is so for in-place managers. If the selectors allow both kinds of manager, it is assumed when the name of the
-    class or of a requested capacity contains the type of an in-place manager.
+    That is so for *in-place* managers, which work on a link that is in the pod already. The selectors may allow such
+    managers and ordinary ones. The request then counts as in-place if the name of its class, or of a capacity that it
+    asks for, contains the type of an in-place manager.
     """
     if candidates.missing:
         return True  # a missing manager may be in-place, so the name cannot be called a clash
-    types = [manager.type for manager in candidates.managers if manager.in_place]
-    names = [part.device_class_name, *((part.capacity.requests if part.capacity else None) or ())]
-    is_named = any(letters(type_) in letters(name) for type_ in types for name in names)
-    return len(types) == len(candidates.kinds) or is_named
+    in_place_types = [manager.type for manager in candidates.managers if manager.in_place]
+    all_in_place = len(in_place_types) == len(candidates.kinds)
+
+    names = [part.device_class_name]
+    if part.capacity and part.capacity.requests:
+        names += part.capacity.requests
+    is_named = any(letters(type_) in letters(name) for type_ in in_place_types for name in names)
+    return all_in_place or is_named
 
 
 def _unknown_requests(request: Request) -> Iterator[Fault]:
@@ -205,11 +213,12 @@ def _name_errors(request: Request, earlier: Sequence[Request], taken: Sequence[s
     for name in request.interfaces:
         if name in taken:
             yield Fault("podIfName", f"the pod already has an interface {name}; choose another name, such as net1")
-        elif name != request.new_interface and len(name) > INTERFACE_NAME_BYTES:
+            return
+        # The name as written is checked with the parameters. Only those derived for further devices are checked here.
+        if name != request.new_interface and len(name) > INTERFACE_NAME_BYTES:
             yield Fault("podIfName", f"a device of request {request.name} would be {name}, which is too long a name")
-        elif other := next((previous for previous in earlier if name in previous.interfaces), None):
+            return
+        if other := next((previous for previous in earlier if name in previous.interfaces), None):
             advice = "give each its own, or write {n} for a number"
             yield Fault("podIfName", f"requests {other.name} and {request.name} would both be {name}; {advice}")
-        else:
-            continue
-        return
+            return

@@ -34,13 +34,17 @@ class Results:
     """The Kustomize patches of the kinds that are checked, by the ``id`` of their body."""
 
     def add(self, place: str | Manifest, faults: Iterable[Fault], base: str = "") -> None:
-        """Add the errors and warnings of one file or object, whose paths start below ``base``."""
+        """Add the errors and warnings of one file or object. ``base`` is put before the path of each.
+
+        ``place`` is a file's name or a parsed document. A fault that is a ``ConfigWarning`` becomes a warning.
+        """
         for fault in dict.fromkeys(faults):
             path = below(base, fault.path)
             patch = self.patches.get(id(place.body)) if isinstance(place, Manifest) else None
             if patch and not patches.is_certain(patch.body, replace(fault, path=path)):
-                continue
+                continue  # the object that is patched may supply what the patch lacks
 
+            # A ``LayeredFault`` is a fault together with the name of the file and object in which it is.
             placed = LayeredFault(path, fault.message, _named(place, Fault(path, "", location=fault.location)))
             if isinstance(fault, ConfigWarning):
                 self.warnings.append(str(placed))
@@ -50,11 +54,12 @@ class Results:
                 self.faults.append(placed)
 
     def _is_unrendered(self, place: Manifest, path: str, location: str) -> bool:
+        """Return whether the faulty value has a variable, such as ``${VLAN}``, that a tool has yet to replace."""
         if not self.is_repository:
             return False
-        return is_variable(place.body, path) or (
-            self.has_renderer and is_in_variable_text(place.body, location or path)
-        )
+        if is_variable(place.body, path):
+            return True
+        return self.has_renderer and is_in_variable_text(place.body, location or path)
 
     def note(self, place: str | Manifest, text: str) -> None:
         """Add a note on one file or object."""
@@ -62,4 +67,5 @@ class Results:
 
 
 def _named(place: str | Manifest, fault: Fault) -> str:
+    """Return the name of a place for messages. For a document, the fault serves only to find the position."""
     return place if isinstance(place, str) else f"{place.place(fault)}: {title(place.body)}"

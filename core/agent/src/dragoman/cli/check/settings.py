@@ -6,6 +6,9 @@ ConfigFragments are then checked on top of the files.
 A node has one *main file* and any number of *drop-ins* in the folder ``conf.d`` beside it. Each is a *layer* that
 overrides the earlier ones, and one node's list of files is a *stack*. A *place* is the name under which a finding is
 reported: the file, and the object in it.
+
+The agent's own code does the merging, and returns a ``Report``. Its ``verdict.loaded`` has the merged settings, or None
+if they cannot be loaded. A ``Files`` holds the parsed files of one node, and a ``Source`` adds the environment to them.
 """
 
 from __future__ import annotations
@@ -57,9 +60,9 @@ class SettingsInputs:
         self._files: dict[Path, tuple[manifests.File, Any]] = {}
         """Each settings file with its document, by absolute path."""
         self._objects: list[tuple[str, Any]] = []
-        """The NodeConfigs and ClusterConfigs, each after its place."""
+        """The NodeConfigs and ClusterConfigs, as (place, document)."""
         self._fragments: list[tuple[str, Any]] = []
-        """The ConfigFragments, each after its place."""
+        """The ConfigFragments, as (place, document)."""
         self._patches: list[tuple[manifests.Manifest, str, JsonObject]] = []
         """Each Kustomize patch, the path at which it has settings, and those settings."""
         self._patch_faults: list[tuple[manifests.Manifest, list[Fault]]] = []
@@ -91,8 +94,11 @@ class SettingsInputs:
 
     def add_object(self, name: str, document: Any) -> None:
         """Add a NodeConfig, ClusterConfig or ConfigFragment from the file of that name."""
-        is_fragment = document.get("kind") == fragment.KIND
-        (self._fragments if is_fragment else self._objects).append((_place(name, document), document))
+        placed = _place(name, document), document
+        if document.get("kind") == fragment.KIND:
+            self._fragments.append(placed)
+        else:
+            self._objects.append(placed)
 
     def add_patch(self, patch: manifests.Manifest, path: str, settings: JsonObject) -> None:
         """Add the part of the settings that a Kustomize patch has at this path."""
@@ -122,20 +128,23 @@ class SettingsInputs:
         ``installed`` replaces the constructor's. It also knows the plugins that the chart's values declare.
         """
         self._installed = installed
-        of_files = list(map(self._read, self._stacks()))
-        nodes = [*of_files, *self._embedded]
+        on_disk = [self._read(stack) for stack in self._stacks()]
+        nodes = [*on_disk, *self._embedded]
         self._add_names(nodes)
 
         # The chart's agents run in pods, and so never get the variables of this shell.
-        sources = [self._source] * len(of_files) + [replace(self._source, environ={})] * len(self._embedded)
-        with_sources = list(zip(sources, nodes, strict=True))
-        below = with_sources[0] if len(nodes) == 1 else None
+        without_environment = replace(self._source, environ={})
+        with_sources = [(self._source, node) for node in on_disk]
+        with_sources += [(without_environment, node) for node in self._embedded]
+        only_node = with_sources[0] if len(nodes) == 1 else None
 
         self._results.checked += len(self._objects) + len(self._fragments)
-        reports = [(place, check_document(document, self._installed, below)) for place, document in self._objects]
-        # Check each node's files alone, unless they have loaded below an object. Their reports go first.
-        if not (below and any(report.verdict.loaded for _, report in reports)):
-            reports = [*(("", check_files(source, node, installed)) for source, node in with_sources), *reports]
+        reports = [(place, check_document(document, installed, only_node)) for place, document in self._objects]
+        files_are_checked = only_node is not None and any(report.verdict.loaded for _, report in reports)
+        if not files_are_checked:
+            # The files' reports go first, in the order of ``nodes``. ``_check_fragments`` relies on that.
+            file_reports = [("", check_files(source, node, installed)) for source, node in with_sources]
+            reports = [*file_reports, *reports]
         for place, report in reports:
             self._add(place, report)
 
@@ -173,19 +182,22 @@ class SettingsInputs:
     def _check_fragments(self, nodes: Sequence[Files], reports: list[tuple[str, Report]]) -> None:
         """Check the fragments against the settings that they would be added to.
 
-        A node's drop-ins may hold fragments too. These are checked together with the ConfigFragment objects, but not
-        against the files of another node. So each *round* is the fragments in drop-ins, and the reports on the settings
-        below them.
+        A node's drop-ins may hold fragments too. These are checked together with the ConfigFragment objects, but only
+        against the settings of their own node.
         """
         if len(nodes) == 1:
-            rounds = [(nodes[0].fragments, reports)]
-        else:
-            of_nodes = zip(nodes, reports, strict=False)  # the objects' reports come last
-            rounds = [((), reports), *((node.fragments, [report]) for node, report in of_nodes if node.fragments)]
-        for drop_ins, below in rounds:
-            if drop_ins or self._fragments:
-                bases = self._bases(below)
-                self._valid.pools += fragments.check(drop_ins, self._fragments, bases, self._installed, self._results)
+            self._check_fragments_over(reports, drop_ins=nodes[0].fragments)
+            return
+
+        self._check_fragments_over(reports, drop_ins=())
+        for node, report in zip(nodes, reports, strict=False):  # the objects' reports come last, and have no node
+            if node.fragments:
+                self._check_fragments_over([report], drop_ins=node.fragments)
+
+    def _check_fragments_over(self, reports: list[tuple[str, Report]], *, drop_ins: Sequence[Layer]) -> None:
+        if drop_ins or self._fragments:
+            bases = self._bases(reports)
+            self._valid.pools += fragments.check(drop_ins, self._fragments, bases, self._installed, self._results)
 
     def _bases(self, reports: list[tuple[str, Report]]) -> list[tuple[LabelSelector, Settings]]:
         """Return the valid settings, each with the nodes that it is for."""
@@ -199,7 +211,7 @@ class SettingsInputs:
     def _add(self, place: str, report: Report) -> None:
         """Add one report to the results. If its settings loaded, also add their warnings, and keep them."""
         self._results.add(place, report.faults)
-        for fault in report.other_layers:
+        for fault in report.other_layers:  # errors in the files or variables that were merged
             locate = self._locators.get(fault.layer)
             self._results.faults.append(locate(fault) if locate else fault)
         self._results.notes += [*report.notes, *report.verdict.unchecked]
@@ -220,9 +232,10 @@ class SettingsInputs:
             for name, document in self._fragments:
                 added = object_at(document, "spec", "spec")
                 self._results.add(name, _unread_sections(added, blocked, self._installed), "spec.spec")
-            # Here the layer of a NodeConfig has a generic name, for which the place of the checked object is shown.
+            # The merging calls any NodeConfig's layer by one generic name. Show the checked object's place instead.
+            node_config_layer = layer_name({"kind": NODE_CONFIG})
             for origin, warning in warnings:
-                self._results.add(place if origin == layer_name({"kind": NODE_CONFIG}) else origin, [warning])
+                self._results.add(place if origin == node_config_layer else origin, [warning])
 
             self._valid.settings.append(loaded.raw)
             self._valid.drivers.add(loaded.settings.driver_name)
@@ -244,10 +257,13 @@ class SettingsInputs:
                 main = _main_in(file.path.parent)
                 beside_main = main != file.path and main.exists()
                 from_folders.append([file.path] if beside_main else self._with_drop_ins(file.path))
-            elif named and not (files.is_main(file.path) and any(map(files.is_main, named[-1]))):
-                named[-1] += [path for path in self._with_drop_ins(file.path) if not _contains(named[-1], path)]
-            else:
+                continue
+
+            is_second_main = bool(named) and files.is_main(file.path) and any(map(files.is_main, named[-1]))
+            if not named or is_second_main:
                 named.append(self._with_drop_ins(file.path))
+            else:
+                named[-1] += [path for path in self._with_drop_ins(file.path) if not _contains(named[-1], path)]
 
         # What remains are the drop-ins whose main file is not in the input. A named one without a main file on disk
         # joins the last named stack. Any other is checked with the files that are around it on disk.
@@ -306,6 +322,7 @@ def _place(name: str, document: Any) -> str:
 
 
 def _main_in(folder: Path) -> Path:
+    """Return the path of the folder's main file, which need not exist."""
     return files.main_file(folder / DEFAULT_FILE.name)[0]
 
 

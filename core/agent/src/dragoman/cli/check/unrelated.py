@@ -1,4 +1,7 @@
-"""Recognizes the files and objects that a repository holds for other programs, and sums up what was skipped."""
+"""Helps ``dragoman config check`` to skip the files and objects that a repository holds for other programs.
+
+It recognizes those that only look like ours, and sums up everything that was skipped in one note.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +47,8 @@ class Skipped:
             parts.append(f"not checked: {listed}" + (f" and {rest} of other kinds" if rest else ""))
         for reason, places in (("not Kubernetes objects", self.not_objects), ("templates or invalid", self.unreadable)):
             if places:
-                parts.append(f"skipped, as {reason}: {some(places, 3 if len(places) <= 3 else 1)}")
+                shown = 3 if len(places) <= 3 else 1  # a short list whole, a long one by one example
+                parts.append(f"skipped, as {reason}: {some(places, shown)}")
         if self.patches:
             advice = "to check their result, pipe in the output of `kustomize build`"
             parts.append(f"JSON patches and inline patches are not applied: {some(self.patches)}; {advice}")
@@ -52,7 +56,11 @@ class Skipped:
 
 
 def has_foreign_keys(file: manifests.File, own_kinds: Collection[str]) -> bool:
-    """Return whether a file has keys, of which none resembles a setting. It may be a template, and so not YAML."""
+    """Return whether a file that is named like our settings is another program's.
+
+    That is so if none of its keys resembles a setting, or if it is an object of none of ``own_kinds``. The file may be
+    a template, and so not valid YAML.
+    """
     try:
         keys = [key for manifest in file.objects() for key in manifest.body]
     except manifests.Unreadable:
@@ -66,5 +74,6 @@ def has_foreign_keys(file: manifests.File, own_kinds: Collection[str]) -> bool:
 def only_resembles_pods(body: JsonObject) -> bool:
     """Recognize an object without claims that has the shape of a pod spec somewhere, as Kyverno's policies do."""
     templates = pod_templates(body, include_missing=True)
+    # A template is ``partial`` if it was found by its shape, in an object of an unknown kind.
     is_guess = bool(templates) and all(template.partial for template in templates)
     return is_guess and not _CLAIM_FIELD.search(json.dumps(body))

@@ -56,10 +56,12 @@ def changed_by_kubectl(body: JsonObject, unquoted: Collection[str]) -> Iterator[
 def invalid_quantities(body: JsonObject) -> Iterator[Fault]:
     """Yield an error for each capacity request that is no quantity. The API server names neither field nor value."""
     for path, text in _strings(body.get("spec"), ("spec",)):
+        # The path ends in ``capacity.requests.NAME``. Inside a driver's parameters, these keys mean something else.
         if path[-3:-1] == ("capacity", "requests") and "parameters" not in path:
             try:
                 parse_text(text.strip())
             except InvalidQuantity:
+                # If the text is a rate with a unit, as parameters allow it, suggest the same rate as a number.
                 advice = "a number and a suffix without a unit, such as 10G" if RATE.error(text) else RATE.parse(text)
                 yield Fault(dotted(path), f"{text!r} is not a Kubernetes quantity; write {advice}")
 

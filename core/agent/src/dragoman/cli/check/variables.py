@@ -29,6 +29,7 @@ def is_in_variable_text(body: Any, path: str) -> bool:
 
 
 def _as_keys(path: str) -> str:
+    """End each key of a path with a dot: ``spec.ports[0].name`` becomes ``spec.ports.0.name.``."""
     return path.replace("[", ".").replace("]", "") + "."
 
 
@@ -37,7 +38,9 @@ def _strings_on(value: Any, rest: str) -> Iterator[tuple[str, str]]:
     if isinstance(value, str):
         yield value, rest
     children = dict(enumerate(value)) if isinstance(value, list) else value
+    if not isinstance(children, dict):
+        return
     # A key may contain dots, so the path cannot be split.
-    for key, child in children.items() if isinstance(children, dict) else ():
+    for key, child in children.items():
         if rest.startswith(f"{key}."):
             yield from _strings_on(child, rest.removeprefix(f"{key}."))

@@ -31,7 +31,7 @@ COLUMNS = (
     "failure",
 )
 WIDE = (*COLUMNS, "uid", "podUIDs", "manager", "parameters", "prepared")
-"""Adds the UID for ``release``, and the manager's own state."""
+"""The columns of every output but the plain table. They add the UID that ``release`` takes, and the manager's state."""
 _NODE_ONLY = (
     "From the API server: a device has no state until its node has prepared it. Only the node knows devices that are "
     "still being prepared or freed, and why a prepare fails (see dragoman status --cluster)."
@@ -56,6 +56,7 @@ def allocations(
     columns = COLUMNS if output == "table" else WIDE
     namespace = None if all_namespaces else namespace
 
+    # Three cases: an action on the node (``--verify`` or a subcommand), the cluster's list, or this node's list.
     if verify or ctx.invoked_subcommand:
         action = ctx.invoked_subcommand or "--verify"
         if namespace:

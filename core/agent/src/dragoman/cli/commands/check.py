@@ -42,7 +42,7 @@ def check(ctx: click.Context, files: Sequence[Path], more: Sequence[Path], drive
     for fault in results.faults:
         click.echo(printable(str(fault)))
 
-    # Without warnings this is the released line, which scripts may match.
+    # Scripts may match this line as earlier releases printed it, so warnings are appended only if there are some.
     summary = f"{results.checked} checked, {_counted(len(results.faults), 'fault')}"
     if warnings:
         summary += f", {_counted(len(warnings), 'warning')}"

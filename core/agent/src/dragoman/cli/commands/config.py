@@ -87,7 +87,7 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
 
     if running is not None:
         _print_differences(on_disk, running)
-    elif all(origin.startswith(LAYER_PREFIX) for origin in loaded.origins.values()):
+    elif all(origin.startswith(LAYER_PREFIX) for origin in loaded.origins.values()):  # only the environment sets any
         shown = "the defaults and your environment" if loaded.origins else "the defaults"
         click.echo(
             f"Note: these are only {shown}: no agent answers here, and no settings file sets a value. "
@@ -117,6 +117,7 @@ def _with_fragments(loaded: Loaded, drop_ins: Sequence[Layer]) -> Loaded:
 
 
 def _leaves(values: Mapping[str, Any], origins: Mapping[str, str]) -> _Leaves:
+    """Flatten nested settings. ``origins`` has the layer of each value that is not a default, by its dotted path."""
     return {
         path: _Setting(origins.get(dotted(path), DEFAULTS), value)
         for path, value in walk(values)
@@ -149,11 +150,15 @@ def _print_settings_file(leaves: _Leaves) -> None:
     opened: set[Path] = set()
     for path, (origin, value) in leaves.items():
         for depth, key in enumerate(path):
-            if path[: depth + 1] not in opened:
-                opened.add(path[: depth + 1])
-                lead = "  " * depth + (key if _PLAIN.fullmatch(key) else _quoted(key))
-                last = depth + 1 == len(path)
-                click.echo(f"{lead}: {_quoted(value)}  # {printable(str(origin))}" if last else f"{lead}:")
+            prefix = path[: depth + 1]
+            if prefix in opened:
+                continue
+            opened.add(prefix)
+            lead = "  " * depth + (key if _PLAIN.fullmatch(key) else _quoted(key))
+            if prefix == path:
+                click.echo(f"{lead}: {_quoted(value)}  # {printable(str(origin))}")
+            else:
+                click.echo(f"{lead}:")
 
 
 def _print_differences(on_disk: _Leaves, running: _Leaves) -> None:

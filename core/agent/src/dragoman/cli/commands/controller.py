@@ -59,7 +59,7 @@ def controller(
     options: Options, listen: tuple[str, int] | None, leader_elect: bool, lease_namespace: str | None
 ) -> None:
     """Run the installed plugins' controllers until SIGTERM. Run it per cluster, not per node."""
-    if lease_namespace and (error := dns_label(lease_namespace)):
+    if lease_namespace and (error := dns_label(lease_namespace)):  # ``dns_label`` returns what is wrong with a name
         raise click.BadParameter(error, param_hint="--lease-namespace")
     settings = cluster_wide.load(options.source)
     logs.configure("debug" if options.debug else settings.logging.level, settings.logging.format)
@@ -86,7 +86,10 @@ def _default_namespace(settings: Settings) -> str:
 
 
 def _require_image_plugins(plugins: PluginSet) -> None:
-    """Raise ``StartupRefused`` if a plugin that the chart names by image is broken, so that the old pod stays."""
+    """Raise ``StartupRefused`` if a plugin that the chart installs from an image of its own cannot be loaded.
+
+    The new pod then fails, so that a rolling update keeps the old one.
+    """
     from_images = image_distributions()
     intended = {PluginState.LOADED, PluginState.DISABLED, PluginState.BLOCKED}
     for status in plugins.statuses:

@@ -61,8 +61,10 @@ def _cells(device: DeviceView, columns: Sequence[str], output: str) -> list[Any]
     fields = plain(device)
     if output == "table":
         fields["capacity"] = [f"{name} {_free(amount)}" for name, amount in sorted(device.capacity.items())]
-        if (more := len(device.holders) - _HOLDERS_SHOWN) > 1:
-            fields["holders"] = [*device.holders[:_HOLDERS_SHOWN], f"{more} more"]
+        hidden = len(device.holders) - _HOLDERS_SHOWN
+        if hidden > 1:  # "1 more" would save no space
+            fields["holders"] = [*device.holders[:_HOLDERS_SHOWN], f"{hidden} more"]
+        # Each attribute has its type as a key, as in a ResourceSlice: ``{"string": "fast"}``.
         attributes = device.pool_attributes.items()
         fields["poolAttributes"] = [f"{name}={value}" for name, typed in attributes for value in typed.values()]
     return [fields[column] for column in columns]

@@ -55,9 +55,8 @@ def diff(
 
     ctx = click.get_current_context()
     try:
-        result = _compare(
-            [*files, *more], list(map(_object, delete)), namespace, Scope(ctx.obj, cluster=True, **access)
-        )
+        deleted = [_parse_deleted(reference) for reference in delete]
+        result = _compare([*files, *more], deleted, namespace, Scope(ctx.obj, cluster=True, **access))
     except click.ClickException:
         raise
     except DragomanError as error:
@@ -84,6 +83,7 @@ def _compare(
     installed = descriptors.find()
     files = list(find_files(paths))
     inputs = proposal.read(files, installed, namespace)
+    # If the input has the output of ``helm template``, that names the driver.
     release_parts = release.given_parts(inputs.objects, scope.driver)
     driver = release.driver_of(release_parts) or scope.driver_name()
     _check(files, installed, driver)
@@ -107,11 +107,12 @@ def _check(files: Sequence[File], installed: Installed, driver: str) -> None:
         raise _Failure(printable(f"{patch.source} is a patch; pipe in the output of `kustomize build` instead"))
 
 
-def _object(reference: str) -> tuple[ObjectKind, str]:
-    """Parse the ``KIND/NAME`` of ``--delete``."""
-    word, _, name = reference.partition("/")
+def _parse_deleted(reference: str) -> tuple[ObjectKind, str]:
+    """Parse the ``KIND/NAME`` of ``--delete``. As for kubectl, the kind may be plural, and be followed by its group."""
+    qualified_kind, _, name = reference.partition("/")
+    word = qualified_kind.partition(".")[0].lower()
     for kind in _DELETABLE:
-        if name and word.partition(".")[0].lower() in (kind.kind.lower(), kind.plural):
+        if name and word in (kind.kind.lower(), kind.plural):
             return kind, name
     known = ", ".join(kind.kind.lower() for kind in _DELETABLE)
     raise click.BadParameter(f"must be KIND/NAME, where KIND is one of {known}", param_hint="--delete")

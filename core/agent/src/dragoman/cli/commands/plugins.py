@@ -24,7 +24,7 @@ from dragoman_hookspecs import Context, json_key
 
 FIELDS = ("name", "distribution", "version", "api", "kind", "type", "settings_key", "hooks", "state", "reason")
 TABLE = ("name", "version", "api", "kind", "type", "state", "reason", "hooks")
-"""Hooks last: their line may wrap."""
+"""The columns of the table. The hooks come last, because their long list may wrap. JSON and YAML have ``FIELDS``."""
 
 
 @click.command("plugins")
@@ -53,6 +53,7 @@ def plugins(options: Options, /, output: str, cluster: bool, **access: Any) -> N
         statuses = [*statuses, *blocked_builtins(settings.blocked_plugins)]
 
     columns = TABLE if output == "table" else FIELDS
+    # ``type`` is a manager's. A link plugin or an address provider has a ``parameter_type`` instead.
     typed = (plain(status) | {"type": status.type or status.parameter_type} for status in statuses)
     rows = [[status[column] for column in columns] for status in typed]
     show([json_key(column) for column in columns], rows, output)
@@ -86,6 +87,6 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
 
 
 def _without_commands(shown: Collection[str]) -> Sequence[str]:
-    """Return warnings about missing commands that the table does not explain already."""
+    """Return warnings about plugins' commands that are left out, unless the table has ``shown`` their reason."""
     _, problems = command_plugins.commands(taken=main.declared(click.Context(main)))
     return [problem for problem in problems if not any(reason and reason in problem for reason in shown)]

@@ -36,9 +36,12 @@ from dragoman_kit.wording import some
 
 PROBLEMS_FOUND = 3
 """Exit code, as that of ``dragoman explain`` for a stuck pod; 1 means that the command itself failed."""
-_BAR_WIDTH, _SHOWN_PROBLEMS = 20, 12
-_NODE_INTERVAL, _CLUSTER_INTERVAL = 1.0, 5.0
-"""Seconds between the updates of ``--watch``."""
+_BAR_WIDTH = 20
+_SHOWN_PROBLEMS = 12
+_NODE_INTERVAL = 1.0
+"""Seconds between the updates of ``--watch`` on a node."""
+_CLUSTER_INTERVAL = 5.0
+"""Seconds between the updates of ``--watch`` for a cluster."""
 _OPTIONAL_TIMEOUT = 3.0
 """Seconds to wait for the API server when the status of this node can also be shown without it."""
 
@@ -190,7 +193,8 @@ def _free(free: int | None, total: int | None) -> str | None:
 
 
 def _bar(percent: int) -> str:
-    return f"[{'#' * round(percent * _BAR_WIDTH / 100):.<{_BAR_WIDTH}}] {percent:3d}%"
+    filled = "#" * round(percent * _BAR_WIDTH / 100)
+    return f"[{filled.ljust(_BAR_WIDTH, '.')}] {percent:3d}%"
 
 
 def _count(number: int, noun: str) -> str:

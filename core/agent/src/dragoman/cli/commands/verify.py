@@ -29,6 +29,8 @@ def compare(options: Options, output: str) -> int:
     show(COLUMNS, [[row[column] for column in COLUMNS] for row in plain(answer.rows)], output)
     for source, reason in answer.unread.items():
         click.echo(printable(f"Warning: {source} was not compared: {reason}"), err=True)
-    differing = sum(bool(row.differences) for row in answer.rows)
-    click.echo(f"{len(answer.rows)} checked, {differing} with differences", err=True)
-    return 3 if differing else int(bool(answer.unread))
+    differing = [row for row in answer.rows if row.differences]
+    click.echo(f"{len(answer.rows)} checked, {len(differing)} with differences", err=True)
+    if differing:
+        return 3
+    return 1 if answer.unread else 0

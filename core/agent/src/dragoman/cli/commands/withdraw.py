@@ -21,7 +21,7 @@ from dragoman.kubelet.sockets import remove_dead_sockets
 @click.pass_obj
 def withdraw(options: Options) -> None:
     """Delete this node's ResourceSlices, to uninstall. Stopping the agent leaves them in place."""
-    settings = last_applied.load_with(options.load).settings
+    settings = last_applied.load_with(options.load).settings  # with the NodeConfig that the agent applied last
     if asyncio.run(_is_running(options.control_socket)):
         raise click.ClickException("an agent runs on this node and would publish its slices again: stop it first")
     remove_dead_sockets(settings.paths.kubelet_root, settings.driver_name)

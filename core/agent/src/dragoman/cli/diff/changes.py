@@ -3,6 +3,9 @@
 It compares the merged settings before and after. Pools and *entries*, the items in a manager's lists, are compared one
 by one and not as whole lists. A *layer* is one source of settings. From lowest to highest, the layers are the defaults,
 the files, the NodeConfig and the environment.
+
+A ``Merged`` is one node's settings. Its ``loaded`` is the result of merging the layers, and its ``composition`` has
+what the ConfigFragments add to that.
 """
 
 from __future__ import annotations
@@ -40,26 +43,28 @@ def compare(before: Merged, after: Merged) -> Group:
     group = Group(
         overridden=list(_overridden(before, after)), problems=list(map(redact_text, _problems(before, after)))
     )
-    waiting = set(map(json_key, after.loaded.settings.need_restart(before.loaded.settings)))
-    # What to show as the layer of an entry or pool that a fragment adds afterwards, or that only did so before.
-    of_fragments = _fragment_origins(after)
-    deleted = {key: f"without {title}" for key, title in _fragment_origins(before).items()}
+    restart_keys = set(map(json_key, after.loaded.settings.need_restart(before.loaded.settings)))
+    # An entry or pool of a fragment is in no layer, so the fragment's title is shown in place of a layer's name.
+    titles_of_present = _fragment_origins(after)
+    titles_of_removed = {key: f"without {title}" for key, title in _fragment_origins(before).items()}
 
     for path, item, old, new in _differences(_values(before), _values(after)):
-        fragment = (deleted if new is None else of_fragments).get((path, item))
+        titles = titles_of_removed if new is None else titles_of_present
+        fragment = titles.get((path, item))
         setting = Setting(
             path=f"{dotted(path)}[{item}]" if item else dotted(path),
             before=_redacted(path, old),
             after=_redacted(path, new),
             layer=fragment or _layer(after, path),
-            needs_restart=path[0] in waiting,
+            needs_restart=path[0] in restart_keys,
         )
         group.settings.append(setting)
 
-        if item and new is None and path[0] == MANAGER_PART:
-            group.removed_entries.append(f"{path[1]} {item}")
-        elif item and new is None:
-            group.removed_pools.append(item)
+        if item and new is None:  # an entry or a pool is removed
+            if path[0] == MANAGER_PART:
+                group.removed_entries.append(f"{path[1]} {item}")
+            else:
+                group.removed_pools.append(item)
     return group
 
 
@@ -81,7 +86,8 @@ def _differences(before: Any, after: Any, path: Path = ()) -> Iterator[_Differen
         for key in sorted({*old, *new}):
             parts += _differences(old.get(key), new.get(key), (*path, key))
     elif list_items.offers_devices(path) and isinstance(before, list | None) and isinstance(after, list | None):
-        old, new = ({list_items.label(item): item for item in items or ()} for items in (before, after))
+        old = {list_items.label(item): item for item in before or ()}
+        new = {list_items.label(item): item for item in after or ()}
         labels = [label for label in {**old, **new} if old.get(label) != new.get(label)]
         parts = [_Difference(path, label, old.get(label), new.get(label)) for label in labels]
     yield from parts or [_Difference(path, "", before, after)]
@@ -97,7 +103,8 @@ def _fragment_origins(node: Merged) -> dict[tuple[Path, str], str]:
     origins: dict[tuple[Path, str], str] = {}
     for added in node.composition.added.values():
         entry = added.entry
-        origins[(MANAGER_PART, entry.manager.settings_key, entry.key), entry.name] = added.fragments[0].title
+        list_path = (MANAGER_PART, entry.manager.settings_key, entry.key)
+        origins[list_path, entry.name] = added.fragments[0].title
         for fragment in added.fragments:
             origins |= {(("pools",), pool.name): fragment.title for pool in fragment.pools}
     return origins
@@ -128,6 +135,8 @@ def _problems(before: Merged, after: Merged) -> Iterator[str]:
 
 def _redacted(path: Path, value: Any) -> Any:
     """Hide the secrets in a value. Any key on the path to it may mark it as a secret."""
-    for key in () if value is None else path:
+    if value is None:
+        return None
+    for key in path:
         (value,) = redact({key: value}).values()
     return value

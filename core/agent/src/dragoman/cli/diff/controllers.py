@@ -36,7 +36,11 @@ class Previews:
 def preview(
     releases: tuple[Release, Release], objects: tuple[ObjectReader, ObjectReader], installed: Installed, driver: str
 ) -> Previews:
-    """Collect the previews. Each pair is the present state and the proposed one. Raises ``DragomanError``."""
+    """Collect what the controllers foresee. Raises ``DragomanError``.
+
+    Each pair is the present state and the proposed one: of the chart's release, which has the settings files, and of
+    the cluster's objects.
+    """
     previews = Previews()
     before, after = (_settings(release, installed) for release in releases)
     for controller in installed.descriptors:

@@ -1,8 +1,9 @@
 """Predicts what becomes of a published device under a node's new settings, for ``dragoman config diff``.
 
 Only the device's attributes in its ResourceSlice are known. An *entry* is one item in a manager's settings, such as a
-macvlan parent, and a *form* is the device with one possible set of attributes, such as its new ``pool``.
-A device's attribute ``ENTRY`` names its entry. A pool is a device pool of the settings, whose *filter* picks devices.
+macvlan parent. The device's attribute ``ENTRY`` names the entry that offers it. A *pool* is a device pool of the
+settings, whose *filter* picks devices. A *form* is the device as it may look afterwards: its JSON with one possible set
+of attributes, such as its new ``pool``. A ``Merged`` is a node's settings, with what its ConfigFragments add.
 
 Managers do not run here, so the prediction follows these rules:
 
@@ -82,13 +83,22 @@ class _Section:
     """The names of its devices, or None if the settings alone do not decide them."""
 
     def entries_of(self, device: JsonObject) -> list[JsonObject]:
-        """Return the entries that may offer the device."""
+        """Return the entries that may offer the device: those with its entry's name, and with no other parent."""
         name, parent = attribute(device, ENTRY), attribute(device, _PARENT)
-        return [
-            entry
-            for entry in self.entries
-            if _name(entry) == name and (not parent or (entry.get(_PARENT) or parent) == parent)
-        ]
+        entries = []
+        for entry in self.entries:
+            entry_parent = entry.get(_PARENT)
+            has_other_parent = parent and entry_parent and entry_parent != parent
+            if _name(entry) == name and not has_other_parent:
+                entries.append(entry)
+        return entries
+
+
+class _SectionChange(NamedTuple):
+    """A manager's settings before and after the change."""
+
+    old: _Section
+    new: _Section
 
 
 class Transition:
@@ -98,7 +108,7 @@ class Transition:
         self._before, self._after, self._driver = before, after, driver
         managers = [descriptor for descriptor in installed.descriptors if isinstance(descriptor, DeviceManager)]
         self._sections = {
-            manager.type: (_section(before, manager, installed), _section(after, manager, installed))
+            manager.type: _SectionChange(_section(before, manager, installed), _section(after, manager, installed))
             for manager in managers
         }
         """Each installed manager's settings before and after the change, by the manager's type."""
@@ -111,6 +121,7 @@ class Transition:
         offered = self._is_still_offered(name, device)
         stays = offered is _Answer.YES
         if self._has_unseen_entry(device):
+            # Its entry cannot be followed, so the device keeps its present form, and is safe only if no pool changes.
             same_pools = self._before.loaded.settings.pools == self._after.loaded.settings.pools
             return Fate([device], may_go=not (stays and same_pools))
 
@@ -119,7 +130,8 @@ class Transition:
         forms = list(own.forms)
         for entry in self._other_takers(device, stays=stays):
             attributes = {key: value for key, value in device["attributes"].items() if key != ENTRY}
-            attributes |= {ENTRY: {"string": entry}} if entry else {}
+            if entry:
+                attributes[ENTRY] = {"string": entry}
             forms += self._placed(device, device | {"attributes": attributes}, labels).forms
         return Fate(forms, may_go=own.may_go or not stays)
 
@@ -132,14 +144,17 @@ class Transition:
             yield {}
 
         for manager, (old, new) in self._sections.items():
+            # An empty set of names means that the manager is known to offer nothing, while None means unknown.
+            if not new.runs or new.names == frozenset():
+                continue
+
             # New devices can come from a new or changed entry, or from any entry if the manager's other settings
             # change. An empty entry stands in for a manager that has none.
             is_reconfigured = (old.runs, old.rest) != (new.runs, new.rest)
             entries = [entry for entry in new.entries if is_reconfigured or entry not in old.entries]
             if is_reconfigured and not entries:
                 entries = [{}]
-            # An empty set of names means that the manager is known to offer nothing, while None means unknown.
-            for entry in entries if new.runs and new.names != frozenset() else ():
+            for entry in entries:
                 yield from self._prospects_of(manager, entry)
 
         # If there were pools, a device that matched none was not published. A new filter may take it.
@@ -161,7 +176,7 @@ class Transition:
             known[_PARENT] = entry[_PARENT]
         device = {"attributes": {name: {"string": value} for name, value in known.items()}}
         for pool in self._pools(self._after, device):
-            if _matches(pool.filter, device, None) is not _Answer.NO:
+            if _matches(pool.filter, device, present=None) is not _Answer.NO:
                 yield known | {"pool": pool.name}
 
     def _has_unseen_entry(self, device: JsonObject) -> bool:
@@ -170,7 +185,9 @@ class Transition:
         The entry may be in the node's own ``conf.d``, for example, and may bring its own pools.
         """
         sections = self._sections.get(attribute(device, "deviceManager"))
-        return bool(attribute(device, ENTRY)) and not (sections and sections[0].entries_of(device))
+        if not attribute(device, ENTRY):
+            return False
+        return sections is None or not sections.old.entries_of(device)
 
     def _placed(self, published: JsonObject, device: JsonObject, labels: Labels) -> Fate:
         """Return which pool may take a device that its manager still offers.
@@ -201,28 +218,36 @@ class Transition:
         """
         sections = self._sections.get(attribute(device, "deviceManager"))
         is_hardware = attribute(device, "driver") or attribute(device, "vendor")
-        if not (sections and is_hardware and sections[1].runs):
+        if sections is None or not is_hardware or not sections.new.runs:
             return set()
+
         old, new = sections
         if stays:
             return {_name(entry) for entry in new.entries if entry not in old.entries} - {attribute(device, ENTRY)}
-        return set(map(_name, new.entries)) | ({""} if new.rest else set())
+        takers = {_name(entry) for entry in new.entries}
+        if new.rest:
+            takers.add("")  # the manager's other keys may select the device without an entry
+        return takers
 
     def _is_still_offered(self, name: str, device: JsonObject) -> _Answer:
         """Return whether the device's manager still offers it under the new settings, whatever the pools do."""
-        if (sections := self._sections.get(attribute(device, "deviceManager"))) is None:
+        sections = self._sections.get(attribute(device, "deviceManager"))
+        if sections is None:  # its manager is not installed here
             return _Answer.UNKNOWN if self.unknown_sections else _Answer.YES
         old, new = sections
         if old == new:
             return _Answer.YES
 
         old_entries, new_entries = old.entries_of(device), new.entries_of(device)
-        if not new.runs or (old_entries and not new_entries) or (new.names is not None and name not in new.names):
+        loses_entry = bool(old_entries) and not new_entries
+        loses_name = new.names is not None and name not in new.names
+        if not new.runs or loses_entry or loses_name:
             return _Answer.NO
         if new.names and _without_numbers(old.rest, *old_entries) == _without_numbers(new.rest, *new_entries):
             return _Answer.YES  # the manager still names the device, and only numbers such as a count have changed
         # If the device's entry is not known, all entries must be unchanged.
-        is_untouched = old.rest == new.rest and all(entry in new.entries for entry in old_entries or old.entries)
+        relevant_entries = old_entries or old.entries
+        is_untouched = old.rest == new.rest and all(entry in new.entries for entry in relevant_entries)
         return _Answer.YES if is_untouched else _Answer.UNKNOWN
 
     @staticmethod
@@ -278,7 +303,8 @@ def _section(node: Merged, manager: DeviceManager, installed: Installed) -> _Sec
     names = None
     if manager.device_names:
         with contextlib.suppress(InvalidConfig):
-            names = manager.device_names(decode_section(manager.settings, section, "")[1])
+            _, decoded = decode_section(manager.settings, section, "")
+            names = manager.device_names(decoded)
     return _Section(
         names=None if names is None else frozenset(names),
         runs=is_usable(node.loaded.settings, manager) and manager not in installed.named(settings.blocked_plugins),
@@ -294,7 +320,8 @@ def _matches(pool_filter: PoolFilter | None, device: JsonObject, present: PoolCo
 
     verdict = _Answer.YES
     for field in fields(pool_filter):
-        wanted, key = getattr(pool_filter, field.name), json_key(field.name)
+        key = json_key(field.name)
+        wanted = getattr(pool_filter, field.name)
         matched = getattr(present.filter, field.name) if present and present.filter else ()
         # A field matches if it is not set, or if it has all the values by which the present pool took the device.
         if not wanted or (matched and set(matched) <= set(wanted)):

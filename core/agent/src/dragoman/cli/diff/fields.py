@@ -35,8 +35,10 @@ def changed(before: JsonObject, after: JsonObject) -> list[Field]:
     if not differences:
         return []
 
-    # If only secrets differ, name the fields without their values.
-    return list(_differences(redact(old), redact(new))) or [Field(field.path, None, None) for field in differences]
+    if visible := list(_differences(redact(old), redact(new))):
+        return visible
+    # Only secrets differ, so name the fields without their values.
+    return [Field(field.path, before=None, after=None) for field in differences]
 
 
 def not_stored(given: Any, stored: Any, path: _Path = ()) -> Iterator[_Path]:
@@ -53,8 +55,10 @@ def not_stored(given: Any, stored: Any, path: _Path = ()) -> Iterator[_Path]:
     elif "resources" in path:  # a container's requests and limits, whose quantities the API server may respell
         if _amount(given) != _amount(stored):
             yield path
-    elif given is not None and given != stored and (given or stored):  # the API server leaves out zero values
-        yield path
+    elif given is not None and given != stored:
+        are_both_zero = not given and not stored  # the API server leaves out zero values, such as 0, "" or false
+        if not are_both_zero:
+            yield path
 
 
 def without_zeros(value: Any) -> Any:
@@ -66,12 +70,15 @@ def without_zeros(value: Any) -> Any:
 
 def _differences(before: Any, after: Any, path: _Path = ()) -> Iterator[Field]:
     if isinstance(before, dict) and isinstance(after, dict):
+        in_parameters = "parameters" in path
         for key in before | after:
-            default = _CRD_DEFAULTS.get(key) if "parameters" not in path else None
-            # In parameters, null removes what the class sets. Elsewhere the API server drops it.
-            if "parameters" in path and (key in before) != (key in after):
+            is_on_one_side = (key in before) != (key in after)
+            # In parameters, null differs from a missing key, because it removes what the class sets. Elsewhere the API
+            # server drops a null.
+            if in_parameters and is_on_one_side:
                 yield Field(dotted((*path, key)), before.get(key), after.get(key))
             else:
+                default = None if in_parameters else _CRD_DEFAULTS.get(key)
                 yield from _differences(before.get(key, default), after.get(key, default), (*path, key))
     elif isinstance(before, list) and isinstance(after, list) and len(before) == len(after):
         for index, item in enumerate(before):

@@ -75,14 +75,16 @@ class Forecast:
 
         # The controllers' plugins predict the NodeConfigs that they would write, and other consequences as text.
         previews = controllers.preview((old, new), (reader, proposed), self._installed, self._driver)
-        classes = by_name(reader, kinds.DEVICE_CLASSES), by_name(proposed, kinds.DEVICE_CLASSES)
-        consequences = [*previews.consequences, *usage.barred_namespaces(*classes, self._driver)]
+        classes_before = by_name(reader, kinds.DEVICE_CLASSES)
+        classes_after = by_name(proposed, kinds.DEVICE_CLASSES)
+        consequences = [*previews.consequences, *usage.barred_namespaces(classes_before, classes_after, self._driver)]
         report.consequences += [redact_text(consequence.text) for consequence in consequences]
-        if previews != controllers.Previews() and AGENT in new.parts and CONTROLLER not in new.parts:
+        lacks_controller = AGENT in new.parts and CONTROLLER not in new.parts
+        if lacks_controller and previews != controllers.Previews():
             report.notes.append("the release has no controller, but this forecast assumes that one runs")
 
-        before = State(old, reader, (), self._installed)
-        after = State(new, proposed, previews.node_configs.values(), self._installed)
+        before = State(old, reader, planned=(), installed=self._installed)
+        after = State(new, proposed, planned=previews.node_configs.values(), installed=self._installed)
         self._compare_nodes(before, after)
 
         # Report the changed objects, the classes that lose all devices on a node, and the pods that are affected.
@@ -119,6 +121,8 @@ class Forecast:
         if _contents(new) != _contents(old):
             report.objects[new.files.layers[0].name] = "changed"
         workloads.compare(old, new, report)
+        # ``prunes``: the input is Helm's whole output, so a class of the chart that it lacks would be deleted. Marking
+        # all of the chart's classes is right, because ``delete`` spares those that the input has.
         if prunes(self._given_parts, old.parts, "deviceClasses"):
             for name, body in by_name(self._reader, kinds.DEVICE_CLASSES).items():
                 if chart.component(body) and chart.instance(body) == chart.instance(old.parts[AGENT]):
@@ -154,7 +158,7 @@ class Forecast:
 
             group = changes.compare(old, new)
             group.may_add_devices = bool(list(transition.prospects()))
-            if group != Group():
+            if group != Group():  # anything changes
                 # Nodes with different layers can still change alike.
                 _add_nodes(groups.setdefault(msgspec.json.encode(group), group), impacts)
         self._report.groups = sorted(groups.values(), key=lambda group: -len(group.nodes))
@@ -179,9 +183,15 @@ class Forecast:
         counts = Counter(str(body.get("kind")) for body in unused)
         skipped = some([f"{count} {kind}" for kind, count in counts.most_common()])
         denied = ", ".join(kind.plural for kind in self._reader.denied)
-        if len(unused) == len(self._inputs.objects) and not (self._inputs.main or self._deletes):
-            reason = f"no installed and enabled plugin reads {skipped}" if unused else "the input has no object"
-            raise DragomanError(f"nothing to compare: {f'you may not list {denied}' if denied else reason}")
+        uses_no_object = len(unused) == len(self._inputs.objects)
+        if uses_no_object and not self._inputs.main and not self._deletes:
+            if denied:
+                reason = f"you may not list {denied}"
+            elif unused:
+                reason = f"no installed and enabled plugin reads {skipped}"
+            else:
+                reason = "the input has no object"
+            raise DragomanError(f"nothing to compare: {reason}")
 
         if unread := [kind.kind for kind in CONFIG_KINDS if kind in self._proposed.unread]:
             report.notes.append(f"no plugin that is installed here and enabled reads a {' or '.join(unread)}")
@@ -210,9 +220,10 @@ def _emptied_classes(impacts: Mapping[str, Impact]) -> Iterator[EmptiedClass]:
     """Yield each class that keeps no device on some nodes, with the number of nodes on which it may keep one."""
     for name in sorted({name for impact in set(impacts.values()) for name in impact.emptied}):
         nodes = sorted(node for node, impact in impacts.items() if name in impact.emptied)
+        serving_nodes = [node for node, impact in impacts.items() if name in impact.served]
         yield EmptiedClass(
             name=name,
             nodes=nodes,
-            other_nodes=sum(name in impact.served for impact in impacts.values()) - len(nodes),
+            other_nodes=len(serving_nodes) - len(nodes),
             may_get_others=any(impacts[node].emptied[name] for node in nodes),
         )

@@ -69,7 +69,11 @@ class Merged:
 
 
 class State:
-    """The layers of all nodes, either now or after the change. Raises ``DragomanError``."""
+    """The layers of all nodes, either now or after the change. Raises ``DragomanError``.
+
+    ``release`` has the chart's files and environment. ``planned`` are the NodeConfigs that controllers would write,
+    which replace those in ``objects``.
+    """
 
     def __init__(
         self, release: Release, objects: ObjectReader, planned: Iterable[PlannedNodeConfig], installed: Installed
@@ -78,8 +82,10 @@ class State:
         self._installed = installed
         self._source = release.source(AGENT, installed)
         self._node_configs: dict[str, tuple[str | None, str]] = {}
+        """By node, the spec of its NodeConfig as JSON, and what messages call that NodeConfig."""
         self._fragments: list[Fragment] = []
 
+        # NodeConfigs and fragments count only if the files do not block the built-in that reads them.
         blocked = only(merged(Stack(release.files.layers)), "blockedPlugins").blocked_plugins
         if not is_blocked("builtin.node_config", blocked):
             for node, body in by_name(objects, NODE_CONFIGS).items():
@@ -91,7 +97,9 @@ class State:
             self._fragments = sorted((parse(source, installed) for source in sources), key=lambda parsed: parsed.age)
 
         self._label_keys = sorted(set(_label_keys(self._fragments)))
+        """The labels that any fragment's selector reads."""
         self._selected: dict[tuple[str | None, ...], tuple[Fragment, ...]] = {}
+        """A cache of the fragments that select a node, by the node's values of ``_label_keys``."""
 
     def layers(self, node: str, labels: Labels) -> Layers:
         """Return a node's own layers. Selectors run once for all nodes that agree in the labels which they read."""
@@ -102,10 +110,10 @@ class State:
         return Layers(spec, origin, self._selected[key])
 
     def merge(self, layers: Layers, running: Merged | None = None) -> Merged:
-        """Merge the settings as an agent would that now has the ``running`` ones.
+        """Merge a node's settings as its agent would. ``running`` are those that the agent has before the change.
 
-        The agent accepts or rejects the files and the NodeConfig separately, and keeps the old version of a rejected
-        one. So the four combinations are tried, the newest first.
+        The agent accepts or rejects the files and the NodeConfig separately, and keeps the old version of whichever it
+        rejects. So the four combinations are tried, the newest first.
         """
         old_files, old_config = (running.files, running.node_config) if running else (_NO_FILES, None)
         new_files, new_config = self.release.files, layers.node_config

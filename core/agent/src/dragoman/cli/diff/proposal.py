@@ -65,7 +65,8 @@ class Change(NamedTuple):
 
 def read(given: Iterable[manifests.File], installed: Installed, namespace: str) -> Inputs:
     """Sort the files into objects and settings. Raises ``DragomanError`` for input that cannot be compared."""
-    inputs, documents = Inputs(namespace), list[manifests.Manifest]()
+    inputs = Inputs(namespace)
+    documents: list[manifests.Manifest] = []
     skipped: list[manifests.Contents] = []
     for file in given:
         if file.in_folder and file.path.suffix.lower() not in manifests.SUFFIXES:
@@ -118,7 +119,8 @@ class Proposed:
         self._namespace = namespace
         self._cluster = cluster
         self._given: dict[ObjectKind, dict[_Key, JsonObject | None]] = {}
-        """The input's objects by kind, filled by ``_of_kind``. The next line makes it take all of ``_COMPARED``."""
+        """The input's objects by kind. ``_of_kind`` moves them here from ``unused`` when a kind is first asked for."""
+        # This asks for each kind of ``_COMPARED``, so that these are compared even if nothing lists them.
         self.unread = {kind for kind in _COMPARED if self._of_kind(kind)}
         """The given kinds that nothing has listed, so that their effect is not known."""
 
@@ -138,10 +140,11 @@ class Proposed:
 
         objects = {_key(kind, body): body for body in stored}
         for key, body in given.items():
+            own_namespace, _ = key
             if body is None:
                 objects.pop(key, None)
-            elif namespace in ("", key[0]):
-                objects[key] = _applied(body, objects.get(key), key[0])
+            elif namespace in ("", own_namespace):
+                objects[key] = _applied(body, objects.get(key), own_namespace)
         return list(objects.values())
 
     def changes(self) -> Iterator[Change]:

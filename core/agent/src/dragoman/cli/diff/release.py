@@ -22,7 +22,11 @@ from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.json_access import object_at, text_at
 
-SETTINGS, AGENT, CONTROLLER = COMPONENTS = "settings", "agent", "controller"
+SETTINGS: Final = "settings"
+AGENT: Final = "agent"
+CONTROLLER: Final = "controller"
+COMPONENTS: Final = (SETTINGS, AGENT, CONTROLLER)
+"""The names of a release's parts, which the chart writes in their label ``app.kubernetes.io/component``."""
 _KINDS: Final = (
     ObjectKind("v1", "ConfigMap", "configmaps", namespaced=True),
     kinds.DAEMON_SETS,
@@ -41,7 +45,7 @@ class Release:
     files: Files
 
     def with_parts(self, parts: Parts, main: Layer | None = None) -> Release:
-        """Return a copy with other objects, or another main file. Raises ``SettingsError``."""
+        """Return the release as it is once these objects, or this main file, are applied. Raises ``SettingsError``."""
         if main is None and SETTINGS in parts:
             main = chart.settings_layer(parts[SETTINGS], f"ConfigMap {text_at(parts[SETTINGS], 'metadata', 'name')}")
         layers = (main, *self.files.layers[1:]) if main else self.files.layers
@@ -51,7 +55,7 @@ class Release:
         return Release(merged, replace(self.files, layers=layers))
 
     def source(self, component: str, installed: Installed) -> Source:
-        """Return the source with the environment of the agents or the controller."""
+        """Return a loader of settings that has the environment variables of the agents or of the controller."""
         environ = chart.environment(self.parts.get(component, {}))
         return Source(DEFAULT_FILE, environ=environ, sections=lambda: section_schemas(installed.descriptors))
 
@@ -72,6 +76,7 @@ def given_parts(objects: Iterable[JsonObject], driver: str | None) -> Parts:
 def installed_parts(reader: ClusterReader, driver: str) -> Parts:
     """Return the driver's release, or nothing in a cluster without the chart. Raises ``DragomanError``."""
     releases = _releases(body for kind in _KINDS for body in required(reader.list(kind, labels=chart.LABELS), kind))
+    # The key is None for a release that does not show its driver, such as one without a DaemonSet.
     by_driver = {driver_of(parts): parts for parts in releases}
     if by_driver and by_driver.keys().isdisjoint({driver, None}):
         others = " and ".join(sorted(map(str, by_driver)))
@@ -85,18 +90,21 @@ def driver_of(parts: Parts) -> str | None:
 
 
 def checksums(parts: Parts) -> dict[str, str]:
-    """Return the checksum of each section of the values. Plain manifests and charts before 0.1.5 have none."""
+    """Return the checksum of each top-level section of the chart's values, which the chart writes on its ConfigMap.
+
+    Plain manifests and charts before 0.1.5 have none.
+    """
     entries = text_at(parts, SETTINGS, "metadata", "annotations", "checksum/values").split()
     return {entry.partition("=")[0]: entry for entry in entries}
 
 
 def prunes(given: Parts, installed: Parts, section: str) -> bool:
-    """Return whether Helm would delete the objects of this section of the values that are not given.
+    """Return whether applying ``given`` would delete the objects that it lacks, of one section of the values.
 
     That can be known only if the input is Helm's whole output, which is assumed if it has the ConfigMap and the
     DaemonSet. If the section's checksum is unchanged, the missing objects were just left out of the input.
     """
-    is_whole = {SETTINGS, AGENT} <= given.keys() & installed.keys()
+    is_whole = all(component in given and component in installed for component in (SETTINGS, AGENT))
     checksum = checksums(given).get(section)
     return is_whole and (checksum is None or checksum != checksums(installed).get(section))
 

@@ -2,6 +2,9 @@
 
 Most nodes publish the same devices, apart from attributes that nothing selects by. So a device is reduced to its
 *shape*, the JSON of what matters here, and selectors run once for each shape.
+
+A ``Transition`` predicts each device's fate under a node's new settings: the *forms* that it may have afterwards, such
+as with another ``pool`` attribute, and whether it may be withdrawn.
 """
 
 from __future__ import annotations
@@ -123,13 +126,14 @@ def _impact(transition: Transition, shapes: Shapes, labels: Labels, before: Clas
         device = json.loads(shape)
         forms, may_go = transition.fate(name, device, labels)
 
-        by_form = [after.selecting(json.dumps(form, sort_keys=True)) for form in forms]
+        # A class loses the device if it selects none of its forms, and surely keeps it if it selects all of them.
+        classes_by_form = [after.selecting(json.dumps(form, sort_keys=True)) for form in forms]
         result.served |= before.selecting(shape)
-        if lost := before.selecting(shape).difference(*by_form):
+        if lost := before.selecting(shape).difference(*classes_by_form):
             result.lost[name] = lost
-        possible.update(*by_form)
+        possible.update(*classes_by_form)
         if not may_go:
-            certain |= frozenset.intersection(*by_form)
+            certain |= frozenset.intersection(*classes_by_form)
 
         if not forms:
             result.withdrawn.append(name)
@@ -138,7 +142,7 @@ def _impact(transition: Transition, shapes: Shapes, labels: Labels, before: Clas
         elif attribute(forms[0], "pool") != attribute(device, "pool"):
             result.moved[name] = attribute(forms[0], "pool")
 
-    prospects = list(transition.prospects())
+    prospects = list(transition.prospects())  # the known attributes of devices that may be published for the first time
     for name in result.served - possible:
         result.emptied[name] = any(after.may_select(name, known) for known in prospects)
     result.at_risk = (result.served & possible) - certain
@@ -151,7 +155,9 @@ def barred_namespaces(
     """Yield a consequence for each class that serves fewer namespaces afterwards."""
     for name in sorted(before.keys() & after.keys()):
         old, new = _namespaces(before[name], driver), _namespaces(after[name], driver)
-        if new is not None and (old is None or old - new):
+        if new is None:  # it serves all namespaces
+            continue
+        if old is None or old - new:
             text = f"class {name} serves only these namespaces: {some(sorted(new), 6) or 'none'}"
             yield Consequence(text=text, device_class=name, except_namespaces=sorted(new))
 
@@ -177,6 +183,7 @@ def pods(
 
     ``impacts`` are by node.
     """
+    # For each class that serves fewer namespaces afterwards, those that it still serves.
     still_allowed = {barred.device_class: barred.except_namespaces for barred in consequences if barred.device_class}
     stranded: set[str] = set()
     users: dict[str, set[str]] = defaultdict(set)
@@ -184,9 +191,10 @@ def pods(
         namespace = claim.ref.namespace
         holders = [f"{namespace}/{pod.name}" for pod in claim.reserved_for]
         for result in claim.results_of(driver):
-            node = impacts.get(result.pool) or Impact()
-            is_lost = result.device in node.withdrawn or result.device_class in node.lost.get(result.device, ())
-            if is_lost or namespace not in still_allowed.get(result.device_class, [namespace]):
+            impact = impacts.get(result.pool) or Impact()  # a DRA pool is named after its node
+            is_lost = result.device in impact.withdrawn or result.device_class in impact.lost.get(result.device, ())
+            is_barred = result.device_class in still_allowed and namespace not in still_allowed[result.device_class]
+            if is_lost or is_barred:
                 stranded.update(holders)
             for title in _used_objects(claim, result):
                 if holders and title in changed:

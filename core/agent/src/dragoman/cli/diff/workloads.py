@@ -48,6 +48,8 @@ def compare(old: Release, new: Release, report: Report) -> None:
 
 def _compare_workloads(component: str, old: JsonObject, new: JsonObject, report: Report) -> None:
     """Report whether the agents or the controller would restart, and whether they might run on other nodes."""
+    # ``causes`` are the changed parts that can be compared both ways. ``paths`` are all fields that the new manifest
+    # sets to another value than the stored one.
     before, after = _without_defaults(old), _without_defaults(new)
     causes = [name for name in after if before[name] != after[name]]
     paths = list(fields.not_stored(new.get("spec"), old.get("spec"), ("spec",)))

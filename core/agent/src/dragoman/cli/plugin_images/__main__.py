@@ -25,7 +25,7 @@ _FOLDER = click.Path(exists=True, file_okay=False, path_type=Path)
 @click.option("--target", type=_FOLDER, required=True, help="Where to install. Its content is deleted.")
 @click.argument("folders", type=_FOLDER, nargs=-1)
 def main(target: Path, folders: Sequence[Path]) -> None:
-    """Install a plugin from each of the FOLDERS, which has the plugin's name and wheels. The first wins a conflict."""
+    """Install the plugins in FOLDERS. Each folder is named after a plugin, and holds its wheels."""
     _empty(target)
     selection = Selection()
     plugins = [selection.add(folder) for folder in folders]

@@ -69,10 +69,10 @@ class Selection:
                 continue
             seen.add((dependent.name, extra))
             for requirement in _requirements(dependent, extra):
-                required = self._provider(dependent, requirement, folder)
+                required = self._satisfy(dependent, requirement, folder)
                 pending += [(required, wanted) for wanted in ("", *sorted(requirement.extras))]
 
-    def _provider(self, dependent: Distribution, requirement: Requirement, folder: Path) -> Distribution:
+    def _satisfy(self, dependent: Distribution, requirement: Requirement, folder: Path) -> Distribution:
         """Return the distribution that meets a requirement, and choose its wheel if needed. Raises ``Rejected``."""
         need = f"{_title(dependent)} requires {requirement.name}{requirement.specifier}"
         if ours := _in_our_image(requirement.name):

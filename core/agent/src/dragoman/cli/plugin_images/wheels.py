@@ -69,6 +69,7 @@ def distribution_name(wheel: Path) -> str:
 
 
 def _installed_path(name: str) -> str:
+    """Return where a file of a wheel goes in site-packages. pip moves those in ``NAME.data/purelib`` to the top."""
     match name.split("/", 2):
         case [folder, "purelib" | "platlib", path] if folder.endswith(".data"):
             return path

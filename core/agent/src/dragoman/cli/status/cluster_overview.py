@@ -119,7 +119,7 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
     return OneNodeOverview(
         node=name,
         driver=driver,
-        nodes=int(bool(devices)),
+        nodes=1 if devices else 0,
         claims=len(claims),
         unreported_nodes=tuple(running) if node.is_unreported else (),
         notes=(*down.notes(problems), *_node_notes(running)),
@@ -153,8 +153,10 @@ class _Node:
         """The active agent's report, unless its pod was replaced by one that writes none, as after a rollback."""
         if self.report is None or self.report.renew_time is None:
             return None
-        gone = self.report.pod_uid and self.report.pod_uid not in self.pods
-        return None if gone and any(pod.ready for pod in self.pods.values()) else self.report
+        has_lost_pod = bool(self.report.pod_uid) and self.report.pod_uid not in self.pods
+        if has_lost_pod and any(pod.ready for pod in self.pods.values()):
+            return None
+        return self.report
 
     @property
     def is_unreported(self) -> bool:
@@ -219,9 +221,11 @@ def _merged(of_nodes: _ByNode) -> Iterator[ProblemView]:
             groups[problem.without_facts()][name] = problem.facts
 
     for problem in sorted(groups, key=lambda group: group.reason != "AgentDown"):
-        facts, *differing = set(groups[problem].values())
-        message = f"node {some(sorted(groups[problem]))}: {problem.message}"
-        yield msgspec.structs.replace(problem, message=message, facts=NO_FACTS if differing else facts)
+        facts_by_node = groups[problem]
+        distinct_facts = set(facts_by_node.values())
+        facts = distinct_facts.pop() if len(distinct_facts) == 1 else NO_FACTS
+        message = f"node {some(sorted(facts_by_node))}: {problem.message}"
+        yield msgspec.structs.replace(problem, message=message, facts=facts)
 
 
 def _stopped_for_uninstall(node: _Node) -> ProblemView | None:
@@ -270,12 +274,13 @@ def _why_down_unreported(node: _Node, objects: ClusterObjects, *, runs_in_pods: 
     A running agent has no report if its release writes none, or if it lacks the permission. The only trace of such an
     agent is the status that it has written into its NodeConfig.
     """
-    if node.config is None or not node.config.observed:
+    if node.config is None or not node.config.observed:  # ``observed``: an agent has reported on this spec
         return ""
     if runs_in_pods and not node.pods:
         return "the agent's pod is gone"
-    withdrawn = node.config.status.devices.published and not node.devices and "resourceslices" not in objects.unreadable
-    if withdrawn and not node.config.status.problems:
+    status = node.config.status
+    has_no_slices = not node.devices and "resourceslices" not in objects.unreadable
+    if status.devices.published and has_no_slices and not status.problems:
         return "the devices that the NodeConfig counts are not published; the kubelet withdraws those of a dead agent"
     return ""
 
@@ -301,7 +306,8 @@ def _candidate_problems(node: _Node, objects: ClusterObjects, *, alone: bool) ->
     """Return the problems of a *candidate*: a new agent that is waiting to take over the node.
 
     A candidate that has exited cannot withdraw its report. So the report counts only while the candidate's pod exists
-    and is not ready. If the pod cannot be checked, it counts while it is recent or no other agent serves (``alone``).
+    and is not ready. If the pod cannot be checked, the report counts while it is recent, or while the candidate is
+    ``alone``, which means that no other agent serves the node.
     """
     candidate = node.report.candidate if node.report else None
     if not isinstance(candidate, AgentReport):
@@ -370,7 +376,10 @@ def _controller_leases(objects: ClusterObjects, controllers: Sequence[Pod]) -> I
 def _without_leader(
     objects: ClusterObjects, controllers: Sequence[Pod], leases: Sequence[_Election]
 ) -> Iterator[ProblemView]:
-    """Yield the problem of a controller that holds no fresh Lease, unless a ready pod needs none or may hold one."""
+    """Yield the problem that no replica of the controller holds a fresh Lease.
+
+    Nothing is yielded if the ready pods run without leader election, or if the user may not list the Leases.
+    """
     ready = [pod for pod in controllers if pod.ready and not pod.metadata.deletion_timestamp]
     needs_no_lease = all(pod.has_argument("--no-leader-elect") for pod in ready)
     if ready and (needs_no_lease or "leases" in objects.unreadable):

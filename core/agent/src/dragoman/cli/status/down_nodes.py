@@ -56,6 +56,7 @@ class DownNodes:
             message = f"node {some(names)}: {summary}"
             if self.have_every_controller and self._controller_nodes().intersection(names):
                 message += "; the controller has not moved from there yet"
+            # One advice serves all nodes of the group, so its commands have a placeholder instead of a node's name.
             example = replace(states[0], name="NAME") if len(states) > 1 else states[0]
             yield ProblemView(reason=NODE_DOWN, message=message, advice=example.advice)
 

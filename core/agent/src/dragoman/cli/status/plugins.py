@@ -28,7 +28,10 @@ from dragoman_kit.redaction import described, redact_text
 
 @dataclass(frozen=True, slots=True)
 class _Nearby:
-    """An ``ObjectReader`` with only the slices that the overview is about, so that they are read once."""
+    """An ``ObjectReader`` that limits the slices to the overview's driver and node.
+
+    The overview has read exactly that list, so the explainers get it without another request.
+    """
 
     reader: CompactReader
     driver: str
@@ -68,10 +71,13 @@ class StatusPlugins:
         self, overview: Overview, reader: CompactReader, usage: DeviceUsage, request: ExplainStatus
     ) -> Overview:
         """Run the explainers, and return the overview with their records added."""
-        # What the overview has already. A plugin's problem with the same reason is dropped, and the kinds that the user
-        # was refused so far are not mentioned again.
-        reported, denied = {problem.reason for problem in overview.problems}, set(reader.denied)
-        networks, problems, notes = [], list(overview.problems), list(overview.notes)
+        # A plugin's problem is dropped if the overview has one with the same reason.
+        reported = {problem.reason for problem in overview.problems}
+        # The kinds that the user was refused so far, which the overview has mentioned already.
+        denied = set(reader.denied)
+        networks: list[NetworkUsage] = []
+        problems = list(overview.problems)
+        notes = list(overview.notes)
         waiting: set[str] = set()  # the UIDs of the pods that wait for a node that is down
         for record in self._records(request):
             if isinstance(record, Problem) and record.reason == NODE_DOWN:

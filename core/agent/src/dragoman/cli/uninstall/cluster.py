@@ -53,12 +53,13 @@ class Uninstaller:
         If a claim is in use, a node refuses or ``stopped`` is set, the agents are restored and ``DragomanError`` is
         raised.
         """
-        dra = (await Versions(self.client).api()).root
+        dra = (await Versions(self.client).api()).root  # the path of the DRA API, such as /apis/resource.k8s.io/v1
 
         # If an earlier run has replaced the spec already, the original is the one that it has saved.
         spec = json.loads(await self.client.get(self._path))["spec"]
         saved = _saved_spec(spec)
-        original, replaced = saved or spec, bool(saved)
+        original = saved or spec
+        replaced = bool(saved)
 
         try:
             drivers = await self._drivers(original)
@@ -152,7 +153,8 @@ class Uninstaller:
             states = [(_node(pod), _has_cleaned(pod)) for pod in await self._pods(daemon_set["spec"])]
             with_pod = {node for node, _ in states}
             pending = {node for node, cleaned in states if not cleaned}
-            if (not pending and len(with_pod) >= desired) or self.clock.monotonic() >= deadline:
+            is_done = not pending and len(with_pod) >= desired
+            if is_done or self.clock.monotonic() >= deadline:
                 break
 
         left = [f"node {node}" for node in sorted(pending | (nodes - with_pod))]

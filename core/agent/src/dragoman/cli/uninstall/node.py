@@ -18,6 +18,7 @@ async def remove_files(settings: Settings, clock: Clock, seconds: float) -> None
 
     Raises ``DragomanError`` if claims are prepared, or an agent still runs after ``seconds``.
     """
+    # A running agent holds this lock, so waiting for it is waiting for the agent to exit.
     lock = NodeLock(settings.paths.state_dir, clock, also=wiring.driver_lock(settings))
     if not await lock.acquire(seconds):
         raise DragomanError("an agent runs on this node: stop it first")

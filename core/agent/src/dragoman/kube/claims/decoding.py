@@ -21,7 +21,10 @@ from dragoman.model.claims.claim import (
 )
 
 POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
-"""Annotation of a claim from a template: its name in ``pod.spec.resourceClaims``. Empty is none (KEP-5304)."""
+"""The annotation that gives a claim from a template its name in ``pod.spec.resourceClaims``.
+
+An empty value counts as none (KEP-5304).
+"""
 
 
 class Result(msgspec.Struct, rename="camel"):

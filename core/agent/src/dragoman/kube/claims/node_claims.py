@@ -119,7 +119,8 @@ class NodeClaimReader:
         """Follow the node's pods until cancelled. A watch that is open keeps working while requests are slow."""
 
         async def position() -> Position:
-            # A new watch begins, so the present map becomes the previous one. An empty one is not worth keeping.
+            """Return the path and query of the next watch. The ``Reflector`` calls this before each one."""
+            # The present map becomes the previous one. An empty one is not worth keeping.
             if self._watched.maps[0]:
                 self._watched = ChainMap({}, self._watched.maps[0])
             # From version 0, a watch begins with an event for each pod that exists.

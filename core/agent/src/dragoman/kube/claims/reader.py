@@ -43,14 +43,13 @@ class ClaimReader:
         ref = ClaimRef(uid="", namespace=namespace, name=name)
         try:
             claim_object = await with_retries(
-                self._clock, lambda: self._versions.call(lambda api: self._get(api, ref)), (403,)
+                self._clock, lambda: self._versions.call(lambda api: self._get(api, ref)), retry_statuses=(403,)
             )
         except ApiError as error:
             raise _read_error(ref, error) from error
 
-        self._times.learn(
-            claim_object.metadata.uid, (claim_object.status.devices if claim_object.status else None) or []
-        )
+        entries = claim_object.status.devices if claim_object.status else None
+        self._times.learn(claim_object.metadata.uid, entries or [])
         return to_model(claim_object)
 
     async def _get(self, api: Api, ref: ClaimRef) -> ClaimObject:
@@ -69,7 +68,7 @@ def claim_path(api: Api, ref: ClaimRef) -> str:
 
 
 def _read_error(ref: ClaimRef, error: ApiError) -> ClaimNotFound | Unavailable:
-    if error.status == 404 and not error.not_served:
+    if error.status == 404 and not error.not_served:  # ``not_served``: the whole API version is unknown
         return ClaimNotFound(f"{ref} does not exist")
     if error.status == 403:
         need = "allow get on resourceclaims (resource.k8s.io) to the agent's account"

@@ -59,9 +59,9 @@ class StatusWriter:
         self._clock = clock
         self._times = times
         self._driver = driver
-        self._gate_off: int | None = None
+        self._dropping_epoch: int | None = None
         """The ``Api.epoch`` in which the server was seen to drop device status."""
-        self._put: int | None = None
+        self._put_epoch: int | None = None
         """The ``Api.epoch`` in which server-side apply failed, so that all claims are written with PUT."""
         self._fallback = FallbackClaims()
         """The claims that are written with PUT, because the server took their apply for a change of the allocation."""
@@ -77,13 +77,13 @@ class StatusWriter:
         try:
             return await self._versions.call(functools.partial(self._write, status=status))
         except ApiError as error:
-            if not self._gone(error):
-                raise self._refused(status.claim, error) from error
+            if not self._is_gone(error):
+                raise self._converted(status.claim, error) from error
             self._times.forget(status.claim.uid)
             return None
 
     async def _write(self, api: Api, status: ClaimStatus) -> int | None:
-        if self._gate_off == api.epoch:
+        if self._dropping_epoch == api.epoch:
             raise NotKept(self.warning)
 
         claim = status.claim
@@ -101,20 +101,20 @@ class StatusWriter:
             devices = await self._still_allocated(api, status)
             answer = await self._send(api, claim, devices)
 
-        self._after(api, claim, devices, answer)
+        self._record_answer(api, claim, devices, answer)
         version = answer.metadata.resource_version
         return int(version) if version.isdecimal() else None
 
     async def _send(self, api: Api, claim: ClaimRef, devices: tuple[DeviceStatus, ...]) -> ClaimObject:
         """Write the entries with server-side apply if possible, and otherwise with PUT. Return the updated claim."""
         entries = [self._entry(claim, device) for device in devices]
-        if self._put != api.epoch and claim.uid not in self._fallback:
+        if self._put_epoch != api.epoch and claim.uid not in self._fallback:
             try:
                 return await self._apply(api, claim, entries)
             except (ApiError, ServerUnavailable) as error:
                 if error.status == HTTPStatus.INTERNAL_SERVER_ERROR and api.server < (1, 34):
                     # These servers may fail to apply an entry without the optional key shareID, and report no cause.
-                    self._put = api.epoch
+                    self._put_epoch = api.epoch
                 elif is_allocation_change(error):
                     self._fallback.add(claim.uid)
                 else:
@@ -144,7 +144,7 @@ class StatusWriter:
 
     def _entry(self, claim: ClaimRef, device: DeviceStatus) -> JsonObject:
         now = format_time(self._clock.now())
-        key = device.driver, device.pool, device.device, device.share_id or ""
+        key = _key(device)
         times = {
             condition.type: self._times.time_of(claim.uid, key, condition.type, condition.status, now)
             for condition in device.conditions
@@ -167,13 +167,9 @@ class StatusWriter:
         allocated = {
             (result.driver, result.pool, result.device, result.share_id or "") for result in current.allocated() or ()
         }
-        return tuple(
-            device
-            for device in status.devices
-            if (device.driver, device.pool, device.device, device.share_id or "") in allocated
-        )
+        return tuple(device for device in status.devices if _key(device) in allocated)
 
-    def _after(self, api: Api, claim: ClaimRef, devices: tuple[DeviceStatus, ...], answer: ClaimObject) -> None:
+    def _record_answer(self, api: Api, claim: ClaimRef, devices: tuple[DeviceStatus, ...], answer: ClaimObject) -> None:
         """Record what the server has stored. Raises ``NotKept`` if it kept none of the entries that were sent."""
         entries = (answer.status.devices if answer.status else None) or []
         if not devices:
@@ -181,10 +177,10 @@ class StatusWriter:
             return
         self._times.learn(claim.uid, entries)
 
-        sent = {(device.driver, device.pool, device.device, device.share_id or "") for device in devices}
+        sent = {_key(device) for device in devices}
         self.warning = ""
         if sent.isdisjoint(map(entry_key, entries)):
-            self._gate_off = api.epoch
+            self._dropping_epoch = api.epoch
             self.warning = (
                 f"the API server drops the device status of {claim}: feature gate {GATE} is off there; "
                 "no device status is written until the API server is restarted or upgraded"
@@ -192,12 +188,13 @@ class StatusWriter:
             logger.bind(claim=claim.label).warning(self.warning)
             raise NotKept(self.warning)
 
-    def _gone(self, error: ApiError) -> bool:
+    def _is_gone(self, error: ApiError) -> bool:
         """Return whether the error means that the claim was deleted or recreated."""
-        replaced = error.status == 422 and any(cause.field == "metadata.uid" for cause in error.causes)
-        return replaced or error.reason == REPLACED or (error.status == 404 and not error.not_served)
+        has_other_uid = error.status == 422 and any(cause.field == "metadata.uid" for cause in error.causes)
+        is_deleted = error.status == 404 and not error.not_served
+        return has_other_uid or error.reason == REPLACED or is_deleted
 
-    def _refused(self, claim: ClaimRef, error: ApiError) -> Refused | ServerUnavailable:
+    def _converted(self, claim: ClaimRef, error: ApiError) -> Refused | ServerUnavailable:
         """Convert a rejection: to ``Refused`` if the content is at fault, otherwise to an error that is retried."""
         what = f"the status of {claim} was refused"
         if error.status == 403:
@@ -215,3 +212,8 @@ class StatusWriter:
             return ServerUnavailable(f"{what}: {error}", status=error.status)
         causes = ", ".join(map(str, error.causes)) or error.message
         return Refused(f"{what}: {causes}")
+
+
+def _key(device: DeviceStatus) -> tuple[str, str, str, str]:
+    """Return what identifies a device's entry in ``status.devices``."""
+    return device.driver, device.pool, device.device, device.share_id or ""

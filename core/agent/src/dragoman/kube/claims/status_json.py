@@ -43,14 +43,15 @@ def entry_json(device: DeviceStatus, times: Mapping[str, str]) -> JsonObject:
 
 
 def bounded_data(data: JsonObject) -> JsonObject:
-    """Cut the data to the limit by removing top-level keys, and list those under the key ``truncated``.
+    """Cut the driver's own ``data`` to the limit by removing top-level keys, and list those under the key ``CUT``.
 
-    The *dispensable* ones go first, which a rebuild of the ledger can do without. After them go the largest.
+    An agent that has lost its ledger rebuilds it from this data. So the keys that a rebuild can do without
+    (``DISPENSABLE``) go first. After them go the largest.
     """
     result, removed = dict(data), []
     while encoded_size(result) > DATA_BYTES:
-        # Warnings go first, and are not listed as cut: an earlier release refuses an entry that has lost a part which
-        # it does not know.
+        # Warnings go before all else, and are not listed under ``CUT``. An agent of an earlier release does not know
+        # that warnings are dispensable, so it would refuse data that is listed as having lost them.
         if result.pop("warnings", None):
             continue
 

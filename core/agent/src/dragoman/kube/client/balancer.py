@@ -17,6 +17,7 @@ from loguru import logger
 from dragoman.aio.clock import Clock
 
 _SHORTEST_TIMEOUT: Final = 4.0
+"""Seconds. A cut after a shorter silence is never taken for an idle timeout."""
 _WATCH_SHARE: Final = 0.8
 """How much of the timeout a watch may last. The rest is for a slow server."""
 _VALID_SECONDS: Final = 3600.0
@@ -36,8 +37,12 @@ class Balancer:
         return self._timeout * _WATCH_SHARE if self._clock.monotonic() < self._valid_until else math.inf
 
     def note_cut(self, silence: float, previous: float) -> None:
-        """Note the silence before a watch request was cut, and that of the request before it, or 0."""
-        if silence >= _SHORTEST_TIMEOUT and are_alike(silence, previous) and not self.explains(silence):
+        """Note that a watch request was cut after ``silence`` seconds without data.
+
+        ``previous`` is the silence after which the watch's request before that was cut, or 0 if it was not cut.
+        """
+        is_repeated = silence >= _SHORTEST_TIMEOUT and are_alike(silence, previous)
+        if is_repeated and not self.explains(silence):
             self._timeout = min(silence, previous)
             logger.info(
                 "connections to the API server are closed after {:.0f} idle seconds; shortening watches", silence

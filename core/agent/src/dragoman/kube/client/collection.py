@@ -46,7 +46,7 @@ async def follow(
         client,
         clock,
         split_query(path)[0],  # The collection's name in the log, without the selectors, which can be very long.
-        position=changes.position,
+        position=changes.list_and_emit,
         on_event=changes.on_event,
         can_resume=changes.known.can_resume,
         size=lambda: len(changes.known.versions),
@@ -71,7 +71,7 @@ class _Changes:
         self.known = KnownObjects(client, path)
         self._synced = False
 
-    async def position(self) -> Position:
+    async def list_and_emit(self) -> Position:
         """List the collection, emit what differs from the known versions, and return where the watch begins."""
         gone: set[Key] = set()
         async for is_first, page in read_pages(self._client, self._path, Page[msgspec.Raw]):

@@ -53,9 +53,12 @@ class Continuity:
         self._runs_on_every_node = runs_on_every_node
         self._clock = clock
         self._unreachable_since = math.inf
+        """When the present outage began, or infinity if there is none. All times here are monotonic."""
         self._is_long_outage = False
         self._in_doubt_since = math.inf
+        """The earliest start of the watches that were interrupted since the last answer, or infinity."""
         self._settled_at = -math.inf
+        """Until when new claims wait."""
         self._reconnect_listeners: list[Callable[[float], None]] = []
         self._restore_listeners: list[Callable[[], None]] = []
 
@@ -89,10 +92,12 @@ class Continuity:
         """Note that a request has succeeded."""
         if self._is_long_outage:
             self._settled_at = self._clock.monotonic() + SETTLE_SECONDS
-        self._unreachable_since, self._is_long_outage = math.inf, False
+        self._unreachable_since = math.inf
+        self._is_long_outage = False
 
-        since, self._in_doubt_since = self._in_doubt_since, math.inf
-        if since < math.inf:
+        since = self._in_doubt_since
+        self._in_doubt_since = math.inf
+        if since < math.inf:  # this is the first answer after an interruption
             for callback in self._reconnect_listeners:
                 callback(since)
 

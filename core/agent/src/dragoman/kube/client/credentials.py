@@ -61,7 +61,8 @@ class _User(msgspec.Struct, rename="kebab"):
 def load(context: Context) -> Credentials:
     """Read the user's files or run its plugin, which may block for long. Raises ``AccessError``."""
     convert(context.user, _User, "the user")  # only to check the types of its values
-    cluster, user, expires = dict(context.cluster), dict(context.user), time.time() + RELOAD_SECONDS
+    cluster, user = dict(context.cluster), dict(context.user)
+    expires = time.time() + RELOAD_SECONDS
 
     # Of these two, the official client would prefer ``token``, which is never rotated. Prefer the file if it exists.
     if "token" in user and "tokenFile" in user:
@@ -75,7 +76,7 @@ def load(context: Context) -> Credentials:
     authority: Any = FileOrData(cluster, "certificate-authority").as_data()
     cluster.pop("certificate-authority", None)
     plugin = user.pop("exec", None)
-    if plugin and not _STATIC & user.keys():
+    if plugin and _STATIC.isdisjoint(user):
         user, expires = exec_plugin.run(plugin, cluster | {"certificate-authority-data": authority})
     # The official client would copy this data to a temporary file, but the root file system may be read-only.
     cluster.pop("certificate-authority-data", None)

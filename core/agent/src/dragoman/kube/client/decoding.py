@@ -67,7 +67,7 @@ def _is_deep(text: bytes) -> bool:
     """Return whether the JSON is nested more than ``LEVELS`` deep, more cheaply than decoding it would.
 
     The text is reduced to its brackets outside strings. Each round of the loop then removes the innermost pairs. Every
-    statement is one pass in C.
+    step is a single call into C.
     """
     # Remove escaped backslashes and quotes, turn braces into brackets, and keep only brackets and quotes.
     marks = text.replace(rb"\\", b"").replace(rb"\"", b"").translate(_AS_ARRAYS, _NEITHER)
@@ -103,7 +103,9 @@ def _warn(text: bytes) -> None:
     # Some responses are not named objects.
     with contextlib.suppress(msgspec.DecodeError):
         shape = msgspec.json.decode(text, type=_Shape)
-        for item in map(bytes, shape.items or [shape.object or msgspec.Raw(text)]):
+        # The objects are the items of a list, the object of a watch event, or else the whole response.
+        raw_objects = shape.items or [shape.object or msgspec.Raw(text)]
+        for item in map(bytes, raw_objects):
             if _TOO_DEEP_JSON in item:
                 head = msgspec.json.decode(item, type=_Head)
                 names = (str(head.metadata.get(name, "")) for name in ("namespace", "name", "uid"))

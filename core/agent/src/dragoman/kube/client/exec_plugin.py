@@ -81,9 +81,11 @@ def _failure(plugin: _Plugin, message: str) -> str:
     """Describe the official client's error, with anything that may be a secret removed from the plugin's stderr."""
     if not (exited := re.fullmatch(r"exec: process returned (-?\d+)\.? ?(.*)", message, re.DOTALL)):
         return f"printed no ExecCredential ({message.removeprefix('exec: ')})"
+    exit_code, stderr = exited.groups()
+    # Any variable or argument of the plugin may be a secret. Of ``--name=value``, only the value counts.
     secrets = [
         *(variable.value for variable in plugin.env or ()),
         *(arg.partition("=")[2] or arg for arg in plugin.args or ()),
     ]
-    stderr = _TOKEN_LIKE.sub(REDACTED, redact(exited[2].encode(), secrets).decode())
-    return f"exited with {exited[1]}. {stderr[-_STDERR_CHARACTERS:]}"
+    stderr = _TOKEN_LIKE.sub(REDACTED, redact(stderr.encode(), secrets).decode())
+    return f"exited with {exit_code}. {stderr[-_STDERR_CHARACTERS:]}"

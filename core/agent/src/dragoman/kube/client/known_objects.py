@@ -1,6 +1,7 @@
 """Remembers the versions of a watched collection's objects, and spot-checks that the API server still agrees.
 
-This is how a restore of etcd is noticed (see ``continuity``).
+If it does not, etcd was probably restored from a backup, which the server does not announce. A watch that was
+interrupted runs this check before it resumes. The client's ``continuity`` counts the restores that were noticed.
 
 A restore undoes the newest changes first. So the check reads the object that was changed last, and those that were
 deleted after it. It reads an object as a list with a selector for its name, because that needs no permission beyond
@@ -79,11 +80,13 @@ class KnownObjects:
         self._restores = client.continuity.restores
         """How many restores had been noticed at the last list."""
         self._deletions: deque[tuple[Key, int]] = deque(maxlen=_CHECKED_DELETIONS)
+        """The latest deleted objects, each with the revision of its deletion."""
 
     def note_list(self, version: str) -> None:
         """Note that ``versions`` now equals the list of this version."""
         self._check_revision(version)
-        self._revision, self._restores = _revision(version), self._client.continuity.restores
+        self._revision = _revision(version)
+        self._restores = self._client.continuity.restores
         self._deletions.clear()
 
     def note_event(self, type_: str, item: JsonObject) -> None:
@@ -93,9 +96,9 @@ class KnownObjects:
             self._deletions.append((Key.of(item), self._revision))
 
     def check_listed(self, key: Key, listed: Version) -> None:
-        """Report a restore if the object's last change is one that the watch would have shown, but did not."""
-        if not 0 < listed.revision <= self._revision:
-            return
+        """Report a restore if a listed object was last changed before the watch stopped, but is not as it was seen."""
+        if listed.revision == 0 or listed.revision > self._revision:
+            return  # its version is not a number, or it has changed since the watch stopped
         known = self.versions.get(key)
         # The digests are not compared, because a digest also changes when an upgraded server adds defaults.
         if known is None or (known.uid, known.revision) != (listed.uid, listed.revision):
@@ -168,5 +171,8 @@ class KnownObjects:
 
 
 def _revision(version: str) -> int:
-    """Versions are numbers, as Kubernetes guarantees since 1.35. Those of an aggregated API server may not be."""
+    """Return a resourceVersion as a number, or 0 if it is none.
+
+    Kubernetes guarantees numbers since 1.35, but an aggregated API server may use other text.
+    """
     return int(version) if version.isdecimal() else 0

@@ -1,17 +1,21 @@
 """The list-and-watch loop, like client-go's reflector.
 
 A watch resumes from its last event or bookmark, and waits for ``Retry-After``. Bookmarks are not required. The loop
-lists again after a 410, another server error, or a watch that ends at once. An interrupted watch may hide a restore of
-etcd, so it resumes only after a *spot check* of a few objects (see ``continuity``).
+lists again after a 410, another server error, or a watch that ends at once. Three things go beyond client-go:
 
-TCP keepalives do not reveal a server that hangs, because its kernel or a proxy answers them. So a watch that gets no
-data for ``IDLE_TIMEOUT`` is ended. But a healthy server can be silent too, while its cache of a kind stays at the
-version where the watch began. Such a watch goes on as a series of short requests, each of which the server ends in
-time. So do all watches behind a load balancer that *cuts* idle connections (see ``balancer``).
+Restores. If etcd is reset to a backup, the server loses changes that this process has seen, and does not say so. But a
+restore *interrupts* every watch: a request fails, or does not last as long as it asked for. So an interrupted watch
+resumes only after a *spot check* of a few objects. That check can miss a restore, so the watch also lists within a few
+minutes. The client's ``continuity`` counts the restores that any watch has noticed, and each makes all watches list.
 
-A *restore* means that etcd was reset to a backup, so that the server has lost changes which this process has seen. The
-client's ``continuity`` counts the restores that any watch has noticed, and its ``watch_failures`` lists the watches
-that do not work at present. A watch is *interrupted* if a request fails, or does not last as long as it asked for.
+Silence. TCP keepalives do not reveal a server that hangs, because its kernel or a proxy answers them. So a watch that
+gets no data for ``IDLE_TIMEOUT`` is ended. But a healthy server can be silent too, if it sends no bookmarks. The watch
+then goes on as a series of short requests, and the timely end of each shows that the server is alive.
+
+Load balancers. One may *cut* connections that are idle for some time. ``continuity.balancer`` learns that time from the
+cuts, and later requests are kept shorter. A cut that it *explains* is no sign of a restore or an outage.
+
+``continuity.watch_failures`` lists the watches that do not work at present, for the agent's status.
 """
 
 from __future__ import annotations
@@ -133,7 +137,9 @@ class Reflector:
 
     async def _list_and_watch(self) -> None:
         while True:
-            retry_after, resumable, began = 0.0, False, self._clock.monotonic()
+            began = self._clock.monotonic()
+            retry_after = 0.0
+            resumable = False
             try:
                 await self._list_if_needed()
                 resumable = await self._watch()
@@ -141,7 +147,8 @@ class Reflector:
             except ServerUnavailable as error:
                 self._note_interruption(began)
                 self._report_unavailable(error)
-                retry_after, resumable = error.retry_after or 0.0, _is_resumable(error)
+                retry_after = error.retry_after or 0.0
+                resumable = _is_resumable(error)
             except (DragomanError, msgspec.DecodeError) as error:
                 resumable = self._handle_error(error)
             except Exception:  # noqa: BLE001 - without the watch, slices that a kubelet wiped would never return
@@ -151,21 +158,23 @@ class Reflector:
                 self._next = None
             self._on_end()
 
-            delay = min(self._backoff.next(), MAX_DELAY_UNREACHABLE if self._was_just_unreachable() else _MAX_DELAY)
+            max_delay = MAX_DELAY_UNREACHABLE if self._was_just_unreachable() else _MAX_DELAY
+            delay = min(self._backoff.next(), max_delay)
             await self._clock.sleep(max(at_least(retry_after), jittered(delay)))
 
     async def _list_if_needed(self) -> None:
         """Find where the next watch begins."""
         # After a restart the server refuses to resume for all nodes at once, so spread their lists over time. But do
         # not wait if a restore was noticed since the last list.
-        if self._was_resume_refused and self._restores == self._continuity.restores:
+        if self._was_resume_refused and not self._has_new_restore():
             await self._continuity.wait_to_list(self._size())
         self._was_resume_refused = False
 
-        if self._next is None or await self._must_list(self._next[1]["resourceVersion"]):
+        if self._next is None or await self._must_list(_version_of(self._next)):
             self._next = None  # A list that fails half way must be repeated.
             self._next = await self._position()
-            self._restores, self._relist_at = self._continuity.restores, math.inf
+            self._restores = self._continuity.restores
+            self._relist_at = math.inf
             self._interruptions.clear()
         self._was_interrupted = False
 
@@ -184,7 +193,7 @@ class Reflector:
             self._relist_at = math.inf
 
         is_due = self._clock.monotonic() >= self._relist_at - END_TOLERANCE
-        return is_due or self._restores != self._continuity.restores
+        return is_due or self._has_new_restore()
 
     async def _watch(self) -> bool:
         """Watch for one period, in one or more requests, and return whether the watch worked.
@@ -192,9 +201,11 @@ class Reflector:
         A watch that ends at once and without an event has not worked: it may do so for ever.
         """
         ends_at = min(self._clock.monotonic() + random.uniform(*PERIOD), self._relist_at)  # noqa: S311 - jitter
+        balancer = self._continuity.balancer
         while True:
-            longest = min(self._longest_request, self._continuity.balancer.longest_watch)
-            timing = WatchTiming(self._clock, max(round(min(ends_at - self._clock.monotonic(), longest)), 1))
+            seconds = min(ends_at - self._clock.monotonic(), self._longest_request, balancer.longest_watch)
+            # ``timing`` records what happens to one request, which asks the server to end it after these seconds.
+            timing = WatchTiming(self._clock, max(round(seconds), 1))
             try:
                 await self._request(timing)
             except WatchSilent as error:
@@ -217,7 +228,7 @@ class Reflector:
             # The request has ended as planned. Send the next one, unless the period is over or a list is needed.
             self._previous_silence = 0.0
             self._confirm()
-            if self._clock.monotonic() >= ends_at - END_TOLERANCE or self._restores != self._continuity.restores:
+            if self._clock.monotonic() >= ends_at - END_TOLERANCE or self._has_new_restore():
                 return True
 
     async def _request(self, timing: WatchTiming) -> None:
@@ -285,13 +296,17 @@ class Reflector:
             self._continuity.note_unreachable()
 
     def _handle_error(self, error: Exception) -> bool:
-        """Return whether the watch can still be resumed. Raises a final error."""
+        """Handle a rejected request or an unreadable answer, and return whether the watch can still be resumed.
+
+        Raises the error if its status is in ``final``, unless the server may just be starting after an outage.
+        """
         status = error.status if isinstance(error, ApiError) else None
-        may_be_starting = bool(self._can_resume and self._next) and self._was_just_unreachable()
+        was_resuming = self._can_resume is not None and self._next is not None
+        may_be_starting = was_resuming and self._was_just_unreachable()
         if status in self._final and not may_be_starting:
             raise error
 
-        if status == 403:  # Older RBAC rules lack some watches, and ``position`` then polls.
+        if status == 403:  # Older RBAC rules lack some watches. That is no failure: the repeated lists still work.
             self._continuity.watch_failures.discard(self)
         if status == 410:
             self._backoff.reset()  # An expired resourceVersion is routine.
@@ -313,6 +328,15 @@ class Reflector:
 
     def _was_just_unreachable(self) -> bool:
         return self._clock.monotonic() - self._unreachable_at < _SERVER_START
+
+    def _has_new_restore(self) -> bool:
+        """Return whether any watch has noticed a restore since this one's last list."""
+        return self._restores != self._continuity.restores
+
+
+def _version_of(position: Position) -> str:
+    _, query = position
+    return query["resourceVersion"]
 
 
 def _is_resumable(error: ServerUnavailable) -> bool:

@@ -146,7 +146,7 @@ class KubeClient:
         headers = {"Accept": accept} | ({} if body is None else {"Content-Type": content_type})
 
         def call() -> bytes:
-            content = body if body is None or isinstance(body, bytes) else _encode(body)
+            content = _encode(body)
             response = self._send(method, path, query, headers, content, timeout)
             self.server_time = _parse_date(response.headers.get("Date", ""))
             return _read(what, response)
@@ -194,7 +194,10 @@ class KubeClient:
         """Block until the response headers arrive, and return the urllib3 response with its body unread."""
         assert self._transport is not None, "connect() comes first"
         _check_path(method, path)
-        target = f"{path}{'&' if '?' in path else '?'}{urlencode(query)}" if query else path
+        target = path
+        if query:
+            separator = "&" if "?" in path else "?"
+            target = f"{path}{separator}{urlencode(query)}"
 
         # A GET is safe to repeat if the server had closed the keep-alive connection.
         tries = 2 if method == "GET" else 1
@@ -217,21 +220,25 @@ class KubeClient:
                 raise ServerUnavailable(f"{method} {path}: {why}", status=401) from None
 
 
-def _encode(body: object) -> bytes:
-    """Encode with sorted keys and without spaces, as the server does.
+def _encode(body: object) -> bytes | None:
+    """Encode JSON with sorted keys and without spaces, as the server does. Bytes and None are returned as they are.
 
     The server stores a claim's opaque parameters byte for byte as they were sent. If that differs from the server's own
     encoding, each server-side apply of the claim's status fails.
     """
+    if body is None or isinstance(body, bytes):
+        return body
     return json.dumps(msgspec.to_builtins(body, enc_hook=dict), sort_keys=True, separators=(",", ":")).encode()
 
 
 def _check_path(method: str, target: str) -> None:
     """Refuse a path that a plugin joined without ``api_path``, if a name in it would change what it addresses."""
     path = target.partition("?")[0]
-    # ``first`` is what precedes the first slash, so it is empty in a valid path.
-    first, *segments = map(unquote, (path.removesuffix("/") if _DISCOVERY.fullmatch(path) else path).split("/"))
-    if first or "#" in target or any(name in ("", ".", "..") or "/" in name or "%" in name for name in segments):
+    if _DISCOVERY.fullmatch(path):
+        path = path.removesuffix("/")
+    before_first_slash, *segments = map(unquote, path.split("/"))
+    has_bad_name = any(name in ("", ".", "..") or "/" in name or "%" in name for name in segments)
+    if before_first_slash or "#" in target or has_bad_name:
         why = "a name in it is empty, '.' or '..', or has '/', '%' or '#'; build it with api_path"
         raise ApiRefused(f"{method} {target!r} was not sent: {why}", status=400)
 

@@ -40,6 +40,9 @@ _SOCKET_OPTIONS = [
 ]
 """Detect a dead peer within 60 s (tcp(7)), also on an idle watch. The official client's ``keep_alive`` takes longer."""
 
+_DEFAULT_PORTS = {"https": 443, "http": 80}
+_SOCKS_PORT = 1080
+
 
 class Transport:
     """The thread-safe connection pool for one API server. ``reload`` returns fresh credentials.
@@ -55,10 +58,12 @@ class Transport:
         proxy_url = context.cluster.get("proxy-url") or proxy.from_environment(self._server, os.environ)
         self._socket = context.socket
         """A Unix socket through which all connections go instead of TCP, if the context has one."""
-        self._proxy, self._proxy_headers = _proxy(proxy_url) if proxy_url and not self._socket else ("", {})
+        self._proxy = ""
+        self._proxy_headers: dict[str, str] = {}
+        if proxy_url and not self._socket:
+            self._proxy, self._proxy_headers = _proxy(proxy_url)
         peer = urlsplit(self._proxy or self._server)
-        # 1080 is the default port of a SOCKS proxy.
-        self.peer = peer.hostname or "", peer.port or {"https": 443, "http": 80}.get(peer.scheme, 1080)
+        self.peer = peer.hostname or "", peer.port or _DEFAULT_PORTS.get(peer.scheme, _SOCKS_PORT)
 
         self.namespace = context.namespace
         self._headers = [("User-Agent", "dragoman"), *impersonation_headers(context.user)]
@@ -115,7 +120,8 @@ class Transport:
         # After a 401, reload the credentials, and repeat the request if they have changed.
         if response.status == HTTPStatus.UNAUTHORIZED:
             response.read(cache_content=True)  # Frees the connection.
-            rejected, used = used, self._renew(used)
+            rejected = used
+            used = self._renew(rejected)
             if (used.authorization, used.certificate) != (rejected.authorization, rejected.certificate):
                 response = attempt(used)
         if 200 <= response.status < 300:
@@ -183,7 +189,8 @@ def _proxy(address: str) -> tuple[str, dict[str, str]]:
         # With socks5h the proxy resolves host names, as it always does for Go clients such as kubectl.
         return url._replace(scheme="socks5h").geturl(), {}
     encoded = base64.b64encode(unquote_to_bytes(f"{url.username}:{url.password or ''}")).decode()
-    return _without_userinfo(url), {"Proxy-Authorization": f"Basic {encoded}"} if url.username else {}
+    headers = {"Proxy-Authorization": f"Basic {encoded}"} if url.username else {}
+    return _without_userinfo(url), headers
 
 
 def _parse(text: str, what: str, schemes: tuple[str, ...]) -> SplitResult:

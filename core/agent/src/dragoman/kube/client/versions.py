@@ -79,7 +79,7 @@ class Versions:
 
     async def api(self) -> Api:
         """Return the cached discovery result. Raises ``Unavailable``, also if the server has no DRA."""
-        return self._api or await self._discover(None)
+        return self._api or await self._discover(known=None)
 
     async def renew(self) -> Api:
         """Discover again, after a time in which the server may have changed. Raises like ``api``."""
@@ -109,20 +109,20 @@ class Versions:
 
     async def _fetch(self) -> Api:
         """Ask the server. Begin a new epoch if it has changed, or was unavailable in between."""
-        served, previous = await self._served(), self._api
+        served = await self._served()
+        previous = self._api
         version = next((candidate for candidate in DRA_VERSIONS if candidate in served), None)
         if version is None:
             names = ", ".join(sorted(served)) or "no version"
             raise ServerUnavailable(f"the API server offers {names} of {GROUP}; {' or '.join(DRA_VERSIONS)} is needed")
 
         number, release = await self._server()
-        if (
-            previous is not None
-            and not self._was_unavailable
-            and (version, release) == (previous.version, previous.release)
-        ):
-            return previous
+        if previous is not None:
+            is_same_server = (version, release) == (previous.version, previous.release)
+            if is_same_server and not self._was_unavailable:
+                return previous
 
+        # The listeners are not told about the first discovery, unless an attempt has failed before it.
         is_first = previous is None and not self._was_unavailable
         self._was_unavailable = False
         epoch = previous.epoch + 1 if previous else 1

@@ -69,7 +69,9 @@ class WatchTiming:
         """
         silence = self._silence
         has_survived_more = self._longest_silence > silence and not are_alike(self._longest_silence, silence)
-        return 0.0 if has_survived_more or self.duration >= self.seconds else silence
+        if has_survived_more or self.duration >= self.seconds:
+            return 0.0
+        return silence
 
     @property
     def _silence(self) -> float:

@@ -90,16 +90,16 @@ class SliceCache:
             return
 
         known = self._slices.get(slice_.name)
-        same = known is not None and known.uid == slice_.uid
+        if known is not None and known.uid != slice_.uid:
+            known = None  # another object of the same name
+
         if kind == "DELETED":
-            if same:
+            if known is not None:
                 del self._slices[slice_.name]
                 self._changed(True)
-        elif slice_.uid not in self._deleted:
-            is_stale = same and known is not None and not _newer(slice_, known)
-            if not is_stale:
-                self._slices[slice_.name] = slice_
-                self._changed(False)
+        elif slice_.uid not in self._deleted and (known is None or _newer(slice_, known)):
+            self._slices[slice_.name] = slice_
+            self._changed(False)
 
 
 def _newer(received: StoredSlice, known: StoredSlice) -> bool:

@@ -102,6 +102,7 @@ def _without_empty(value: Any) -> Any:
 
 
 _Count = Callable[[JsonObject], int]
+"""Returns how many items of one field a device has. If the stored device has fewer, the server has dropped some."""
 
 
 def _length(name: str) -> _Count:
@@ -109,7 +110,12 @@ def _length(name: str) -> _Count:
 
 
 def _policies(device: JsonObject) -> int:
-    return sum("requestPolicy" in capacity for capacity in (device.get("capacity") or {}).values())
+    capacities = (device.get("capacity") or {}).values()
+    return len([capacity for capacity in capacities if "requestPolicy" in capacity])
+
+
+def _sharing_flags(device: JsonObject) -> int:
+    return 1 if "allowMultipleAllocations" in device else 0
 
 
 _GATED: Sequence[tuple[str, str, _Count]] = (
@@ -117,11 +123,11 @@ _GATED: Sequence[tuple[str, str, _Count]] = (
     ("consumesCounters", "DRAPartitionableDevices", _length("consumesCounters")),
     ("bindingConditions", "DRADeviceBindingConditions", _length("bindingConditions")),
     ("bindingFailureConditions", "DRADeviceBindingConditions", _length("bindingFailureConditions")),
-    ("allowMultipleAllocations", "DRAConsumableCapacity", lambda d: int("allowMultipleAllocations" in d)),
+    ("allowMultipleAllocations", "DRAConsumableCapacity", _sharing_flags),
     ("requestPolicy", "DRAConsumableCapacity", _policies),
     ("nodeAllocatableResources", "DRANodeAllocatableResources", _length("nodeAllocatableResources")),
 )
-"""Field of a device, the feature gate behind it, and how much of it a device has."""
+"""Each field of a device that needs a feature gate, as (field, gate, function that counts the field's items)."""
 
 
 def dropped(wanted: JsonObject, stored: JsonObject) -> Iterator[SliceWarning]:

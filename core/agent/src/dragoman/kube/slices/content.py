@@ -73,7 +73,7 @@ class DesiredSlices:
         self._contents = {index: content_json(spec, api.version) for index, spec in enumerate(slices)}
         if self.behaviour.lists_off:
             self._strip_lists()
-        self._compare()
+        self._update_forms()
 
     def indices(self) -> Collection[int]:
         """Return the indices that are to exist."""
@@ -105,14 +105,19 @@ class DesiredSlices:
             self.behaviour.adopted[index] = (self._forms[index], form)
 
     def refuse(self, index: int, name: str, error: ApiError, stored: StoredSlice | None) -> None:
-        """Handle a 422 by falling back: to no list attributes, to the last accepted content, or to no slice."""
+        """Handle a slice that the server has rejected as invalid (422), by changing what is to be sent next.
+
+        If the cause is attributes that are lists, those are left out. Otherwise the slice falls back to its ``stored``
+        content. If it has none, or that is rejected too, the slice is left out.
+        """
         if not self.behaviour.lists_off and _about_lists(error, self._contents[index]):
             self.behaviour.lists_off = True
             self._strip_lists()
         else:
             causes = ", ".join(self._explain(index, cause) for cause in error.causes) or error.message
-            # If the slice was rejected before, its fallback has failed too, so the slice is left out.
-            fallback = None if index in self._refused or stored is None else self._still_wanted(index, stored)
+            fallback = None
+            if stored is not None and index not in self._refused:
+                fallback = self._still_wanted(index, stored)
             self._refused.setdefault(
                 index,
                 f"slice {name} of pool {self.pool.name} was refused: {causes}; "
@@ -122,7 +127,7 @@ class DesiredSlices:
                 del self._contents[index]
             else:
                 self._contents[index] = fallback
-        self._compare()
+        self._update_forms()
 
     def refusals(self) -> Sequence[str]:
         """Return a message for each rejected slice."""
@@ -139,7 +144,7 @@ class DesiredSlices:
                 why = f"slice {index} of pool {self.pool.name}: the API server keeps other values than sent"
                 yield from list(dropped(wanted, stored)) or [SliceWarning(why=why)]
 
-    def _compare(self) -> None:
+    def _update_forms(self) -> None:
         """Recompute the comparable forms after the contents have changed. Without devices, no slice is wanted."""
         # Cluster Autoscaler ignores the CPU and memory of a node that has any slice, even one without devices.
         if not any(content.get("devices") for content in self._contents.values()):

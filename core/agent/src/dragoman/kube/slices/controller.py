@@ -59,9 +59,12 @@ class SlicePublisher:
         recreate_delay: Callable[[], float] = _recreate_delay,
         idle_timeout: float = IDLE_TIMEOUT,
     ) -> None:
-        self._clock, self._recreate_delay = clock, recreate_delay
-        # The growing pause for slices that are deleted again and again, and the time of the planned recreation.
-        self._recreations, self._recreate_at = RepairBackoff(), float("-inf")
+        self._clock = clock
+        self._recreate_delay = recreate_delay
+        self._recreations = RepairBackoff()
+        """Supplies a growing pause if the same slices are deleted again and again."""
+        self._recreate_at = float("-inf")
+        """The monotonic time of the last planned recreation."""
         self._lock = asyncio.Lock()
         self._wanted: DesiredSlices | None = None
         self._backoff = Backoff()
@@ -99,7 +102,8 @@ class SlicePublisher:
 
             self._reported = None
             await self._reconcile(self._wanted)
-            self._reported = refusals, warnings = self._wanted.refusals(), self._wanted.warnings()
+            refusals, warnings = self._wanted.refusals(), self._wanted.warnings()
+            self._reported = refusals, warnings
             if refusals:
                 raise Refused("; ".join(refusals))
             return warnings

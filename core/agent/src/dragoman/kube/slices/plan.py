@@ -73,7 +73,10 @@ def make_plan(
     existing: Iterable[StoredSlice],
     same: Callable[[int, StoredSlice], bool],
 ) -> SlicePlan:
-    """Plan the writes for the slices with the ``wanted`` indices. ``same(index, slice)`` compares contents."""
+    """Plan the writes for the slices with the ``wanted`` indices.
+
+    ``same(index, stored)`` returns whether a stored slice has the content that is wanted at this index.
+    """
     stored = tuple(existing)
     generation = max((slice_.pool.generation for slice_ in stored if slice_.pool.name == pool), default=0)
     matched = match(pool, wanted, stored)
@@ -95,7 +98,7 @@ def make_plan(
 
 
 def match(pool: str, wanted: Collection[int], existing: Iterable[StoredSlice]) -> dict[int, StoredSlice]:
-    """Find for each index the slice of the pool that carries it: the newest generation, then the first name."""
+    """Return the stored slice for each wanted index. Of several, the newest generation wins, then the first name."""
     by_index: dict[int, StoredSlice] = {}
     for candidate in sorted(existing, key=lambda slice_: (-slice_.pool.generation, slice_.name)):
         index = index_of(candidate.name)

@@ -35,7 +35,8 @@ class SliceSync:
         self.cache = cache
         self._writer = writer
         self._versions = versions
-        self._names = (driver, node)
+        self._driver = driver
+        self._node = node
         self._listed: tuple[Api, str] | None = None
         """See ``position``."""
         self._attempts: dict[int, int] = {}
@@ -80,7 +81,8 @@ class SliceSync:
     async def _reconcile(self, api: Api, wanted: DesiredSlices) -> None:
         wanted.render_for(api)
         for _ in range(_ROUNDS + 2 * len(wanted.indices())):
-            if self._listed is None or self._listed[0] != api:
+            is_listed = self._listed is not None and self._listed[0] == api  # and by this same server
+            if not is_listed:
                 await self._list(api)
             try:
                 await self._round(api, wanted)
@@ -133,7 +135,7 @@ class SliceSync:
         try:
             await self._delete_and_cache(api, stored)
         except ApiError as error:
-            await self._conflict(api, error)
+            await self._replan_if_stale(api, error)
 
     async def _update(
         self, api: Api, wanted: DesiredSlices, index: int, stored: StoredSlice, header: JsonObject
@@ -141,24 +143,24 @@ class SliceSync:
         try:
             answer = await self._written(stored.name, self._writer.update(api, stored, header, wanted.content(index)))
         except ApiError as error:
-            self._refusal(wanted, index, stored.name, error, stored)
-            await self._conflict(api, error)
+            self._replan_if_refused(wanted, index, stored.name, error, stored)
+            await self._replan_if_stale(api, error)
         else:
             wanted.learn(index, answer)
 
     async def _create(self, api: Api, wanted: DesiredSlices, index: int, header: JsonObject) -> None:
-        name = slice_name(*self._names, index, self._attempts.get(index, 0))
+        name = slice_name(self._driver, self._node, index, self._attempts.get(index, 0))
         try:
             answer = await self._written(name, self._writer.create(api, name, header, wanted.content(index)))
         except ApiError as error:
-            self._refusal(wanted, index, name, error, None)
+            self._replan_if_refused(wanted, index, name, error, stored=None)
             if error.reason == "AlreadyExists":
                 await self._list(api)
                 if self.cache.find(name) is None:
                     # The name belongs to someone else's slice, or to one of ours that is terminating.
                     self._attempts[index] = self._attempts.get(index, 0) + 1
                 raise _Replan from error
-            await self._conflict(api, error)
+            await self._replan_if_stale(api, error)
         else:
             wanted.learn(index, answer)
 
@@ -174,7 +176,7 @@ class SliceSync:
             await self._writer.delete(api, stored)
             self.cache.deleted(stored)
 
-    def _refusal(
+    def _replan_if_refused(
         self, wanted: DesiredSlices, index: int, name: str, error: ApiError, stored: StoredSlice | None
     ) -> None:
         """If the server rejected the content, fall back to other content and raise ``_Replan``."""
@@ -182,8 +184,8 @@ class SliceSync:
             wanted.refuse(index, name, error, stored)
             raise _Replan from error
 
-    async def _conflict(self, api: Api, error: ApiError) -> None:
-        """List and replan if the cache was stale. Other errors are re-raised."""
+    async def _replan_if_stale(self, api: Api, error: ApiError) -> None:
+        """If the error shows that the cache was stale, list again and raise ``_Replan``. Otherwise raise the error."""
         if error.status == 409 or (error.status == 404 and not error.not_served):
             await self._list(api)
             raise _Replan from error

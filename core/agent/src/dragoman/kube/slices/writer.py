@@ -108,12 +108,12 @@ def collection(api: Api) -> str:
 
 def _with_times(content: JsonObject, spec: JsonObject) -> JsonObject:
     """Return the new content, in which each taint that the stored ``spec`` has too keeps its ``timeAdded``."""
-    times = {
-        (device.get("name"), *_identity(taint)): taint["timeAdded"]
-        for device in map(flat, spec.get("devices") or ())
-        for taint in device.get("taints") or ()
-        if taint.get("timeAdded")
-    }
+    times = {}
+    for device in map(flat, spec.get("devices") or ()):  # ``flat`` converts a device of v1beta1 to the shape of v1
+        for taint in device.get("taints") or ():
+            if taint.get("timeAdded"):
+                times[_taint_key(device.get("name"), taint)] = taint["timeAdded"]
+
     if not times or "devices" not in content:
         return content
     return {**content, "devices": [_timed(device, times) for device in content["devices"]]}
@@ -124,10 +124,15 @@ def _timed(device: JsonObject, times: dict[tuple[Any, ...], str]) -> JsonObject:
     inner = device.get("basic", device)
     if not inner.get("taints"):
         return device
-    known = [(taint, times.get((device["name"], *_identity(taint)))) for taint in inner["taints"]]
-    taints = [taint if time is None else {**taint, "timeAdded": time} for taint, time in known]
-    return {**device, "basic": {**inner, "taints": taints}} if "basic" in device else {**device, "taints": taints}
+
+    taints = []
+    for taint in inner["taints"]:
+        time = times.get(_taint_key(device["name"], taint))
+        taints.append(taint if time is None else {**taint, "timeAdded": time})
+    if "basic" in device:
+        return {**device, "basic": {**inner, "taints": taints}}
+    return {**device, "taints": taints}
 
 
-def _identity(taint: JsonObject) -> tuple[Any, ...]:
-    return taint.get("key"), taint.get("value") or "", taint.get("effect")
+def _taint_key(device: str | None, taint: JsonObject) -> tuple[Any, ...]:
+    return device, taint.get("key"), taint.get("value") or "", taint.get("effect")
