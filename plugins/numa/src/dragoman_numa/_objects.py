@@ -20,14 +20,15 @@ class PublishedDevice:
     numa_node: int | None
 
     def belongs_to(self, resource: str) -> bool:
-        """Return whether the class of a definition with this resource selects the device."""
+        """Return whether the device is one of those that pods get by asking for this resource."""
         prefix, _, name = resource.partition("/")
         return self.resource_name == name and self.prefix in ("", prefix)
 
 
 def devices_of(resource_slice: JsonObject) -> frozenset[PublishedDevice]:
     """Return the distinct devices that belong to a resource, whether they are free and healthy or not."""
-    spec, devices = resource_slice["spec"], set()
+    spec = resource_slice["spec"]
+    devices = set()
     for device in spec.get("devices") or ():
         published = device.get("basic", device).get("attributes") or {}  # v1beta1 has them under `basic`
         attributes = {key.removeprefix(f"{spec['driver']}/"): value for key, value in published.items()}
@@ -43,7 +44,8 @@ def tokens_of(pod: JsonObject) -> set[str]:
     if (pod.get("status") or {}).get("phase") in {"Succeeded", "Failed"}:
         return set()
 
-    spec, tokens = pod.get("spec") or {}, set[str]()
+    spec = pod.get("spec") or {}
+    tokens: set[str] = set()
     for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
         limits = (container.get("resources") or {}).get("limits") or ()
         tokens.update(name for name in limits if name.startswith(NUMA_TOKEN_PREFIX))

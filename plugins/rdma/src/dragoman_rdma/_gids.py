@@ -36,12 +36,16 @@ def attributes(ports: Sequence[Path], link: Attached, deadline: float) -> dict[s
 
 
 def _gids_of(link: Attached) -> dict[str, str]:
-    """Return the GID of each attribute, as sysfs prints it."""
+    """Return the GID whose index each metadata attribute reports, as sysfs prints it.
+
+    ``rdmaGidIndex`` is for the link's first IPv4 address, or its first IPv6 address if it has none.
+    """
     addresses = [ip_interface(cidr).ip for cidr in (*link.ips, *link.autoconfigured)]
+    # A GID is an IPv6 address. That of an IPv4 address is its IPv4-mapped form.
     ipv4 = [IPv6Address(f"::ffff:{address}") for address in addresses if address.version == 4]
     ipv6 = [address for address in addresses if address.version == 6 and not address.is_link_local]
     candidates = {"rdmaGidIndex": ipv4 or ipv6, "rdmaGidIndexIPv6": ipv6}
-    return {name: gids[0].packed.hex(":", 2) for name, gids in candidates.items() if gids}
+    return {name: gids[0].packed.hex(":", bytes_per_sep=2) for name, gids in candidates.items() if gids}
 
 
 def _indexes(ports: Sequence[Path], interface: str, gids: Collection[str]) -> dict[str, int]:

@@ -1,8 +1,9 @@
 """Restores an RDMA device's traffic class after a pod has ended without the hook ``after_detach``.
 
-That happens, for example, while the plugin is not loaded. The node's own values are in the link's stored plan, but that
-is gone by then. So each device in a pod also has a file with those values in the plugin's state folder, which a later
-sweep writes back.
+The traffic class is the QoS marking of a device's RoCE packets. The plugin sets it for a pod, and that hook normally
+puts the node's own values back, from the plan that the agent stores for the link. If the hook is not called, as while
+the plugin is not loaded, the plan is deleted all the same. So each device in a pod also has a file with those values in
+the plugin's state folder, which a later sweep writes back.
 """
 
 from __future__ import annotations
@@ -65,13 +66,13 @@ class Leftovers:
         return self._to_restore(change, device) if change else {}
 
     def sweep(self, links: Iterable[Attachment]) -> None:
-        """Restore the devices of all other links. One that is hidden in a pod waits for a later sweep."""
+        """Restore each device that has a file but belongs to none of these links, which are those still in pods."""
         for path in set(self._folder.glob("*.json")) - set(map(self._path, links)):
             change = self._read(path)
             device = self._current_name(change) if change else None
             if change and device:
                 if not (self._sys / "class/infiniband" / device).exists():
-                    continue
+                    continue  # it is still in a pod's namespace, so keep the file for a later sweep
                 for key, value in self._to_restore(change, device).items():
                     self._classes.write(device, key, value)
             files.remove(path, durable=False)
@@ -81,6 +82,7 @@ class Leftovers:
         to_restore = {}
         for key, value in change.before.items():
             current = None if self._classes.is_read_only(device, key) else self._classes.read(device, key)
+            # In exclusive mode, the device moves between network namespaces with its link, and each move zeroes tos.
             is_reset_by_move = key == TOS and current == 0 and rdma.is_exclusive(self._sys)
             if current == change.written[key] or is_reset_by_move:
                 to_restore[key] = value

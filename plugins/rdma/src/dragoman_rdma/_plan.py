@@ -1,6 +1,8 @@
 """Plans the change of a link's RDMA traffic class, and reports the parameters that this node cannot apply.
 
-The agent stores the plan before the link enters its pod, so that the node's values can be restored afterwards.
+The traffic class is the QoS marking of a device's RoCE packets. It has two settings: ``tos``, in the configfs of
+rdma_cm, and ``trafficClass``, which only NVIDIA's own driver has. The agent stores the plan before the link enters its
+pod, so that the node's values can be restored afterwards.
 """
 
 from __future__ import annotations
@@ -45,6 +47,7 @@ _CAUSE_AND_ADVICE = {
     ),
 }
 _IF_MISSING = {TOS: Obstacle.NO_CONFIGFS, TRAFFIC_CLASS: Obstacle.NO_DRIVER}
+"""For each setting, the obstacle to report if its file does not exist."""
 
 
 class Plan(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -71,7 +74,8 @@ def create(kernel: TrafficClasses, device: str | None, parameters: RdmaParameter
         return Plan(obstacles=(Obstacle.NO_DEVICE,) if parameters.classes else ())
 
     before, obstacles = {}, []
-    # A move resets tos, so the host's value is carried along even without the parameter.
+    # Moving the device to another network namespace resets tos. So the host's value is recorded, to be set again in the
+    # pod, even without the parameter.
     for key in sorted({TOS, *parameters.classes}):
         is_read_only = kernel.is_read_only(device, key)
         value = None if is_read_only else kernel.read(device, key)

@@ -14,7 +14,9 @@ from dragoman_kit.hardware import list_folder, rdma
 
 # mount.h. These system calls have the same numbers on every architecture that Kubernetes supports.
 _FSOPEN, _FSCONFIG, _FSMOUNT = 430, 431, 432
-_CLOEXEC, _CREATE, _READ_ONLY = 1, 6, 1
+_CLOEXEC = 1  # FSOPEN_CLOEXEC and FSMOUNT_CLOEXEC
+_CREATE = 6  # FSCONFIG_CMD_CREATE
+_READ_ONLY = 1  # MOUNT_ATTR_RDONLY
 
 _libc = ctypes.CDLL(None, use_errno=True)
 

@@ -29,8 +29,9 @@ class _Facts:
 
 def describe(sys: Path, devices: Sequence[ClaimDevice]) -> list[DeviceDescription]:
     """Describe a claim's devices. Raises ``OSError``."""
-    records, deadline = [device.record for device in devices], time.monotonic() + _GID_SECONDS
-    accesses = rdma.access_of(sys, records)
+    records = [device.record for device in devices]
+    deadline = time.monotonic() + _GID_SECONDS
+    accesses = rdma.access_of(sys, records)  # for each record, the names of the RDMA devices that it gives the pod
     all_facts = [_read(sys, record, access, deadline) for record, access in zip(records, accesses, strict=True)]
 
     ports_by_library: dict[str, list[str]] = {}
@@ -70,8 +71,13 @@ def _read(sys: Path, record: Record, access: rdma.Access, deadline: float) -> _F
 
 
 def _ports(sys: Path, device: Path, record: Record) -> list[Path]:
-    """Return the ports of an RDMA device that the pod's link can use. A link on a parent uses only the parent's."""
-    ports, parent = _sysfs.ports(device), record.allocation.device.attributes.get("parentIfName")
+    """Return the ports of an RDMA device that the pod's link can use.
+
+    A link on a parent, such as a macvlan, can use only the parent's port. For any other link, all ports are returned.
+    """
+    ports = _sysfs.ports(device)
+    parent = record.allocation.device.attributes.get("parentIfName")
+    # The first GID of a port is that of the port's own link.
     named = [port for port in ports if read_attribute(port / "gid_attrs/ndevs/0") == parent]
 
     # The parent's name may be ambiguous, because another port's link can have the same name in its pod. So also compare

@@ -23,7 +23,8 @@ class RssCheck:
         if queue not in nic.rx_queues or queue not in self._fed_queues(nic):
             return ()
 
-        # The claim's queue lies below the reserved ones if the NIC has gained queues since.
+        # RSS should use only the queues below the reserved ones. If the NIC has gained queues since the claim was
+        # prepared, the claim's queue lies lower than those, and is the limit instead.
         node_queues = max(1, min(queue, len(nic.rx_queues) - count))
         name = nic.printable_name
         problem = Problem(

@@ -36,12 +36,14 @@ def pod_interface(pod: int, name: str) -> LinkInfo:
 
 
 def lease_problem(nic: Nic, queue: int, virtual: int, pod: Netns | None) -> str:
-    """Return why a queue is no longer queue ``virtual`` of an interface in the pod, or "". Raises ``OSError``.
+    """Return why the NIC's ``queue`` is no longer leased to the pod, or "" if it still is. Raises ``OSError``.
 
-    The lease is followed and not the interface's name, which the pod may change. The kernel ends a lease with the
-    interface, so one that was recreated has none.
+    ``virtual`` is the number that the queue got on the pod's interface. The check follows the lease and not the
+    interface's name, which the pod may change. The kernel ends a lease with the interface, so one that was recreated
+    has none.
     """
-    held, subject = nic.lease_of(queue), f"RX queue {queue} of {nic.link.name}"
+    held = nic.lease_of(queue)
+    subject = f"RX queue {queue} of {nic.link.name}"
     ended = f"{subject} is no longer leased: the pod's interface or the NIC was removed"
     if nic.link.up and held is None:
         return ended
@@ -62,8 +64,11 @@ def lease_problem(nic: Nic, queue: int, virtual: int, pod: Netns | None) -> str:
 
 
 def ensure_lease(nic: Nic, queue: int, pod: int, interface: LinkInfo) -> int:
-    """Lease the queue unless the interface has it already; return its id there. Raises ``DeviceError``, ``OSError``."""
-    if problem := nic.problem(count=0):
+    """Lease the queue to the pod's interface, unless that has it already, and return the queue's number there.
+
+    ``pod`` is a descriptor of the pod's network namespace. Raises ``DeviceError`` or ``OSError``.
+    """
+    if problem := nic.problem(count=0):  # the NIC cannot lease at all, however few queues are reserved
         raise DeviceError(problem.message)
     held = nic.lease_of(queue)
     if held and (held.index, held.netns_id) == (interface.index, queues.netns_id(pod)):

@@ -191,19 +191,22 @@ class RxQueues:
         """Report the queue's id on the pod's interface, which is known once it is leased, and the NIC as it is now."""
         attached = request.record.attached
         virtual = attached.state.get(_VIRTUAL) if attached else None
-        return Metadata(attributes=_changed(request.record) | ({} if virtual is None else {"rxQueueID": virtual}))
+        attributes = _stored_changes(request.record)
+        if virtual is not None:
+            attributes["rxQueueID"] = virtual
+        return Metadata(attributes=attributes)
 
     def _recover(self, record: Record) -> Recovered:
         """Check that the reserved queue exists, and store the NIC's changed attributes in the prepared state."""
         try:
             nic = Nic.of(record.allocation.device, self._sys)
-            changed = self._changes(nic, record)
+            changed = self._current_changes(nic, record)
         except DeviceError as error:
             return Recovered(outcome=Recovery.LOST, message=str(error))
         if why := nic.missing_queue(_queue(record)):
             return Recovered(outcome=Recovery.LOST, message=why)
 
-        if record.prepared is None or changed == _changed(record):
+        if record.prepared is None or changed == _stored_changes(record):
             return Recovered(outcome=Recovery.INTACT)
         state = {**record.prepared.state, _CHANGED: changed}
         return Recovered(outcome=Recovery.RESTORED, prepared=replace(record.prepared, state=state))
@@ -211,7 +214,8 @@ class RxQueues:
     def _verify(self, record: Record, nics: dict[tuple[str, str], Nic], rss: RssCheck) -> Verified:
         """Verify one record. ``nics`` is a cache that this method fills, so that each NIC is read only once."""
         device, queue = record.allocation.device, _queue(record)
-        if (key := (device.name, device.identity)) not in nics:
+        key = device.name, device.identity
+        if key not in nics:
             try:
                 nics[key] = Nic.of(device, self._sys)
             except LinkMissing as error:
@@ -226,16 +230,19 @@ class RxQueues:
             return Verified(lost=lost)
 
         # Drift is an attribute whose present value differs from the one in the device's metadata.
-        reported, now = {**device.attributes, **_changed(record)}, {**device.attributes, **self._changes(nic, record)}
-        drift = tuple(f"{key} is {now[key]}, not {reported[key]}" for key in now if now[key] != reported[key])
+        reported = {**device.attributes, **_stored_changes(record)}
+        now = {**device.attributes, **self._current_changes(nic, record)}
+        drift = tuple(f"{name} is {now[name]}, not {reported[name]}" for name in now if now[name] != reported[name])
         return Verified(drift=drift, problems=rss.problems(nic, queue, device.private["count"]))
 
-    def _changes(self, nic: Nic, record: Record) -> JsonObject:
+    def _current_changes(self, nic: Nic, record: Record) -> JsonObject:
         """Return the published attributes that have another value now."""
         device = record.allocation.device
         with step(f"read the attributes of {nic.link.name}"):
-            # Only a NIC that selectors chose (it has a stableName) is published under its link's present name.
-            now = nic.attributes(self._sys) | ({"ifName": nic.link.name} if "stableName" in device.private else {})
+            now = nic.attributes(self._sys)
+        # Only a NIC that selectors chose (it has a stableName) is published under its link's present name.
+        if "stableName" in device.private:
+            now["ifName"] = nic.link.name
         return {key: value for key, value in now.items() if device.attributes.get(key, value) != value}
 
 
@@ -244,6 +251,6 @@ def _queue(record: Record) -> int:
     return int((record.prepared.state if record.prepared else record.plan)[_PHYSICAL])
 
 
-def _changed(record: Record) -> JsonObject:
+def _stored_changes(record: Record) -> JsonObject:
     """Return the changed attributes that the last recovery has stored."""
     return dict(record.prepared.state.get(_CHANGED, {})) if record.prepared else {}

@@ -125,22 +125,32 @@ class Nic:
         return attributes
 
     def device(self, iface: Iface, sys: Path) -> Device:
-        """Return the shareable device. Raises ``OSError`` if its PCI function cannot be read."""
+        """Return the shareable device for the settings entry ``iface``, which chose this NIC by name or by selectors.
+
+        Raises ``OSError`` if its PCI function cannot be read.
+        """
         link = self.link
         name = iface.if_name or parents.stable_name(sys, link)
         private = {"name": link.name, "identity": identity.identify(link), "count": iface.count}
+        if iface.selectors:
+            private["stableName"] = name
+            suffix = "-rx"  # without it, a VF would have the name that the SR-IOV manager gives it
+            if_names = {link.name, *link.altnames}
+        else:
+            suffix = ""
+            if_names = {link.name, name}
+
         one_per_claim = RequestPolicy(default="1", valid_values=("1",))
         return Device(
-            # Without a suffix, a VF would have the name that the SR-IOV manager gives it.
-            name=tags.device_name(name, "-rx" if iface.selectors else ""),
+            name=tags.device_name(name, suffix),
             identity=f"rxqueue:{identity.identify(link)}",
             link_source=LinkSource.NONE,
             depends_on=(link.name,),
             allow_multiple_allocations=True,
             capacity={CAPACITY: Capacity(value=str(iface.count), policy=one_per_claim)},
             attributes={"ifName": iface.if_name or link.name, **self.attributes(sys)},
-            filter_values={"ifNames": frozenset({link.name, *(link.altnames if iface.selectors else [name])})},
-            private=private | ({"stableName": name} if iface.selectors else {}),
+            filter_values={"ifNames": frozenset(if_names)},
+            private=private,
         ).with_cause(self.problem(iface.count))
 
 

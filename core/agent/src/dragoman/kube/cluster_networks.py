@@ -1,8 +1,8 @@
 """Finds the cluster's own networks for claims with the parameter ``keepClusterRoutes`` or ``confineRoutes``.
 
 Both parameters keep a claim's routes from taking over the pod's traffic within the cluster, so they need its networks:
-the Service ranges, the pod ranges, and the addresses of the API servers and of this node. These are added to the claim's
-parameter ``clusterNetworks``, and are read only when a claim needs them.
+the Service ranges, the pod ranges, and the addresses of the API servers and of this node. These are added to the
+claim's parameter ``clusterNetworks``, and are read only when a claim needs them.
 """
 
 from __future__ import annotations

@@ -6,8 +6,11 @@ contradict. It then reads the addresses in the pods, and *recovers* the address 
 in use. Prepare calls that depend on the result wait for it.
 
 A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
-A claim's *consumers* are the pods for which it is reserved. The check also adds the name of the DeviceClass to rows
-that lack it.
+A claim's *consumers* are the pods for which it is reserved. The ``Engine`` is the agent's reconcile loop, with one
+worker for each claim; its ``context`` has the ledger, the plugins' hooks and the running sandboxes.
+
+Early releases did not store the name of a device's DeviceClass, which network policies need. Since the check reads the
+claims anyway, it also adds that name to the rows that lack it.
 """
 
 from __future__ import annotations
@@ -42,17 +45,19 @@ from dragoman_kit.wording import some
 ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]
 """Reads the claims of the node's pods, except those with the given namespaces and names."""
 
-_FIRST_RETRY, _LAST_RETRY = 0.5, 4.0
+_FIRST_RETRY = 0.5
+_LAST_RETRY = 4.0
 """Seconds between attempts. They are short, because a pod whose prepare times out waits a minute for the next one."""
 _LAST_CLASS_RETRY = 30.0
 """The most seconds between the attempts of ``retry_device_classes``."""
 _SWEEP_TIMEOUT = 5.0
 """Seconds to wait for the sweep that frees the claims which no pod needs any more."""
-_REASON, _ADVICE = "DeviceNotRecorded", "recreate the pod; until then its addresses stay reserved"
+_REASON = "DeviceNotRecorded"
+_ADVICE = "recreate the pod; until then its addresses stay reserved"
 
 
 class LedgerCheck:
-    """One run of the check. Create it after the recovery, and before the runtime's sandboxes are reconciled."""
+    """One run of the check. Create it after the agent has recovered its devices, and before it handles sandboxes."""
 
     def __init__(self, engine: Engine, read_claims: ReadClaims, read_addresses: ReadAddresses) -> None:
         self._engine = engine
@@ -75,13 +80,15 @@ class LedgerCheck:
 
     async def run(self) -> None:
         """Retry until the ledger is checked, then recover the address providers."""
-        context, backoff, errors = self._context, Backoff(_FIRST_RETRY, _LAST_RETRY), LogOnce(logger.warning)
+        context = self._context
         await self._engine.sandboxes.synchronized.wait()
-        while not context.sandboxes.complete:  # after a handover that was called off
+        while not context.sandboxes.complete:  # the list is incomplete again after a handover that was called off
             await context.clock.sleep(_FIRST_RETRY)
         self._waits_for = "the claims of the node's pods"
-        await self._engine.rebuild.done()
+        await self._engine.rebuild.done()  # a ledger that was lost is first rebuilt from the claims
 
+        backoff = Backoff(_FIRST_RETRY, _LAST_RETRY)
+        errors = LogOnce(logger.warning)
         while True:
             try:
                 with caller_retries():
@@ -91,6 +98,7 @@ class LedgerCheck:
                 errors.update([f"no address is assigned until the ledger is compared with the node's pods: {error}"])
                 await context.clock.sleep(jittered(backoff.next()))
 
+        # Show the providers the addresses in use: those in pods that no row has, and then those in the rows.
         await self._addresses.scan(self._engine.sandboxes.running())
         context.hooks.addresses.unrecorded = self._addresses.current
         rows = [row for row in context.owning_rows() if "addressFrom" in row.parameters]
@@ -111,30 +119,41 @@ class LedgerCheck:
                 self._has_unreadable = bool(node_claims.unreadable)
 
     async def before_prepare(self, claim: Claim) -> None:
-        """Wait if the check can change what is to be done for the claim. Raises ``Unavailable``."""
-        context, ledger = self._context, self._context.ledger
-        # The claim waits if it asks for addresses, or if the check may restore its rows from its status. But it need
-        # not wait if its devices are already in the pod for which it is reserved.
-        rows = ledger.of_claim(claim.uid)
-        assigns = any(entry.driver == context.driver and "addressFrom" in entry.parameters for entry in claim.config)
-        restorable = own_entries(claim, context.driver) and (not rows or has_other_consumers(claim, rows))
-        in_pod = any(ledger.attached(row.key) for row in rows) and not has_other_consumers(claim, rows)
-        if not self._done.is_set() and (assigns or restorable) and not in_pod:
+        """Hold a claim's prepare back until the check has ended, if the check can change what is to be done for it.
+
+        Raises ``Unavailable`` if the claim needs addresses and the check takes too long.
+        """
+        context = self._context
+        needs_addresses = any(
+            entry.driver == context.driver and "addressFrom" in entry.parameters for entry in claim.config
+        )
+        if not self._done.is_set() and self._depends_on_check(claim, needs_addresses=needs_addresses):
             with contextlib.suppress(TimeoutError):
                 await wait_for(context.clock, CALL_TIMEOUT, self._done.wait())
-            if assigns and not self._done.is_set():
+            if needs_addresses and not self._done.is_set():
                 raise Unavailable(
                     f"no address is assigned until the ledger is compared with the node's pods, which waits for "
                     f"{self._waits_for}; the kubelet will retry"
                 )
 
-        if claim.uid in self._inherited and (
-            self._was_outdated or has_other_consumers(claim, ledger.of_claim(claim.uid))
-        ):
+        if claim.uid not in self._inherited:
+            return
+        if self._was_outdated or has_other_consumers(claim, context.ledger.of_claim(claim.uid)):
             # The claim may have been freed since its rows were written, and another pod may have its addresses. So free
             # it unless a pod uses it, and let the prepare assign addresses anew.
             self._inherited.remove(claim.uid)
             await asyncio.shield(self._engine.workers[claim.uid].request(Request(Goal.FREE_IF_UNUSED)))
+
+    def _depends_on_check(self, claim: Claim, *, needs_addresses: bool) -> bool:
+        ledger = self._context.ledger
+        rows = ledger.of_claim(claim.uid)
+        has_fitting_rows = bool(rows) and not has_other_consumers(claim, rows)
+        if has_fitting_rows and any(ledger.attached(row.key) for row in rows):
+            return False  # its devices are already in the pod for which it is reserved
+
+        # The check may restore the claim's rows from this driver's entries in its status.
+        may_be_restored = not has_fitting_rows and bool(own_entries(claim, self._context.driver))
+        return needs_addresses or may_be_restored
 
     def problem(self) -> Problem | None:
         """Return the running pods whose devices could not be restored."""
@@ -147,7 +166,8 @@ class LedgerCheck:
     async def _compare(self) -> None:
         """Replace the rows that the claims contradict, add missing classes, and report devices without a row."""
         claims = await self._unconfirmed_claims()
-        self._was_outdated |= await self._rows.replace_outdated(claims)
+        if await self._rows.replace_outdated(claims):
+            self._was_outdated = True
         if self._was_outdated:
             await self._rows.drop_displaced()
             with contextlib.suppress(TimeoutError):
@@ -186,7 +206,8 @@ class LedgerCheck:
             result for result in claim.results or () if (result.driver, result.pool) == (context.driver, context.pool)
         ]
         devices = {result.device for result in on_node if not result.admin_access}
-        if missing := ", ".join(sorted(devices - {row.key.device for row in context.ledger.of_claim(claim.uid)})):
+        recorded = {row.key.device for row in context.ledger.of_claim(claim.uid)}
+        if missing := ", ".join(sorted(devices - recorded)):
             for sandbox in self._rows.sandboxes_of(claim):
                 self._unrecorded[sandbox.id] = sandbox
                 message = f"neither the ledger nor the status of {claim.ref} records device {missing}; {_ADVICE}"

@@ -29,7 +29,10 @@ async def delete_copies(context: EngineContext) -> None:
         on_host = await asyncio.to_thread(_host_tags) if links else {}
         for key, link in links.items():
             tag, attachment = on_host.get(link.identity), ledger.attached(key)
-            if tag and attachment and await context.links.find_inside(link, attachment.netns) and ledger.attached(key):
+            if not tag or not attachment:
+                continue
+            in_pod = await context.links.find_inside(link, attachment.netns)
+            if in_pod and ledger.attached(key):  # it may have been detached while the kernel was asked
                 logger.bind(device=key.device).warning("deleting a second copy of link {}", link.name)
                 await asyncio.to_thread(created_links.remove, tag)
     except DeviceError as error:

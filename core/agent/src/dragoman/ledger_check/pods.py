@@ -60,7 +60,8 @@ class UnrecordedAddresses:
 
     def current(self) -> set[str]:
         """Return the unrecorded addresses of the pods that still exist. Any thread may call this."""
-        self._pods = pods = [pod for pod in self._pods if self._exists(pod)]
+        pods = [pod for pod in self._pods if self._exists(pod)]
+        self._pods = pods
         return {address for pod in pods for address in pod.addresses}
 
     def _explained(self, sandbox: Sandbox) -> frozenset[str]:

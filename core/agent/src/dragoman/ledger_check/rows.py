@@ -5,6 +5,9 @@ A *row* is the ledger's entry for one device of a claim. A claim's *consumers* a
 The ledger is normally newer than a claim's status, and a status outlives its claim's rows. So a status that differs
 does not prove the ledger wrong. The rows count as *outdated* only if, in addition, the claim has a running pod, or is
 reserved for other pods than those in its rows.
+
+The ``Engine`` is the agent's reconcile loop. It has one *worker* for each claim, which runs *passes* that bring the
+claim's devices to their goal. A pass writes rows too, so this module waits for the running ones before it changes any.
 """
 
 from __future__ import annotations
@@ -30,7 +33,7 @@ from dragoman_hookspecs import DeviceError, Link
 
 
 def has_other_consumers(claim: Claim, rows: Sequence[AllocationRow]) -> bool:
-    """Return whether the claim has rows, and none of the consumers that they were prepared for."""
+    """Return whether the claim's rows were prepared for other pods than those for which it is now reserved."""
     consumer_uids = {consumer.uid for consumer in claim.reserved_for}
     return bool(rows) and consumer_uids.isdisjoint(consumer.uid for consumer in rows[0].reserved_for)
 
@@ -72,7 +75,10 @@ class RowCorrector:
             self._ledger.put_allocations([replace(row, device_class=classes.get(row.key, "")) for row in rows])
 
     async def drop_displaced(self) -> None:
-        """Drop the rows of devices that another claim has in a pod. Freeing them would reset the device there."""
+        """Drop the row of an unshared device if another claim has that device in a running pod.
+
+        Freeing the row in the ordinary way would reset the device in that pod.
+        """
         exclusive = [row for row in self._context.owning_rows() if not row.key.share_id]
         in_use = {row.key for row in exclusive if self._is_in_use(row)}
         devices = {key.device for key in in_use}
@@ -88,16 +94,18 @@ class RowCorrector:
         node = Node(
             driver=context.driver, pool=context.pool, boot_id=ledger.boot_id, find=context.find, kind=context.kind
         )
+        # The rows that a rebuild would derive from the claim's status.
         reported = [device.row for device in rebuild_claim(claim, node).devices]
-        rows, sandboxes = ledger.of_claim(claim.uid), self.sandboxes_of(claim)
-        moved_on = has_other_consumers(claim, rows)
+        rows = ledger.of_claim(claim.uid)
+        sandboxes = self.sandboxes_of(claim)
+        has_new_pods = has_other_consumers(claim, rows)
 
         for reported_row in reported:
             row = ledger.allocation(reported_row.key)
             if row is None:
-                if sandboxes or moved_on:
+                if sandboxes or has_new_pods:
                     return True
-            elif moved_on and row.addresses != reported_row.addresses:
+            elif has_new_pods and row.addresses != reported_row.addresses:
                 return True
 
         return any([await self._has_unrecorded_link(sandbox, row) for sandbox in sandboxes for row in rows])
@@ -125,13 +133,16 @@ class RowCorrector:
         """Drop the rows of these claims, or ``only`` some of them, and run the ledger's rebuild."""
         engine, context = self._engine, self._context
         await self._wait_for_passes(uids)
-        self._ledger.begin_rebuild([*only] or [row.key for uid in uids for row in self._ledger.of_claim(uid)])
+        keys = list(only) or [row.key for uid in uids for row in self._ledger.of_claim(uid)]
+        self._ledger.begin_rebuild(keys)
         engine.rebuild.reason = rebuild.REASON
+
+        # Discard what the agent remembers about the dropped rows.
         context.hooks.addresses.forget_releases()
         for uid in uids:
             context.status.forget(uid)
-
         await asyncio.wait(engine.workers.request(uids))  # a worker without rows ends, and its cache with it
+
         await engine.rebuild.run()
 
     def _take_addresses_from_pods(self, rows: Iterable[AllocationRow]) -> None:
@@ -147,6 +158,7 @@ class RowCorrector:
             # Ignore the addresses that the parameters set. ``hosts`` drops prefix lengths, and returns a set.
             static = hosts(row.parameters.get("addresses", ()))
             in_pod = tuple(address for address in attachment.attached.ips if not hosts([address]) <= static)
-            if in_pod and row.addresses.addresses and not hosts(row.addresses.addresses) <= hosts(in_pod):
+            recorded_but_absent = hosts(row.addresses.addresses) - hosts(in_pod)
+            if in_pod and recorded_but_absent:
                 self._ledger.put_allocations([replace(row, addresses=replace(row.addresses, addresses=in_pod))])
                 self._engine.workers.request([row.claim.uid])

@@ -22,6 +22,7 @@ class LedgerCheckRunner:
         self._addresses = addresses
         self._claims = claims
         self._check: LedgerCheck | None = None
+        # While this is None, the providers' list of addresses in use counts as incomplete. The check sets it.
         addresses.unrecorded = None
 
     def begin(self) -> None:
@@ -39,7 +40,8 @@ class LedgerCheckRunner:
 
     def end(self) -> None:
         """Forget the result, because another agent may change the node."""
-        self._check = self._addresses.unrecorded = None
+        self._check = None
+        self._addresses.unrecorded = None
 
     def problem(self) -> Problem | None:
         """Return the running pods whose devices could not be restored."""

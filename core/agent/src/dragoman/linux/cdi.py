@@ -1,30 +1,29 @@
 """Writes the CDI specs of prepared devices, and their *guards*: specs that make containers wait for a device's link.
 
-A spec lists *edits*, such as mounts, that the container runtime applies to a container. The *response* to the kubelet's
-prepare call names the specs that a container needs, each by an id. A guard is *open* while its spec exists.
+A spec lists *edits*, such as mounts, that the container runtime applies to a container. The agent's response to the
+kubelet's prepare call names the specs that a container needs, each by an id. The runtime refuses to create the
+container while one of them is missing.
 
-A device's spec (class ``device``) is written at prepare. Its id comes first in the response, so the kubelet uses it for
-the device's health in the pod's status. The same response names the guard (class ``guard``), whose spec is written only
-after the attach. Until then the runtime cannot resolve it and refuses to create the container. The guard mounts the
-pod's network namespace, so a stale spec from a dead sandbox blocks the container too.
+A device has up to two specs:
 
-In a pod with a user namespace, CDI 1.1.1 maps the IDs of every bind mount. The kernel cannot do that for a namespace,
-nor for tmpfs before 6.3. Such a pod gets a *mappable* guard, which mounts an empty file in the state folder by the
-path ``/proc/<the sandbox's process>/../../<file>``. The kernel looks up every component of a path, so this one stops
-working when the sandbox ends, unless the PID is reused. A sandbox without a process gets the file's plain path, so its
-stale guard does not block containers.
+- The *device* spec has the device's edits, and is written at prepare. Its id comes first in the response, so the
+  kubelet uses it for the device's health in the pod's status.
+- The *guard* is named in the same response, but is written (*opened*) only after the attach. So no container starts
+  before the link is in its pod. The guard mounts the pod's network namespace, so a stale guard from a dead sandbox
+  blocks the container too.
 
-A device with nothing to attach is guarded by its own spec, which is removed while the device is lost. That needs no
-further id in the response, so it also holds for claims that an agent without this rule has prepared.
+There are three special cases:
 
-By default (``singleCdiSpec``), a plain link has only its guard, whose spec then has all container edits. The guard is
-the spec to keep, because every release writes and removes it at the right time, also after a rollback. The choice is
-stored in the claim's rows and status, so the claim's ids never change. A writer that ignores ``accepts_edits`` keeps
-its own spec and ids. Separate specs cannot share a file, because a file has one CDI kind, and the kind is part of the
-ids that the kubelet has stored.
-
-containerd does not notice a spec that is renamed into its folder from another one. That would save it work, but is not
-safe: a repair may write only one spec, and the pod would then wait for a spec that the runtime has never read.
+- By default (``singleCdiSpec``), a plain link has only its guard, which then has the device's edits too. The guard is
+  the spec to keep, because every release writes and removes it at the right time, also after a rollback. The choice is
+  stored in the claim's rows and status, so the claim's ids never change. The two specs cannot share a file instead,
+  because a file has one CDI kind, and the kind is part of the ids that the kubelet has stored.
+- A device with nothing to attach has no guard. Its device spec serves as one: it is removed while the device is lost.
+- In a pod with a user namespace, CDI 1.1.1 maps the IDs of every bind mount. The kernel cannot do that for a namespace,
+  nor for tmpfs before 6.3. Such a pod gets a *mappable* guard, which mounts an empty file in the state folder by the
+  path ``/proc/<the sandbox's process>/../../<file>``. The kernel looks up every component of a path, so this one stops
+  working when the sandbox ends, unless the PID is reused. A sandbox without a process gets the file's plain path, so
+  its stale guard does not block containers.
 
 Specs need no fsync: a reboot may empty the folder anyway, and recovery rewrites them before a container needs one.
 """
@@ -185,6 +184,8 @@ class CdiFolder:
     def _write(self, class_: str, key: AllocationKey, edits: ContainerEdits) -> None:
         content = cdi.spec(self._driver, class_, {device_name(key): edits})
         path = self._path(class_, key)
+        # Do not rename the spec in from another folder to spare containerd the work: it would not notice the file, and
+        # the pod would wait for a spec that the runtime has never read.
         with _as_cdi_error(path, "written"):
             files.write_atomic(path, content, durable=False)
 

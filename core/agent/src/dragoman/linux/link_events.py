@@ -48,9 +48,9 @@ async def watch_removed_links(removed: Removed) -> None:
 
 def _read(events: Subscription, removed: Removed) -> None:
     for event in events.pending():
-        if event is None:
+        if event is None:  # events were lost
             removed(_any)
-        elif event.namespace is not None:
+        elif event.namespace is not None:  # not an event of the host's own namespace
             removed(partial(identity.matches, link=parse_link(event.message)))
 
 

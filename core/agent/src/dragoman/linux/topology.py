@@ -1,6 +1,7 @@
 """Reads the host's links from the kernel: what each is built on, and which of them the host itself uses.
 
-The rule in ``model.devices.host_links`` needs this to keep pods from taking such links.
+The agent needs this ``Topology`` to keep pods from taking the host's links. No pod may get a link whose use is
+*essential*, such as that of the default route. Another used link may be taken only if the settings name it.
 """
 
 from __future__ import annotations
@@ -58,7 +59,8 @@ def _with_pfs(sys: Path, links: Sequence[LinkInfo], uses: Mapping[str, HostUse])
         if use is None or link.lower_elsewhere:
             continue
         for name in _pf_links(sys, link.name):
-            if name not in all_uses or use.essential > all_uses[name].essential:
+            is_stronger = name not in all_uses or (use.essential and not all_uses[name].essential)
+            if is_stronger:
                 all_uses[name] = HostUse(f"link {name} is the PF of {link.name}, and {use.reason}", use.essential)
     return all_uses
 

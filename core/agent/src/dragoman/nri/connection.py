@@ -125,8 +125,9 @@ class Connection:
                 future.set_exception(CallError(answer.code, answer.message))
 
     def _flush(self) -> None:
-        for connection, end in ((self._serves, self._server), (self._calls, self._client)):
-            for message in end.take():
+        """Write the messages that the server and the client have queued."""
+        for connection, endpoint in ((self._serves, self._server), (self._calls, self._client)):
+            for message in endpoint.take():
                 if not self._writer.is_closing():
                     self._writer.write(frames(connection, message))
 

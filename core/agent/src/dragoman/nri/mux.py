@@ -109,8 +109,9 @@ class MuxReader:
 
 
 def frames(connection: int, message: bytes) -> bytes:
-    """Return the frames of one message. Each message starts a frame of its own; see the limits above for why."""
-    count = min(max(math.ceil(len(message) / SAFE_PAYLOAD), 1), MAX_BURST)
+    """Split one message into frames of ``SAFE_PAYLOAD`` bytes. The last frame takes the rest, however long."""
+    needed = max(math.ceil(len(message) / SAFE_PAYLOAD), 1)  # an empty message has one frame too
+    count = min(needed, MAX_BURST)
     starts = [index * SAFE_PAYLOAD for index in range(count)]
     parts = [message[start:end] for start, end in zip(starts, [*starts[1:], len(message)], strict=True)]
     return b"".join(_HEADER.pack(connection, len(part)) + part for part in parts)

@@ -121,10 +121,11 @@ class NriPlugin:
             await asyncio.wait({reading, probing}, return_when=asyncio.FIRST_COMPLETED)
             if not connection.ended:
                 return probing.result()
-            with contextlib.suppress(MuxError):
+            try:
                 await reading
-                return "the runtime closed the connection" + ("" if self.state.connected else " before it synchronized")
-            return f"the runtime sent an invalid NRI frame: {reading.exception()}"
+            except MuxError as error:
+                return f"the runtime sent an invalid NRI frame: {error}"
+            return "the runtime closed the connection" + ("" if self.state.connected else " before it synchronized")
         finally:
             reading.cancel()
             probing.cancel()

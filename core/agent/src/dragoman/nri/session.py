@@ -250,11 +250,15 @@ def _has_ended(pod: pb.PodSandbox) -> bool:
     But some runtimes run a sandbox without a process, so if it has a path, it has ended only if that path is gone.
     """
     path = sandbox_of(pod).netns_path
-    if pod.pid or path is None:
-        return not pod.pid
+    if pod.pid:
+        return False
+    if path is None:
+        return True
+    if Path(path).exists():
+        return False
     # A missing path counts only if the agent can see where it would be. If even its folder is missing, the agent lacks
     # that mount. Under /proc, though, the folder disappears together with the process.
-    return not Path(path).exists() and (path.startswith("/proc/") or Path(path).parent.exists())
+    return path.startswith("/proc/") or Path(path).parent.exists()
 
 
 def _log(sandbox: Sandbox) -> Logger:

@@ -40,7 +40,7 @@ def uninstall() -> None:
 @click.pass_obj
 def node(options: Options, timeout: float) -> None:
     """Delete the ledger, sockets and other files of this node's stopped agent."""
-    # The agent's paths may come from its NodeConfig, so the one that it applied last is loaded too.
+    # The NodeConfig that the agent applied last is loaded too, because it may set the driver name in the files' names.
     settings = last_applied.load_with(options.load).settings
     asyncio.run(remove_files(settings, SystemClock(), timeout))
     click.echo("the agent's files are removed")

@@ -378,7 +378,7 @@ def _without_leader(
 ) -> Iterator[ProblemView]:
     """Yield the problem that no replica of the controller holds a fresh Lease.
 
-    Nothing is yielded if the ready pods run without leader election, or if the user may not list the Leases.
+    Nothing is yielded if a pod is ready, and either leader election is off or the user may not list the Leases.
     """
     ready = [pod for pod in controllers if pod.ready and not pod.metadata.deletion_timestamp]
     needs_no_lease = all(pod.has_argument("--no-leader-elect") for pod in ready)
