@@ -3,8 +3,11 @@
 What fails under Multus too is an error. What only Dragoman refuses is a warning, because Multus may keep serving it.
 
 A ``Fault`` is an error unless it is a ``ConfigWarning``. A pod template is ``partial`` if the object's kind is unknown
-and only the shape suggests a pod. Its ``prefix`` is its path in the document, and it ``surges`` if an update starts a
-new pod before it stops the old one. A *mention* is any place in a document that asks for networks.
+and only the shape suggests a pod. Its ``prefix`` is its path in the document, or None if the object lacks a template
+where its kind should have one. It ``surges`` if an update starts a new pod before it stops the old one.
+
+A *mention* is any place in a document that asks for networks, such as a chart's values. Its ``program`` is set if
+another program, such as KubeVirt, writes the annotation from it. An *attachment* is one entry of that annotation.
 """
 
 from __future__ import annotations
@@ -79,8 +82,10 @@ class _Checker:
         # A footprint is what a definition occupies, such as its parent link and addresses.
         neighbours = Footprints(footprints.values())
         for index, own in footprints.items():
-            results[index] += map(_conflict_warning, neighbours.conflicts(own))
-            if self._networks[own.name] is None and list(neighbours.conflicts(own)):
+            conflicts = list(neighbours.conflicts(own))
+            results[index] += map(_conflict_warning, conflicts)
+            has_several_versions = self._networks[own.name] is None
+            if conflicts and has_several_versions:
                 text = f"has several versions, so a conflict may be between overlays; {mentions.RENDER_FIRST}"
                 results[index].append(ConfigWarning("", text))
         return [list(map(translate.located, faults)) for faults in results]
@@ -102,20 +107,25 @@ class _Checker:
         ]
 
     def references(self, body: JsonObject) -> Iterator[Reference]:
-        """Yield the networks that no check has looked up: those of KubeVirt and Rook, or all if none is defined."""
+        """Yield the names of networks that the checks here have not looked up, for the general check of misspelt names.
+
+        These are the networks of KubeVirt and Rook, or all networks if the input has no definition.
+        """
         if json_errors(body):
             return
         for mention in mentions.find(body):
-            if isinstance(mention.value, str) and (mention.program or not self._networks):
-                with contextlib.suppress(InvalidConfig):
-                    for attachment in parse_annotation(mention.value, mention.namespace or "default"):
-                        yield Reference(
-                            path=mention.path,
-                            name=attachment.network.name,
-                            kinds=("NetworkAttachmentDefinition",),
-                            namespace=attachment.network.namespace if mention.namespace else "",
-                            mistaken_for=(("DeviceClass", "give the pod a claim for it in resourceClaims"),),
-                        )
+            was_looked_up = bool(self._networks) and not mention.program
+            if was_looked_up or not isinstance(mention.value, str):
+                continue
+            with contextlib.suppress(InvalidConfig):
+                for attachment in parse_annotation(mention.value, mention.namespace or "default"):
+                    yield Reference(
+                        path=mention.path,
+                        name=attachment.network.name,
+                        kinds=("NetworkAttachmentDefinition",),
+                        namespace=attachment.network.namespace if mention.namespace else "",
+                        mistaken_for=(("DeviceClass", "give the pod a claim for it in resourceClaims"),),
+                    )
 
     def _document(self, body: JsonObject) -> Iterator[Fault]:
         """Check a document's requests for networks, except those on pod templates, which ``workloads`` checks."""
@@ -153,7 +163,8 @@ class _Checker:
         with contextlib.suppress(InvalidConfig):
             name = translate.name_of(body)
             # A second, different version of the same definition makes its translation unknown.
-            self._networks[name] = network if self._networks.get(name, network) == network else None
+            is_consistent = self._networks.get(name, network) == network
+            self._networks[name] = network if is_consistent else None
             if not object_at(body, "metadata").get("namespace"):
                 self._without_namespace.add(name.name)
         return network, faults
@@ -188,7 +199,7 @@ class _Checker:
     def _attachments(self, text: str, namespace: str, template: PodTemplate) -> list[Fault]:
         """Return the warnings about the text of a networks annotation. Raises ``InvalidConfig``."""
         attachments = parse_annotation(text, namespace or "default")
-        resolved = {attachment.network: self._given(attachment.network, namespace) for attachment in attachments}
+        resolved = {attachment.network: self._resolve(attachment.network, namespace) for attachment in attachments}
         networks = {}
         for name, target in resolved.items():
             network = self._networks[target] if target else None
@@ -215,7 +226,7 @@ class _Checker:
         warnings += self._other_drivers.warnings(object_at(template.body, "spec"), namespace, networks.values())
         return warnings
 
-    def _given(self, name: NetworkName, namespace: str) -> NetworkName | None:
+    def _resolve(self, name: NetworkName, namespace: str) -> NetworkName | None:
         """Return the definition that a pod means by ``name``, or None. ``namespace`` is the pod's, or "" if unknown.
 
         An object without a namespace may be applied in any. Such definitions are stored under "default".
@@ -226,11 +237,13 @@ class _Checker:
             return NetworkName("default", name.name)
         if namespace or name.namespace != "default":
             return None
+        # Neither the pod nor its annotation names a namespace, so the only definition of that name is meant.
         namesakes = [known for known in self._networks if known.name == name.name]
         return namesakes[0] if len(namesakes) == 1 else None
 
     def _why_missing(self, name: NetworkName, namespace: str) -> str:
-        if not namespace and name.namespace == "default" and any(own.name == name.name for own in self._networks):
+        is_ambiguous = not namespace and name.namespace == "default"
+        if is_ambiguous and any(known.name == name.name for known in self._networks):
             return f"which {name.name} this is depends on the namespace; to check it, {mentions.RENDER_FIRST}"
         return f"{name} is not among the definitions; {self._advice(name)}"
 

@@ -50,6 +50,7 @@ def _require_no_claims(reader: CompactReader, driver: str) -> None:
 
 
 def _remove_status(cluster: Cluster, path: str) -> None:
+    """Remove the status annotation of a definition. Retry if somebody changes it meanwhile; it may also be gone."""
     for attempt in range(1, _MAX_WRITES + 1):
         try:
             cluster.update(path, annotated(cluster.get(path), STATUS_ANNOTATION, ""))

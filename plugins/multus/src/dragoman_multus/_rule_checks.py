@@ -1,4 +1,7 @@
-"""Applies the controller's rules for ``dragoman config check``, if its settings are among the inputs.
+"""Tells ``dragoman config check`` which Multus networks the controller would refuse under the administrator's rules.
+
+The controller's settings say which namespaces it serves, and their ``rules`` what each namespace may use. They are
+applied here only if they are among the checked files.
 
 The inputs may have the settings of several clusters, so a refusal counts only if all of them agree.
 """
@@ -41,7 +44,8 @@ class Rules:
                 if settings.namespaces is not None:
                     self._serving.append(settings)
                     self._with_rules.append(settings)
-                elif settings.rules:  # a values file that adds to another
+                elif settings.rules:
+                    # This values file adds to another, which names the namespaces. Assume that all are served.
                     self._with_rules.append(replace(settings, namespaces=(ALL,)))
 
     def leave_to_multus(self, name: str) -> bool:
@@ -55,6 +59,7 @@ class Rules:
             return  # Kustomize or Helm decides which rule applies
 
         verdicts = [evaluate(body, settings, driver="") for settings in self._with_rules]
+        # A ``foreign`` definition stays with Multus, which is no refusal by a rule.
         if verdicts and all(verdict.refusal and not verdict.foreign for verdict in verdicts):
             yield ConfigWarning("", f"would be refused: {verdicts[0].refusal}")
 

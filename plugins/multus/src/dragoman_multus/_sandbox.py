@@ -54,6 +54,8 @@ def admit_pod(pod: JsonObject, settings: JsonObject) -> JsonObject:
     from dragoman_multus._pod import admission  # noqa: PLC0415  # each sandbox command imports this module
 
     section = _section(settings)
-    if {"*", pod["metadata"].get("namespace") or "default"}.isdisjoint(section.get("namespaces") or ()):
+    served = section.get("namespaces") or ()
+    namespace = pod["metadata"].get("namespace") or "default"
+    if "*" not in served and namespace not in served:
         return pod
     return admission.admit(pod, section.get("resources") or ())

@@ -1,8 +1,10 @@
 """Tracks whether all agents run release 0.1.4 or later, which some generated objects require.
 
-Such an *upgraded* agent renews the field ``status.chain`` with each write of its NodeReport, the object in which a node
-reports its state. An earlier agent does not, also after a rollback. The controller watches reports and slices anyway,
-so this costs no request. When a report or slice changes, only its node is examined again.
+Such an *upgraded* agent renews the field ``status.chain`` with each write of its NodeReport. An earlier agent does not,
+also after a rollback; ``NodeChain.of`` then returns None. The controller watches reports and slices anyway, so this
+costs no request. When a report or slice changes, only its node is examined again.
+
+``Report`` and ``Slice`` also hold the few other facts that the Multus controller needs of these two kinds.
 """
 
 from __future__ import annotations
@@ -72,6 +74,7 @@ class Agents:
         """False while no agent has reported. It is reliable only once both informers have their lists."""
         self.listeners: list[Callable[[], object]] = []
         """Called when ``are_upgraded`` changes."""
+        # An ``Index`` is a cache with a function that returns each object's keys. Here the key is the node's name.
         self.slices = Index[str, Slice](lambda _, published: [published.node])
         self.reports = Index[str, Report](lambda _, report: [report.causes.name])
         self._upgraded: set[str] = set()
@@ -97,7 +100,10 @@ class Agents:
 
             # It takes one upgraded agent to become true, and only an older agent makes it false again.
             were_upgraded = self.are_upgraded
-            self.are_upgraded = not self._older and (were_upgraded or bool(self._upgraded))
+            if self._older:
+                self.are_upgraded = False
+            elif self._upgraded:
+                self.are_upgraded = True
             if self.are_upgraded == were_upgraded:
                 return
 

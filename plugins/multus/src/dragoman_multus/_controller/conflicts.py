@@ -1,6 +1,8 @@
-"""Finds the definitions that compete for a parent or an address. Nothing here talks to a cluster.
+"""Finds the Multus definitions that compete for a parent link or an address. Nothing here talks to a cluster.
 
 Each definition is reduced to a ``Footprint``, and footprints on the same layer-2 network (``Wire``) are compared.
+Two definitions conflict over a parent if the kernel cannot have both uses, such as macvlan and ipvlan; nodes then offer
+only the older one. They conflict over addresses, which are given as intervals (``Span``), if one can be in use twice.
 A conflict's message goes to a tenant, so it reveals nothing of another definition but its name.
 """
 
@@ -20,7 +22,7 @@ from dragoman_multus._definition.network import Network, NetworkName
 
 _PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
 _NOT_CREATED: Final = "~"
-"""Sorts after every timestamp."""
+"""Stands for the creation time of a definition that is only a file. It sorts after every timestamp."""
 _VLAN, _HOST_DEVICE, _PASSTHRU = "vlan", "host-device", "macvlan in mode passthru"
 
 
@@ -93,7 +95,7 @@ def footprint(network: Network, definition: JsonObject) -> Footprint:
         space=(ipam.plugin, ipam.space),
         pooled=[part for address_range in ipam.ranges for part in address_spans.pooled(network, address_range)],
         static=address_spans.static(network),
-        on_node=[address_spans.span(gateway.ip) for gateway in address_spans.on_node(network)],
+        on_node=[address_spans.span(gateway.ip) for gateway in address_spans.bridge_gateways(network)],
         routers=[address_spans.span(router) for router in routers],
         pool_gateways=address_spans.pool_gateways(network),
     )
@@ -123,8 +125,7 @@ def is_contested(own: Footprint, others: Iterable[Footprint]) -> bool:
     Nodes settle such a conflict between the devices on that parent. So neither definition may move to the device that
     a trunk's VLANs share (see ``_definition.sharing``).
     """
-    rivals = (other for other in others if own.use and other.use and other.parent == own.parent)
-    return any(_excludes(rival, own) and _share_nodes(rival, own) for rival in rivals)
+    return any(_excludes(rival, own) and _share_nodes(rival, own) for rival in _rivals(own, others))
 
 
 class Footprints:
@@ -154,30 +155,39 @@ def _wire(network: Network) -> Wire:
     if link.members:  # Each pod chooses the networks of a bond's members, so the wire is unknown.
         return Wire(f"bond {network.name}", 0)
 
-    vlan = link.vlans[0][0] if link.plugin == _VLAN else network.parameters.get("vlan", 0)
+    if link.plugin == _VLAN:
+        vlan = link.vlans[0].start
+    else:
+        vlan = network.parameters.get("vlan", 0)
     if link.plugin == "bridge" and vlan == 1:  # a bridge's default VLAN, which untagged ports are in
         vlan = 0
     if vlan or link.resource_name:
         return Wire(link.resource_name or link.parent, vlan)
-    return Wire(*split_vlan_link(link.parent))
+    return Wire(*split_vlan_link(link.parent))  # bond0.100 is VLAN 100 of bond0
+
+
+def _rivals(own: Footprint, others: Iterable[Footprint]) -> Iterator[Footprint]:
+    """Yield the definitions on the same parent, if both have a use that can exclude others."""
+    return (other for other in others if own.use and other.use and other.parent == own.parent)
 
 
 def _parent_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[Fault]:
     """Yield a conflict if an earlier definition excludes this one from its parent. ``others`` are by precedence."""
-    # Collect the earlier definitions that nodes really offer, one for each use and node selector. A definition that has
-    # itself lost the parent on all the nodes that it shares with this one is no rival. Note that a selector with fewer
-    # labels matches more nodes: ``a <= b`` means that every node which matches ``b`` also matches ``a``.
+    # Collect the earlier definitions that nodes really offer, one for each use and node selector. A rival does not
+    # count if it has itself lost the parent on all the nodes that it shares with this definition.
     offered: dict[object, Footprint] = {}
-    rivals = (other for other in others if own.use and other.use and other.parent == own.parent)
-    earlier_rivals = (rival for rival in rivals if rival.precedence < own.precedence)
-    for rival in earlier_rivals:
-        if not any(_excludes(first, rival) and first.nodes <= rival.nodes | own.nodes for first in offered.values()):
+    for rival in _rivals(own, others):
+        if rival.precedence >= own.precedence:
+            continue
+        shared_nodes = rival.nodes | own.nodes  # the labels of the nodes that both select
+        has_lost = any(_excludes(first, rival) and _selects_all(first, shared_nodes) for first in offered.values())
+        if not has_lost:
             offered.setdefault((rival.use, rival.nodes), rival)
 
     winners = (rival for rival in offered.values() if _excludes(rival, own) and _share_nodes(rival, own))
     if winner := next(winners, None):
         parent = own.parent or "the default route's link"
-        where = "nodes" if winner.nodes <= own.nodes else "the nodes that both select"
+        where = "nodes" if _selects_all(winner, own.nodes) else "the nodes that both select"
         yield ParentTaken(
             "",
             f"{winner.name} comes first on {parent}, and the kernel cannot have {own.use} beside it, so {where} do "
@@ -187,14 +197,24 @@ def _parent_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[F
 
 def _excludes(one: Footprint, other: Footprint) -> bool:
     """Return whether two uses of a parent exclude each other. VLAN links go with all but host-device and passthru."""
+    if one.use == other.use:
+        return False
     uses = {one.use, other.use}
-    return len(uses) > 1 and (_VLAN not in uses or not uses.isdisjoint((_HOST_DEVICE, _PASSTHRU)))
+    if _VLAN in uses:
+        return _HOST_DEVICE in uses or _PASSTHRU in uses
+    return True
+
+
+def _selects_all(definition: Footprint, labels: frozenset[tuple[str, str]]) -> bool:
+    """Return whether the definition selects every node that has these labels."""
+    return definition.nodes <= labels
 
 
 def _share_nodes(one: Footprint, other: Footprint) -> bool:
     """Return whether a node can match both selectors, that is, no label must have two values."""
     labels = one.nodes | other.nodes
-    return len(dict(labels)) == len(labels)
+    keys = {key for key, _ in labels}
+    return len(keys) == len(labels)
 
 
 def _address_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[Fault]:

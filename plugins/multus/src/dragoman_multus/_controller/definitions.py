@@ -5,6 +5,9 @@ write. Nothing here talks to a cluster.
 
 A *rule* is the administrator's setting of what the definitions of a namespace may use, such as subnets. The setting
 ``coexist`` says that Multus still runs beside Dragoman.
+
+A definition on a VLAN can have two *forms*. In the unshared form, nodes offer a device for this VLAN alone. In the
+shared form, all VLANs of a trunk or bridge use one device, which keeps the number of devices small.
 """
 
 from __future__ import annotations
@@ -78,7 +81,9 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str, routing: R
         # A misspelt key may be the cause: without master, a macvlan uses the link of the default route.
         return Definition(name=name, body=body, refusal="; ".join([*refused, *map(str, network.warnings)]))
 
-    network = persistent_ips.beside_multus(network) if settings.coexist else network
+    if settings.coexist:
+        # Add a note if Multus's presence keeps virtual machines from keeping their addresses.
+        network = persistent_ips.beside_multus(network)
     rule = settings.rule(name.namespace)
     if rule and rule.source_check:
         network = replace(network, checks_sources=True)
@@ -99,8 +104,10 @@ def _objects(network: Network, occupied: Footprint, settings: MultusSettings, dr
     objects = tuple(with_precedence(manifest, occupied) for manifest in manifests)
     # With extendedResourceName, quotas for the resource count the class's claims. It is set only once Multus is gone,
     # because the pods that Multus serves would get the class's devices for their limits too.
-    if not settings.coexist and "/" in network.link.resource_name:
-        objects[-1]["spec"]["extendedResourceName"] = network.link.resource_name
+    has_qualified_resource = "/" in network.link.resource_name
+    if has_qualified_resource and not settings.coexist:
+        link_class = objects[-1]
+        link_class["spec"]["extendedResourceName"] = network.link.resource_name
     return objects
 
 
@@ -129,6 +136,7 @@ def _generate(
     parameters = device_class["spec"]["config"][0]["opaque"]["parameters"]
 
     # A tenant can write its own claims, so the class and the pool enforce who uses them, and with which addresses.
+    # The class's parameter ``allowed`` lists what a claim may set. Only networks of nv-ipam have ``ipam.pools``.
     address_key = "requestedAddresses" if network.ipam.pools else "addresses"
     if rule and rule.subnets != ALL_SUBNETS and address_key in parameters["allowed"]:
         parameters["allowed"][address_key]["within"] = [
@@ -156,7 +164,7 @@ def _demand_source_check(parameters: JsonObject, network: Network, rule: Namespa
     """Add the link plugin sourceCheck to a class's parameters. An agent without it refuses the class's claims."""
     parameters["linkPlugins"] = parameters.get("linkPlugins", {}) | {"sourceCheck": schema.encode(rule.source_check)}
     # A pod may choose its own MAC only if the rule grants that privilege.
-    if {ALL, "mac"}.isdisjoint(rule.privileged):
+    if ALL not in rule.privileged and "mac" not in rule.privileged:
         parameters["allowed"].pop("mac", None)
     # Outside the pod, only the card can check a VF's frames, and the card allows just one MAC. So turn that check on
     # unless the rule allows further MACs: some drivers have it off by default.

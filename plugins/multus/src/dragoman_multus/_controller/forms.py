@@ -1,11 +1,15 @@
-"""Chooses the form of a definition on a VLAN: the device that a trunk's VLANs share, or a device of its own.
+"""Chooses the form of a Multus definition on a VLAN: the device that a trunk's VLANs share, or a device of its own.
 
-``_definition.sharing`` explains the two forms. A stored class may select the definition's own device, as after an
-upgrade. It keeps doing so while the nodes get the shared device in addition. The class changes once all nodes that
-offer the own device also offer the shared one, so no pod has to wait and no node drops out. There is a timeout, because
-the slices of a dead node never change. After a restart, the stored class shows the progress.
+The shared form is preferred, because fewer devices make scheduling faster. A ``Definition`` that can share is in that
+form, and has the other in ``unshared``. Each form's ``entry`` is the name by which a class selects its device.
 
-No definition begins to share while an agent before 0.1.4 runs, which would give the shared VLANs to any class.
+The class in the cluster may still select the definition's own device, as after an upgrade. It keeps doing so while the
+nodes get the shared device in addition. The class changes once all nodes that offer the own device also offer the
+shared one, so no pod has to wait and no node drops out. There is a timeout, because the slices of a dead node never
+change. After a restart, the stored class shows the progress.
+
+No definition begins to share while an agent before 0.1.4 runs, which would give the shared VLANs to any class. Nor does
+a definition share while another one *contests* its parent link, by wanting it for an incompatible use.
 """
 
 from __future__ import annotations
@@ -42,8 +46,8 @@ class Forms:
         self._moving_since: dict[NetworkName, float] = {}
 
     def choose(self, name: NetworkName, definition: Definition | None, neighbours: Iterable[Footprint]) -> Choice:
-        """Return the form to write now. ``neighbours`` are the definitions on the same wires."""
-        since = self._moving_since.pop(name, time.monotonic())
+        """Return the form to write now. ``neighbours`` describe the definitions on the same layer-2 networks."""
+        since = self._moving_since.pop(name, time.monotonic())  # put back below if the move goes on
         if not (definition and definition.footprint and definition.unshared):
             return Choice(definition)
         unshared = definition.unshared
@@ -62,9 +66,12 @@ class Forms:
         timeout = _TIMEOUT_IN_GRACE_PERIODS * self._grace_seconds
         is_overdue = time.monotonic() - since > timeout
         own_device_nodes, shared_device_nodes = self._nodes(unshared), self._nodes(definition)
-        if own_device_nodes <= shared_device_nodes or (is_overdue and own_device_nodes & shared_device_nodes):
+        all_have_both = own_device_nodes <= shared_device_nodes
+        some_have_both = bool(own_device_nodes & shared_device_nodes)
+        if all_have_both or (is_overdue and some_have_both):
             return Choice(definition)
 
+        # Keep the old class, and add the fragment that makes nodes offer the shared device.
         fragments = [body for body in definition.objects if body["kind"] == "ConfigFragment"]
         with_both_devices = replace(unshared, objects=(*fragments, *unshared.objects))
         return Choice(with_both_devices, timeout if is_overdue else self._grace_seconds)

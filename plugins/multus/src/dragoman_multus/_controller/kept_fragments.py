@@ -28,15 +28,20 @@ class KeptFragments:
     def limited(self, fragment: JsonObject, nodes: Set[str]) -> JsonObject:
         """Return the fragment with a selector for at least these nodes, or unchanged if no write is needed."""
         needed = set(map(self._hostname, nodes))
+        # A generated fragment has only ``matchLabels``, so any ``matchExpressions`` are an earlier limit.
         selector = dict(object_at(fragment, "spec", "nodeSelector"))
-        listed = {name for term in selector.pop("matchExpressions", None) or () for name in list_at(term, "values")}
+        earlier_terms = selector.pop("matchExpressions", None) or ()
+        listed = {name for term in earlier_terms for name in list_at(term, "values")}
 
-        if needed and all(needed):
-            if needed <= listed and 2 * len(needed) > len(listed):
+        can_name_all = bool(needed) and "" not in needed
+        if can_name_all:
+            most_are_needed = 2 * len(needed) > len(listed)
+            if needed <= listed and most_are_needed:
                 return fragment
             selector["matchExpressions"] = [{"key": _HOSTNAME, "operator": "In", "values": sorted(needed)}]
         elif not listed:
             return fragment
+        # If the nodes cannot be named, the selector loses its earlier limit.
         return fragment | {"spec": fragment["spec"] | {"nodeSelector": selector}}
 
     def forget(self) -> None:
@@ -58,5 +63,6 @@ class KeptFragments:
                 # The node is gone, and its claims are about to go. Any valid label value will do.
                 return node[:63].rstrip("-.")
             raise
-        hostname = self._hostnames[node] = str(labels.get(_HOSTNAME, ""))
+        hostname = str(labels.get(_HOSTNAME, ""))
+        self._hostnames[node] = hostname
         return hostname

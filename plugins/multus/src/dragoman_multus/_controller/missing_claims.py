@@ -1,7 +1,9 @@
 """Recreates the deleted claim of a waiting pod if Kubernetes does not.
 
-The controller manager of Kubernetes 1.36 remembers a claim for an hour after it has created it, even if it is deleted.
-The pod's status then keeps naming that claim, so the replacement takes the same name.
+This concerns pods whose Multus annotation became a claim from a generated template. The controller deletes such a claim
+when its network changes, and Kubernetes should then create it again. But the controller manager of Kubernetes 1.36
+remembers a claim for an hour after it has created it, even if it is deleted. The pod's status then keeps naming that
+claim (``awaited_claim``), so the replacement takes the same name.
 """
 
 from __future__ import annotations
@@ -36,9 +38,11 @@ class MissingClaims:
     def restore(self, name: TemplateName, pods: Iterable[Pod], request: Request | None) -> float | None:
         """Create the claims that are overdue, and return the seconds until the next one is. Raises ``DragomanError``.
 
-        ``request`` is None while the template is absent or outdated.
+        ``pods`` are the pods of the template ``name``. ``request`` has the claim's spec, and is None while the template
+        is absent or outdated.
         """
-        now, previous = time.monotonic(), self._due.pop(name, {})
+        now = time.monotonic()
+        previous = self._due.pop(name, {})
         due = {pod: previous.get(pod, now + _GRACE_SECONDS) for pod in pods if self._lacks_claim(pod)}
         if request is None or not due:
             return None

@@ -10,6 +10,7 @@ Other terms:
   and can conflict.
 - A definition on a VLAN can have two *forms*: with a device of its own, or sharing the device of a trunk or bridge.
 - An *entry* is the item in the agents' settings that makes nodes offer a definition's device.
+- An ``Outcome`` is the result of a reconciliation: the translated network with notes, or why it is refused.
 """
 
 from __future__ import annotations
@@ -156,9 +157,10 @@ class Networks:
         try:
             for key, body in wanted.items():
                 # Until the class changes, new pods get the old device, and so must get the old addresses.
-                waits = body["kind"] == "DeviceClass" or (body["kind"] == "AddressPool" and key in stored)
-                if not (delay and waits):
-                    self._write(body, stored.get(key))
+                is_stored_pool = body["kind"] == "AddressPool" and key in stored
+                if delay and (body["kind"] == "DeviceClass" or is_stored_pool):
+                    continue
+                self._write(body, stored.get(key))
         except (ApiRefused, _NameTaken) as error:
             if isinstance(error, _NameTaken) or not is_transient(error):
                 self._record(name, self._outcome(definition, str(error)))
@@ -171,8 +173,9 @@ class Networks:
 
         # The address controller can refuse a pool after it was stored. That refuses the definition too.
         refusals = (refusal for key in wanted.keys() & stored.keys() for refusal in _refusals(stored[key], wanted[key]))
-        self._record(name, self._outcome(definition, next(refusals, ""), _counted_as(stored, wanted)))
-        self._remove(name, {key: body for key, body in stored.items() if key not in wanted})
+        outcome = self._outcome(definition, error=next(refusals, ""), counted_as=_counted_as(stored, wanted))
+        self._record(name, outcome)
+        self._remove(name, outdated={key: body for key, body in stored.items() if key not in wanted})
         self._show(name, definition)
 
     def _choose_form(self, name: NetworkName) -> Definition | None:
@@ -190,7 +193,8 @@ class Networks:
 
     def _revisit_neighbours(self, name: NetworkName, footprint: Footprint | None) -> None:
         """Queue the definitions on the same wires if a footprint has changed, because a conflict shows on both."""
-        if (old := self._footprints.pop(name, None)) != footprint:
+        old = self._footprints.pop(name, None)
+        if old != footprint:
             for neighbour in self._neighbours(old, footprint):
                 self.queue.add(neighbour.name, after=1)
         if footprint:
@@ -199,7 +203,8 @@ class Networks:
     def _outcome(self, definition: Definition | None, error: str, counted_as: str = "") -> Outcome | None:
         """Return the outcome with its notes, or None for a deleted definition.
 
-        ``error`` is why a generated object was refused, or "". ``counted_as`` is the result of ``_counted_as``.
+        ``error`` is why a generated object was refused, or "". ``counted_as`` is the extended resource whose quotas
+        count the definition's devices, or "".
         """
         if definition is None:
             return None
@@ -207,6 +212,7 @@ class Networks:
             return Outcome(refusal=events.shortened(error or definition.refusal), foreign=definition.foreign)
 
         notes = (*conflicts(definition.footprint, self._neighbours(definition.footprint)), *definition.network.notes)
+        # If another definition has the parent link, that already explains why no node offers this one.
         if not any(isinstance(note, ParentTaken) for note in notes):
             notes = (*self._not_offered(definition.network, definition.entry), *notes)
         notes = (*notes, *numa.definition_notes(definition.network, numa.Alignment(self._settings.numa_aligned)))
@@ -222,10 +228,11 @@ class Networks:
             self._unoffered.discard(network.name)
             return []
 
-        nodes = [report.causes for report in self._watches.nodes.get(None)]
+        nodes = [report.causes for report in self._watches.nodes.get(None)]  # all NodeReports have the key None
         causes = why_not_offered(network, nodes, are_all=True)
         # Say nothing while some node has no cause. A cause that lists no nodes applies to all of them.
-        if sum(len(cause.nodes or nodes) for cause in causes) < len(nodes):
+        explained_nodes = sum(len(cause.nodes or nodes) for cause in causes)
+        if explained_nodes < len(nodes):
             return []
         return [NotOffered("", cause.text, cause.advice) for cause in causes]
 
@@ -245,9 +252,9 @@ class Networks:
             # The name exists, although the cache has no such object for this definition. Take the object over only if
             # it was generated: its annotation names this definition, or its label names this driver.
             stored = self._cluster.get(path)
-            if annotation(stored, DEFINITION_ANNOTATION) != annotation(body, DEFINITION_ANNOTATION) and (
-                (stored["metadata"].get("labels") or {}).get(DRIVER_LABEL) != self._context.driver_name
-            ):
+            names_definition = annotation(stored, DEFINITION_ANNOTATION) == annotation(body, DEFINITION_ANNOTATION)
+            names_driver = (stored["metadata"].get("labels") or {}).get(DRIVER_LABEL) == self._context.driver_name
+            if not (names_definition or names_driver):
                 raise _NameTaken(f"{body['kind']} {metadata['name']} exists and was not generated: delete it")
 
         # The object is wanted, so it loses any mark of being outdated. Labels and annotations of others are kept.
@@ -301,14 +308,23 @@ class Networks:
                 self._renew_resource(body)
             elif not cutoff and grace_left > 0:
                 self.queue.add(name, after=grace_left)
-            elif claims := [claim for claim in self._watches.claims.get(name) if not cutoff or claim.created <= cutoff]:
-                kept = annotated(body, _LAST_CLAIM, cutoff or max(claim.created for claim in claims))
-                if kind == "ConfigFragment":
-                    kept = self._kept_fragments.limited(kept, {claim.node for claim in claims if claim.node})
-                if kept != body:
-                    self._cluster.update(path, kept)
             else:
-                self._cluster.delete(path, uid=uid)
+                self._keep_for_claims_or_delete(name, body, kind=kind, path=path)
+
+    def _keep_for_claims_or_delete(self, name: NetworkName, body: JsonObject, *, kind: str, path: str) -> None:
+        """Delete an outdated fragment or pool, unless claims up to its cutoff are left. Then mark it as kept."""
+        cutoff = annotation(body, _LAST_CLAIM)
+        claims = [claim for claim in self._watches.claims.get(name) if not cutoff or claim.created <= cutoff]
+        if not claims:
+            self._cluster.delete(path, uid=body["metadata"]["uid"])
+            return
+
+        kept = annotated(body, _LAST_CLAIM, cutoff or max(claim.created for claim in claims))
+        if kind == "ConfigFragment":
+            # Only the nodes of those claims still need the old device.
+            kept = self._kept_fragments.limited(kept, {claim.node for claim in claims if claim.node})
+        if kept != body:
+            self._cluster.update(path, kept)
 
     def _record(self, name: NetworkName, outcome: Outcome | None) -> None:
         """Store the outcome for ``find``, and notify the listeners unless it is unchanged. None forgets it."""
@@ -330,8 +346,10 @@ class Networks:
         """Write the outcome onto the definition, and queue it again if the writer asks for another pass."""
         if definition is None:
             self._status.forget(name)
-        elif (seconds := self._status.write(definition, self._outcomes[name])) is not None:
-            self.queue.add(name, after=seconds)
+            return
+        retry_after = self._status.write(definition, self._outcomes[name])
+        if retry_after is not None:
+            self.queue.add(name, after=retry_after)
 
 
 def _resource(body: JsonObject) -> str:
@@ -344,8 +362,12 @@ def _counted_as(stored: _Objects, wanted: _Objects) -> str:
     The stored class must name the resource too, because the API server drops ``extendedResourceName`` if the feature
     gate for that field is off.
     """
-    resources = (_resource(stored[key]) for key in stored.keys() & wanted.keys())
-    return next((resource for resource in resources if resource and resource in map(_resource, wanted.values())), "")
+    wanted_resources = {_resource(body) for body in wanted.values()}
+    for key in stored.keys() & wanted.keys():
+        resource = _resource(stored[key])
+        if resource and resource in wanted_resources:
+            return resource
+    return ""
 
 
 def _refusals(stored: JsonObject, wanted: JsonObject) -> Iterator[str]:

@@ -1,4 +1,9 @@
-"""Explains why nodes publish no device for a network, from their NodeReports. Nothing here talks to a cluster."""
+"""Explains why nodes publish no device for a Multus network, from their NodeReports. Nothing here talks to a cluster.
+
+``NodeCauses`` is one node's report. It has the node's ``links``, or None if those are unknown, and in ``withheld`` the
+problem for each entry of the settings whose devices the node does not publish. So a node has one of two causes: it
+reports a problem for the network's entry, or it lacks the link that the definition names as its parent.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +19,7 @@ from dragoman_kit.wording import similar_names, some
 from dragoman_multus._definition.network import Network
 
 _PARENT_KEYS: Final = {"macvlan": "master", "ipvlan": "master", "vlan": "master", "bridge": "bridge"}
+"""For each CNI plugin, the key of its configuration that names the parent link."""
 _BEFORE_A_MISSING_LINK: Final = ("LinkDeleted", "PluginMissing")
 """Causes that matter more than the absence of the link, which would suggest a wrong name in the definition."""
 _NAMES_SHOWN: Final = 3
@@ -35,14 +41,19 @@ def why_not_offered(network: Network, nodes: Sequence[NodeCauses], *, are_all: b
     ``are_all`` means that the cluster has no other nodes. A cause that they all share then names no node.
     """
     key = _parent_key(network)
-    groups: defaultdict[Problem | None, list[NodeCauses]] = defaultdict(list)  # None: the link is missing
+    entry = network.link.attributes.get("entry", "")
+
+    # Group the nodes by the problem that they report. The key None has those that lack the parent link.
+    groups: defaultdict[Problem | None, list[NodeCauses]] = defaultdict(list)
     for node in sorted(nodes, key=lambda node: node.name):
-        reported = node.withheld.get(network.link.attributes.get("entry", ""))
-        lacks_link = key and node.links is not None and network.link.parent not in node.links
-        if reported and (reported.reason in _BEFORE_A_MISSING_LINK or not lacks_link):
+        reported = node.withheld.get(entry)
+        lacks_link = bool(key) and node.links is not None and network.link.parent not in node.links
+        if reported and reported.reason in _BEFORE_A_MISSING_LINK:
             groups[reported].append(node)
         elif lacks_link:
             groups[None].append(node)
+        elif reported:
+            groups[reported].append(node)
 
     causes = []
     for reported, group in sorted(groups.items(), key=lambda item: -len(item[1])):
@@ -64,9 +75,10 @@ def _parent_key(network: Network) -> str:
     """Return the key of the definition that names a link which must exist, or ""."""
     link = network.link
     if link.plugin == "host-device" and link.parent:
+        # host-device can also name its device by MAC or PCI address, which the reports do not list.
         return "device" if "ifNames" in link.settings["netdev"]["selectors"][0] else ""
     if link.plugin == "bridge" and not network.marker:
-        return ""  # the agent creates it
+        return ""  # The agent creates the bridge, unless KubeVirt's marker says that it exists on some nodes.
     return _PARENT_KEYS.get(link.plugin, "") if link.parent else ""
 
 
@@ -74,7 +86,9 @@ def _missing(network: Network, key: str, nodes: Sequence[NodeCauses], names: Seq
     """Return the cause for nodes that lack the parent link, with a hint from the links that they have."""
     parent = network.link.parent
     links = Counter(sorted(link for node in nodes for link in node.links or () if link != "lo"))
-    who = f"{node_names(names)} {'lack' if names[1:] else 'lacks'}" if names else "no node has"
+    who = "no node has"
+    if names:
+        who = f"{node_names(names)} {'lack' if len(names) > 1 else 'lacks'}"
     advice = f'correct "{key}" in {definition(network)}, or create the link on the nodes'
 
     base, _, vlan = parent.rpartition(".")
@@ -88,7 +102,9 @@ def _missing(network: Network, key: str, nodes: Sequence[NodeCauses], names: Seq
         rare = [link for link in links if link not in common]
         hint = f"the links there are {some([*common, *rare], _LINKS_SHOWN)}" if common else ""
 
-    text = f"network {network.name} needs link {parent}, which {who}{hint and f' ({hint})'}"
+    text = f"network {network.name} needs link {parent}, which {who}"
+    if hint:
+        text += f" ({hint})"
     return Cause(text=text, advice=advice, nodes=names)
 
 

@@ -1,4 +1,9 @@
-"""Composes the warning events about converted pods, such as why a pod waits or which of its settings are ignored."""
+"""Composes the warning events about converted pods, such as why a pod waits or which of its settings are ignored.
+
+A pod is *converted* if admission has replaced its Multus annotation with a claim from a template. For that template,
+the controller has either a ``Request``, which is the claim with notes on it, or a ``Refusal``. A ``Notice`` is one
+warning event that is still to be written.
+"""
 
 from __future__ import annotations
 
@@ -55,6 +60,8 @@ def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:
             message = f"its limit for {', '.join(unused)} was removed, but none of its networks gives it such a device"
             yield "ResourceLimitRemoved", message
 
+    # ``text.networks`` is the annotation at the pod's creation. Since then, a webhook may have added networks for
+    # Multus (``for_multus``), or the pod's owner may have edited the annotation (``requested``).
     if pod.for_multus and differ(pod.text.networks, pod.for_multus, pod.template.namespace):
         yield PARTLY_CONVERTED, f"{partly_converted(pod.for_multus)}: {WEBHOOK_ADVICE}"
     elif differ(pod.text.networks, pod.requested, pod.template.namespace):

@@ -1,4 +1,7 @@
-"""Finds a user's DeviceClass whose pods would break if nodes published the device that counts VFs (``_pod.vf_count``).
+"""Finds a user's DeviceClass whose pods would break if nodes published the *counting device*.
+
+That is a placeholder device whose capacity is the node's number of VFs. Claims for many VFs ask for it first, so that
+the scheduler rejects a node with too few at once.
 
 On nodes that have only VFs, a user's selector may read VF attributes without ``has()``, or take any device of the
 driver. With the counting device, the first selector would fail and abort scheduling, and the second would give a pod
@@ -29,7 +32,7 @@ def first_disturbed(classes: Iterable[JsonObject], driver: str) -> str:
     for body in classes:
         name: str = body["metadata"]["name"]
         if name == vf_count.NAME or network_of(name):
-            continue
+            continue  # a class that the controller has generated
         expressions = (selector["cel"]["expression"] for selector in body["spec"].get("selectors") or ())
         try:
             if all(environment.compile(expression).evaluate(driver, counter) for expression in expressions):

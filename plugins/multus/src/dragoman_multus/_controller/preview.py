@@ -1,4 +1,8 @@
-"""Evaluates each definition under the present and the proposed settings, for ``dragoman config diff``."""
+"""Evaluates each Multus definition under the present and the proposed settings, for ``dragoman config diff``.
+
+An evaluated definition has a ``network`` if Dragoman serves it. A ``Consequence`` is one line of the diff; with its
+``device_class``, the command can find the pods that would be affected.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,7 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     stored = {title(body): body for body in request.objects_before.list(NETWORK_DEFINITIONS) or ()}
     for body in request.objects_after.list(NETWORK_DEFINITIONS) or ():
         present = stored.get(title(body))
-        if (old, present) == (new, body):
+        if old == new and present == body:
             continue
         after = evaluate(body, new, request.driver)
         before = evaluate(present, old, request.driver) if present else Definition(name=after.name, body=body)
@@ -45,9 +49,11 @@ def _outcome(definition: Definition) -> str:
 def _still_served(
     before: Definition, after: Definition, old: MultusSettings, new: MultusSettings
 ) -> Iterator[Consequence]:
+    """Yield which namespaces would lose a network that stays served, or else which of its objects would change."""
     name = after.name
     old_users, new_users = old.users(name.namespace), new.users(name.namespace)
-    if ALL not in new_users and (lost := sorted(set(old_users) - set(new_users))):
+    lost = [] if ALL in new_users else sorted(set(old_users) - set(new_users))
+    if lost:
         where = f"outside namespace {some(new_users)}" if ALL in lost else f"in namespace {some(lost)}"
         text = f"network {name} would no longer be served {where}"
         yield Consequence(text=text, device_class=class_name(name), except_namespaces=new_users)

@@ -1,7 +1,10 @@
 """Turns a pod's networks annotation into the spec of its claim, or into the reason why the pod must wait.
 
-``_pod.claims`` builds the spec. This module adds what depends on the cluster: the definitions, the namespace's quotas
-and the counting of VFs.
+``claim_spec`` builds the spec. This module adds what depends on the cluster: the definitions, the namespace's quotas
+and the counting of VFs, by which the scheduler quickly rejects a node with too few.
+
+``Networks.find`` returns a definition's ``Outcome``: its translated network and notes. ``Unavailable`` is raised, here
+and there, with the reason why the pod must wait.
 """
 
 from __future__ import annotations
@@ -92,7 +95,7 @@ class Requests:
         outcomes = {attachment.network: self.networks.find(attachment.network, namespace) for attachment in attachments}
         networks = {name: outcome.network for name, outcome in outcomes.items() if outcome.network}
         if len(networks) < len(outcomes):
-            return None
+            return None  # A definition has not been reconciled yet.
 
         claim = claim_spec(attachments, networks, self.context.driver_name, link_sysctls.decode(text.sysctls))
         # A virtual machine on a network with persistent addresses should refer to an IPAMClaim, which keeps them.
@@ -106,25 +109,25 @@ class Requests:
             for resource in network.replaced_limits:
                 by_resource[resource][name] = outcomes[name]
         is_pending = any(outcome.is_pending for outcome in outcomes.values())
-        for resource in () if is_pending else sorted(by_resource):
-            self._check_quotas(namespace, resource, by_resource[resource])
+        if not is_pending:  # Until a class is written, it is unknown whether quotas count its devices.
+            for resource in sorted(by_resource):
+                self._check_quotas(namespace, resource, by_resource[resource])
 
-        # A claim for VFs also asks for their count, unless there is an obstacle. None means that this is not known yet.
+        # A claim for VFs also asks for their count, unless ``obstacle`` has a reason against that.
         attached = [networks[attachment.network] for attachment in attachments]
         if vfs := vf_count.needed(attached).total():
-            if (obstacle := self.counts.obstacle(namespace, vfs)) is None:
-                return None
+            obstacle = self.counts.obstacle(namespace, vfs)
+            if obstacle is None:
+                return None  # not known yet
             claim = vf_count.with_count(claim, attached, obstacle)
 
         # Pass on the definitions' notes that explain a waiting pod: another definition has the parent link, or no node
         # offers the device.
-        taken = [
-            ParentTaken(str(name), note.message)
-            for name, outcome in outcomes.items()
-            for note in outcome.notes
-            if isinstance(note, ParentTaken)
-        ]
-        absent = [note for outcome in outcomes.values() for note in outcome.notes if isinstance(note, NotOffered)]
+        taken: list[Fault] = []
+        absent: list[Fault] = []
+        for name, outcome in outcomes.items():
+            taken += [ParentTaken(str(name), note.message) for note in outcome.notes if isinstance(note, ParentTaken)]
+            absent += [note for note in outcome.notes if isinstance(note, NotOffered)]
         notes = (*taken, *absent, *claim.notes, *map(ipam_claims.warning, unreferenced))
         if for_guest:
             notes = (*notes, *guests.migration_warnings(attachments, networks))
@@ -143,8 +146,12 @@ class Requests:
         # Of two classes of one resource in a claim, Kubernetes charges only one (quota/v1/evaluator/core).
         # So the claim is counted only if it has exactly one such network, whose class names the resource.
         is_counted = [outcome.counted_as for outcome in outcomes.values()] == [resource]
+        # A quota with scopes counts only pods, never claims.
         escaped = [quota.name for quota in quotas if quota.limit(resource) and (quota.has_scopes or not is_counted)]
-        if escaped and (missing := unreplaced(quotas, outcomes)):
+        if not escaped:
+            return
+        # The pod may escape those quotas if another one limits the devices of each of its networks' classes.
+        if missing := unreplaced(quotas, outcomes):
             keys = " and ".join(map(replacement_key, missing))
             raise Unavailable(
                 f"ResourceQuota {min(escaped)} limits {resource}, but would not count this pod's devices. The pod "

@@ -1,9 +1,13 @@
-"""Decides when the class of a new or edited definition may select its devices."""
+"""Decides when the DeviceClass of a new or edited Multus definition is written, so that it selects its devices.
+
+A class selects devices by their attribute ``entry``, the name of the item in the agents' settings that offers them.
+"""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
@@ -11,11 +15,19 @@ from dragoman_multus._controller.definitions import Definition
 from dragoman_multus._controller.watches import Watches
 from dragoman_multus._definition.generated import selected_values
 from dragoman_multus._definition.names import tag_name
-from dragoman_multus._definition.network import NetworkName
+from dragoman_multus._definition.network import Network, NetworkName
 
 _POLL_SECONDS: Final = 0.1
 _CLAIMS_TIMEOUT: Final = 30
 """The most seconds that a class waits for the claims from the old definition to be deleted."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Wait:
+    """A definition's wait for its classes to get these selectors."""
+
+    began: float
+    selectors: dict[str, object]
 
 
 class Rollout:
@@ -35,36 +47,38 @@ class Rollout:
         self.has_stale_claims: Callable[[NetworkName], bool] = lambda _: False
         self._watches = watches
         self._grace_seconds = grace_seconds
-        self._began: dict[NetworkName, tuple[float, dict[str, object]]] = {}
-        """For each waiting definition: when the wait began, and the selectors that it is for."""
+        self._waits: dict[NetworkName, _Wait] = {}
         self._last_offer: dict[str, float] = {}
         """When a slice with each entry's devices last changed."""
         watches.offers.listeners.append(self._offers_changed)
 
     def delay(self, name: NetworkName, definition: Definition | None) -> float:
         """Return the seconds after which to ask again, or 0 if the class may be written."""
-        network, forms = (definition.network, definition.forms) if definition else (None, ())
         stored = _selectors(self._watches.generated["DeviceClass"].get(name))
-        # There is no delay if the stored class has the selectors of either form (see ``forms``). A move to the shared
-        # device has waited for the nodes already, and does not change the claims.
-        form_selectors = [_selectors(body for body in form.objects if body["kind"] == "DeviceClass") for form in forms]
-        if network is None or any(selectors.items() <= stored.items() for selectors in form_selectors):
-            self._began.pop(name, None)
+        if definition is None or definition.network is None or _is_in_force(definition, stored):
+            self._waits.pop(name, None)
             return 0
 
-        now, wanted = time.monotonic(), form_selectors[0]
-        if name not in self._began or self._began[name][1] != wanted:
-            self._began[name] = now, wanted
+        now = time.monotonic()
+        wanted = _selectors(_classes(definition))
+        if name not in self._waits or self._waits[name].selectors != wanted:
+            self._waits[name] = _Wait(began=now, selectors=wanted)
             if stored:
                 return _POLL_SECONDS  # the stale claims are known once the caller has published the new network
 
-        waited = now - self._began[name][0]
+        waited = now - self._waits[name].began
+        if self._is_spreading(definition.network, now) and waited < 2 * self._grace_seconds:
+            return _POLL_SECONDS
+        if stored and waited < _CLAIMS_TIMEOUT and self.has_stale_claims(name):
+            return _POLL_SECONDS
+        return 0
+
+    def _is_spreading(self, network: Network, now: float) -> bool:
+        """Return whether no node offers the network's devices yet, or another node has only just begun to."""
+        # A network with a node selector also needs its node tag, a placeholder device of the selected nodes.
         tag = tag_name(network.node_label) if network.node_label else None
         entries = filter(None, (network.link.attributes.get("entry"), tag))
-        is_spreading = any(now - self._last_offer.get(entry, now) < self._grace_seconds / 2 for entry in entries)
-        if is_spreading and waited < 2 * self._grace_seconds:
-            return _POLL_SECONDS
-        return _POLL_SECONDS if stored and waited < _CLAIMS_TIMEOUT and self.has_stale_claims(name) else 0
+        return any(now - self._last_offer.get(entry, now) < self._grace_seconds / 2 for entry in entries)
 
     def _offers_changed(self, entry: str) -> None:
         if self._watches.offers.first(entry):
@@ -73,5 +87,19 @@ class Rollout:
             self._last_offer.pop(entry, None)
 
 
+def _is_in_force(definition: Definition, stored: dict[str, object]) -> bool:
+    """Return whether the stored classes already have the selectors of one of the definition's forms.
+
+    A definition on a VLAN has two forms: with a device of its own, or with the one that a trunk's VLANs share. A move
+    between them has waited for the nodes already, and does not change the claims.
+    """
+    return any(_selectors(_classes(form)).items() <= stored.items() for form in definition.forms)
+
+
 def _selectors(classes: Iterable[JsonObject]) -> dict[str, object]:
+    """Return, for each DeviceClass, the attribute values that it selects."""
     return {body["metadata"]["name"]: selected_values(body) for body in classes}
+
+
+def _classes(definition: Definition) -> list[JsonObject]:
+    return [body for body in definition.objects if body["kind"] == "DeviceClass"]

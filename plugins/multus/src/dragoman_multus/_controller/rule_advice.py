@@ -1,4 +1,7 @@
-"""Words the advice in a refusal: how to change the chart value ``multus.rules`` so that a definition is allowed."""
+"""Words the advice in a refusal: how to change the chart value ``multus.rules`` so that a definition is allowed.
+
+A namespace's *rule* has lists of what its Multus definitions may use, such as parents and VLANs.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +47,8 @@ def how_to_allow(settings: MultusSettings, namespace: str, additions: Mapping[st
 
 
 def how_to_share(settings: MultusSettings, owner: str, user: str) -> str:
-    """Return advice to let namespace ``user`` use the networks of ``owner``, whose own rule it may not see."""
+    """Return advice to let namespace ``user`` use the networks of the namespace ``owner``."""
+    # The advice goes to ``user``, who must not see the rule that the administrator wrote for ``owner``.
     if owner in settings.rules:
         return f"to allow that, add {user} to the list in the chart value multus.rules.{owner}.usableBy"
     return how_to_allow(settings, owner, {"usable_by": [user]})

@@ -1,4 +1,4 @@
-"""Checks a translated network against the administrator's rule for its namespace.
+"""Checks a ``Network``, which is a translated Multus definition, against the administrator's rule for its namespace.
 
 A ``NamespaceRule`` lists the parents, VLANs, subnets and privileges that the namespace's definitions may use. Each
 violation knows the entries that the rule lacks, so that the refusal can show the rule that would allow the network.
@@ -91,9 +91,13 @@ def _permits_device(link: Link, rule: NamespaceRule) -> bool:
     key, name = _device(link)
     # If the rule does not allow the untagged network, a wildcard in devices is meant for VFs. It must not also admit
     # a VLAN link such as eth1.100, which would bypass the rule's VLANs. So such a link must be listed by name.
-    if key == "devices" and _is_on_vlan_link(link) and not any(0 in vlans for vlans in rule.vlan_ranges()):
+    if key == "devices" and _is_on_vlan_link(link) and not _allows_untagged(rule):
         return glob.escape(name) in rule.devices
     return any(_matches(name, entry) for entry in getattr(rule, key))
+
+
+def _allows_untagged(rule: NamespaceRule) -> bool:
+    return any(0 in vlans for vlans in rule.vlan_ranges())
 
 
 def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
@@ -115,14 +119,15 @@ def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
             yield _Violation(f"the nv-ipam pool {pool}", "nv_ipam_pools", [pool])
 
     if ALL not in rule.privileged:
-        limits_ipv4 = any(without([_ALL_IPV4], subnets))
+        limits_ipv4 = any(without([_ALL_IPV4], subnets))  # some IPv4 address is outside the rule's subnets
         needed = _privileges(network, limits_ipv4=limits_ipv4, checks_sources=rule.source_check is not None)
         yield from (_Violation(name, "privileged", [name]) for name in needed if name not in rule.privileged)
 
 
 def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
     """Yield the VLANs that a pod would reach and the rule does not allow. VLAN 0 is the untagged network."""
-    refused = set[int]().union(*network.link.vlans or (UNTAGGED,)).difference(*rule.vlan_ranges())
+    reached = {vlan for vlans in network.link.vlans or (UNTAGGED,) for vlan in vlans}
+    refused = reached.difference(*rule.vlan_ranges())
     if 0 in refused:
         cause = ""
         if network.parameters.get("vlanTrunk") and not network.parameters.get("vlan"):
@@ -147,13 +152,13 @@ def _addresses_outside(network: Network, subnets: Sequence[Span]) -> Iterator[_V
     """
     for source in network.ipam.ranges:
         if outside := list(without(address_spans.pooled(network, source), subnets)):
-            what = f"the addresses {outside[0]}{' and more' if outside[1:] else ''} of {source.subnet}"
+            what = f"the addresses {outside[0]}{' and more' if len(outside) > 1 else ''} of {source.subnet}"
             yield _Violation(what, "subnets", [str(address_spans.enclosing(part)) for part in outside])
 
     for address in without(address_spans.static(network), subnets):
         yield _Violation(f"the address {address}", "subnets", [str(address_spans.enclosing(address))])
 
-    for gateway in address_spans.on_node(network):
+    for gateway in address_spans.bridge_gateways(network):
         if any(without([span(gateway.ip)], subnets)):
             what = f"the gateway address {gateway.ip} for the node's bridge"
         elif any(without([span(gateway.network)], subnets)):
@@ -180,12 +185,12 @@ def _matches(name: str, entry: str) -> bool:
 def _privileges(network: Network, *, limits_ipv4: bool, checks_sources: bool) -> list[str]:
     """Return the privileges that the network needs. Some count only if the rule limits addresses or checks sources."""
     parameters = class_parameters(network)
-    entries = network.link.settings.get("macvlan", {}).get("ifaces", ())
+    macvlans = network.link.settings.get("macvlan", {}).get("ifaces", ())
 
     # Most privileges are named after a parameter, and are needed if that is set. The others are worked out here.
     # A VF's spoof check is a privilege when it is off.
     used = parameters | {"spoofCheck": parameters.get("spoofCheck") is False}
-    used["passthru"] = any(entry["mode"] == "passthru" for entry in entries)
+    used["passthru"] = any(macvlan["mode"] == "passthru" for macvlan in macvlans)
     used["nodeAccess"] = node_access.PLUGIN in parameters.get("linkPlugins", {})
     # A bond takes its addresses to any network that the pod may use, also to those of other namespaces.
     used["bond"] = bool(network.link.members)
@@ -193,9 +198,8 @@ def _privileges(network: Network, *, limits_ipv4: bool, checks_sources: bool) ->
     used["guid"] = parameters.get("guid") or "infiniband-guid" in network.accepts
     # A DHCP server can assign any address, and with proxy ARP a pod answers for any.
     used["dhcp"] = limits_ipv4 and network.ipam.plugin == "dhcp"
-    used["proxyArp"] = limits_ipv4 and any(
-        parameters.get("interfaceSysctlIPv4", {}).get(key, "0") != "0" for key in _PROXY_ARP
-    )
+    sysctls = parameters.get("interfaceSysctlIPv4", {})
+    used["proxyArp"] = limits_ipv4 and any(sysctls.get(key, "0") != "0" for key in _PROXY_ARP)
     # The source check trusts the link's MAC, even if another host has it too. So choosing a MAC would evade the check.
     used["mac"] = checks_sources and parameters.get("mac")
     return [name for name in get_args(Privilege) if used.get(name)]

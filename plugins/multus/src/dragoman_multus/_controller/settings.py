@@ -1,4 +1,7 @@
-"""The controller's settings. The chart writes them from its values under ``multus``."""
+"""The settings of the controller that serves Multus's definitions, and the rules for what each namespace may use.
+
+The chart writes them from its values under ``multus``. The fields' docstrings become the reference of the settings.
+"""
 
 from __future__ import annotations
 
@@ -78,7 +81,7 @@ class NamespaceRule:
     """If set, even to `{}`, new pods on these definitions send only with their own MAC and addresses."""
 
     def __post_init__(self) -> None:
-        self.vlan_ranges()
+        self.vlan_ranges()  # raises for an invalid entry
         _check_namespaces("usableBy", self.usable_by)
 
     def vlan_ranges(self) -> list[range]:
@@ -106,13 +109,13 @@ def trunk_error(link: str, vlans: Sequence[int | str]) -> str:
     return next(filter(None, (rules.interface_name(link), *map(VLANS.error, vlans))), "")
 
 
-def _shared(*privileged: Privilege) -> NamespaceRule:
+def _open_rule(*privileged: Privilege) -> NamespaceRule:
     """Return a rule that allows all links and VLANs, and lets all namespaces use the definitions."""
     lists = dict.fromkeys(("parents", "bridges", "devices", "resources", "nv_ipam_pools", "usable_by"), (ALL,))
     return NamespaceRule(**lists, vlans=("0-4094",), privileged=privileged, source_check=None)
 
 
-_DEFAULT_RULES: Final = {"default": _shared("bond", "dhcpSendHostname", "guid"), "kube-system": _shared(ALL)}
+_DEFAULT_RULES: Final = {"default": _open_rule("bond", "dhcpSendHostname", "guid"), "kube-system": _open_rule(ALL)}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -156,7 +159,8 @@ class MultusSettings:
 
     def serves(self, namespace: str) -> bool:
         """Return whether the pods of a namespace are converted."""
-        return not {ALL, namespace}.isdisjoint(self.namespaces or ())
+        served = self.namespaces or ()
+        return ALL in served or namespace in served
 
     def rule(self, namespace: str) -> NamespaceRule | None:
         """Return the rule for a namespace's definitions, or None if it may have none."""
@@ -173,4 +177,5 @@ class MultusSettings:
 
 def may_use(settings: MultusSettings, namespace: str, owner: str) -> bool:
     """Return whether the pods of a namespace may use the definitions of the namespace ``owner``."""
-    return not {ALL, namespace}.isdisjoint(settings.users(owner))
+    users = settings.users(owner)
+    return ALL in users or namespace in users

@@ -65,8 +65,9 @@ class Outcome:
                 message=f"NetworkAttachmentDefinition {name} is refused: {self.refusal}",
                 advice="correct or delete it, or list it in the chart value multus.leftToMultus",
             )
-        for note in (note for note in self.notes if isinstance(note, NotOffered)):
-            yield Problem(reason="NetworkNotOffered", message=note.message, advice=note.advice)
+        for note in self.notes:
+            if isinstance(note, NotOffered):
+                yield Problem(reason="NetworkNotOffered", message=note.message, advice=note.advice)
 
 
 @dataclass(slots=True)
@@ -105,7 +106,8 @@ class StatusWriter:
         attempts = self._attempts.get(name)
         if attempts is None or attempts.version != version:
             self._warn(definition, outcome)
-            attempts = self._attempts[name] = _Attempts(version)
+            attempts = _Attempts(version)
+            self._attempts[name] = attempts
         if attempts.count < _MAX_WRITES and self._annotate(definition, text, attempts):
             return None
 
@@ -122,7 +124,8 @@ class StatusWriter:
         return attempts.event_due - time.monotonic()
 
     def _warn(self, definition: Definition, outcome: Outcome) -> None:
-        # A changed flow is no mistake of the definition's author.
+        """Write a warning event for a refusal, or else for each kind of note."""
+        # ``FlowChanged`` notes that traffic takes another path than under Multus, which is no mistake of the author.
         notes = [note for note in outcome.notes if not isinstance(note, FlowChanged)]
         warnings = {outcome.reason: outcome.text} if outcome.refusal else events.by_reason(notes)
         for reason, message in warnings.items():

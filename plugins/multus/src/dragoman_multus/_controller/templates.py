@@ -1,7 +1,8 @@
 """The reconciler of the ResourceClaimTemplates that converted pods name.
 
-Admission gives an annotated pod a claim from a template whose name is derived from the annotation. This module creates
-that template, replaces it and the claims of waiting pods when a definition changes, and deletes it once it is unused.
+Admission *converts* a pod with Multus's networks annotation: it gives the pod a claim from a template whose name is
+derived from the annotation. This module creates that template, replaces it and the claims of waiting pods when a
+definition changes, and deletes it once it is unused. It also writes the warning events (``Notice``) about those pods.
 """
 
 from __future__ import annotations
@@ -138,16 +139,18 @@ class Templates:
 
     def _state(self, name: TemplateName) -> _State:
         pods, stored = self._watches.pods.get(name), self._watches.templates.first(name)
-        texts = dict.fromkeys([*([stored.text] if stored else []), *(pod.text for pod in pods)])
-        text = next((candidate for candidate in texts if _leads_to(candidate, name)), None)
+        # The template's name is only a hash. Find its annotations on the stored template, or else on one of its pods.
+        texts = [stored.text] if stored else []
+        texts += [pod.text for pod in pods]
+        text = next((candidate for candidate in dict.fromkeys(texts) if _leads_to(candidate, name)), None)
 
-        # A guest is a virtual machine that runs in the pod.
-        for_guest = any(pod.is_virtual_machine for pod in pods)
         request, refusal = None, None
-        try:
-            request = None if text is None else self._requests.of(text, name.namespace, for_guest=for_guest)
-        except Unavailable as error:
-            refusal = error.refusal
+        if text is not None:
+            for_guest = any(pod.is_virtual_machine for pod in pods)
+            try:
+                request = self._requests.of(text, name.namespace, for_guest=for_guest)
+            except Unavailable as error:
+                refusal = error.refusal
 
         claims = [claim for pod in pods if not pod.has_node for claim in self._watches.pending_claims.get(pod.uid)]
         return _State(text=text, stored=stored, pods=pods, waiting_claims=claims, request=request, refusal=refusal)
@@ -171,26 +174,29 @@ class Templates:
 
         # Create the missing template, unless its networks are not ready for it yet.
         refusal = state.refusal
-        if state.request and not state.request.is_pending and (state.stored is None or state.is_stale):
+        needs_template = state.stored is None or state.is_stale
+        if needs_template and state.request and not state.request.is_pending:
             refusal = self._create(name, state.request)
 
-        # Report the pods' warnings. This step and the next return the seconds after which they need another pass.
+        # Report the pods' warnings.
         warnings = (notice for pod in state.pods for notice in _notices(pod, state, refusal))
-        if (
-            seconds := self._notices.report(name, warnings, annotations=notices.facts(state.pods, refusal))
-        ) is not None:
-            self.queue.add(name, after=seconds)
+        retry_after = self._notices.report(name, warnings, annotations=notices.facts(state.pods, refusal))
+        if retry_after is not None:
+            self.queue.add(name, after=retry_after)
 
         # Help the pods that wait for a claim which no longer exists.
-        in_force = state.request if state.stored and not state.is_stale else None
+        in_force = None if needs_template else state.request
         served = (pod for pod in state.pods if pod.text == state.text)
-        if (seconds := self._missing_claims.restore(name, served, in_force)) is not None:
-            self.queue.add(name, after=seconds)
+        retry_after = self._missing_claims.restore(name, served, in_force)
+        if retry_after is not None:
+            self.queue.add(name, after=retry_after)
 
     def _has_expired(self, name: TemplateName) -> bool:
         """Return whether an unused template has been idle for long enough. If not, queue it for that time."""
         now = time.monotonic()
-        if (left := self._unused_since.setdefault(name, now) + self._settings.idle_seconds - now) > 0:
+        unused_since = self._unused_since.setdefault(name, now)
+        left = unused_since + self._settings.idle_seconds - now
+        if left > 0:
             self.queue.add(name, after=left)
         return left <= 0
 

@@ -1,6 +1,6 @@
-"""Decides whether generated claims ask for the count of VFs, which ``_pod.vf_count`` explains.
+"""Decides whether the claims that are generated for pods on Multus networks ask for the count of VFs.
 
-In short: a node can publish how many VFs it has, as the capacity of one *counting device*. A *counted* claim asks for
+A node can publish how many VFs it has, as the capacity of one *counting device*. A *counted* claim asks for
 that capacity first, so the scheduler rejects a node with too few VFs at once instead of trying all combinations.
 
 The first pod with many VFs turns counting on, so a cluster without such pods gets no counting device. From then on
@@ -64,8 +64,10 @@ class VfCounts:
         """Return why a claim for so many VFs cannot be counted, "" if it can, or None if it must wait to know."""
         if self._settings.count_vfs == "never":
             return "the chart value multus.countVfs is never"
-        if self._settings.count_vfs == "auto" and (of_kueue := self._kueue_obstacle(namespace)):
-            return of_kueue
+        if self._settings.count_vfs == "auto":
+            of_kueue = self._kueue_obstacle(namespace)
+            if of_kueue:
+                return of_kueue
 
         # A claim for few VFs follows the present state. One for many turns counting on, and waits until that is done.
         if vfs < vf_count.MANY:
@@ -73,7 +75,8 @@ class VfCounts:
         if not self._is_wanted:
             self._is_wanted = True
             self._schedule()
-        return None if (obstacle := self._obstacle) == _NOT_YET else obstacle
+        obstacle = self._obstacle
+        return None if obstacle == _NOT_YET else obstacle
 
     def _kueue_obstacle(self, namespace: str) -> str:
         # The whole namespace is exempt, and not only its queued pods: those share their template with other pods, and
@@ -90,7 +93,8 @@ class VfCounts:
         slices = self._watches.agents.slices.get(node)
         is_uncounted = any(part.has_vfs for part in slices) and not any(part.counts_vfs for part in slices)
         with self._lock:
-            if is_uncounted == (node in self._uncounted_since):
+            was_uncounted = node in self._uncounted_since
+            if is_uncounted == was_uncounted:
                 return
             if is_uncounted:
                 self._uncounted_since[node] = time.monotonic()
@@ -101,24 +105,29 @@ class VfCounts:
     def _reconcile(self, _key: str) -> None:
         """Turn counting on if it is wanted and possible, and announce what keeps claims from being counted."""
         is_on = any(index.first(vf_count.NAME) for index in self._watches.vf_count.values())
-        if not (is_on or self._is_wanted):
-            self._announce(_NOT_YET)
-        elif not (is_on or self._watches.agents.are_upgraded):
-            self._announce(_OLDER_AGENTS)
-        elif not is_on and (name := self._disturbed_class()):
-            self._announce(
-                f"DeviceClass {name} would select the device that counts them, or fail on it; "
-                "make its selector test an attribute of its own devices with has()"
-            )
-            self.queue.add(vf_count.NAME, after=12 * self._settings.grace_seconds)  # other classes are not watched
-        else:
-            try:
-                for body in vf_count.objects(self._driver):
-                    self._write(body)
-            except ApiRefused as error:
-                self._announce(f"{vf_count.NAME} cannot be written: {error}")
-                raise
-            self._check_nodes()
+        if not is_on:
+            if not self._is_wanted:
+                self._announce(_NOT_YET)
+                return
+            if not self._watches.agents.are_upgraded:
+                self._announce(_OLDER_AGENTS)
+                return
+            if name := self._disturbed_class():
+                self._announce(
+                    f"DeviceClass {name} would select the device that counts them, or fail on it; "
+                    "make its selector test an attribute of its own devices with has()"
+                )
+                self.queue.add(vf_count.NAME, after=12 * self._settings.grace_seconds)  # other classes are not watched
+                return
+
+        # Create or repair the fragment that makes nodes count, and the class of the counting device.
+        try:
+            for body in vf_count.objects(self._driver):
+                self._write(body)
+        except ApiRefused as error:
+            self._announce(f"{vf_count.NAME} cannot be written: {error}")
+            raise
+        self._check_nodes()
 
     def _disturbed_class(self) -> str:
         """Return the name of a DeviceClass that would select the counting device or fail on it, or ""."""

@@ -1,7 +1,8 @@
-"""The controller's caches of cluster objects.
+"""The Multus controller's caches of cluster objects.
 
 Informers watch definitions, generated objects, claims, pods, slices and more. Each object is reduced to a small record
-and put into indexes, which the reconcilers read and listen to.
+and put into indexes, which the reconcilers read and listen to. An ``Index[Key, Record]`` is built from a function that
+takes an object's name and its record, and returns the keys under which the record is found.
 
 A *converted* pod is one whose networks annotation the admission policy has replaced with a claim from a template. An
 *entry* is an item of the agents' settings that offers devices; each device has its name in the attribute ``entry``.
@@ -163,11 +164,8 @@ class Watches:
         """All NodeReports, under the key None."""
         self.agents = Agents()
         """What slices and NodeReports show about the versions of the agents."""
-        self.vf_count = {kind: Index[str, JsonObject](lambda name, _: {name} & {vf_count.NAME}) for kind in COLLECTIONS}
-        """For each kind, the generated object that serves the counting of a node's VFs (``_pod.vf_count``).
-
-        The index has only the key ``vf_count.NAME``, and leaves out the objects with other names.
-        """
+        self.vf_count = {kind: Index[str, JsonObject](_vf_count_key) for kind in COLLECTIONS}
+        """For each kind, the generated object that serves the counting of a node's VFs, under ``vf_count.NAME``."""
         self.queues = Index[str, str](lambda _, namespace: [namespace])
         """The namespaces that have a LocalQueue of Kueue."""
         self.quotas = Index[str, Quota](lambda _, quota: [quota.namespace])
@@ -244,8 +242,14 @@ def annotation(body: JsonObject, key: str) -> str:
 
 def annotated(body: JsonObject, key: str, value: str) -> JsonObject:
     """Return a copy with this annotation, or without it if the value is empty."""
-    others = {name: kept for name, kept in (body["metadata"].get("annotations") or {}).items() if name != key}
-    return body | {"metadata": body["metadata"] | {"annotations": others | ({key: value} if value else {})}}
+    annotations = {name: kept for name, kept in (body["metadata"].get("annotations") or {}).items() if name != key}
+    if value:
+        annotations[key] = value
+    return body | {"metadata": body["metadata"] | {"annotations": annotations}}
+
+
+def _vf_count_key(name: str, _body: JsonObject) -> list[str]:
+    return [name] if name == vf_count.NAME else []
 
 
 def _owner(_key: str, body: JsonObject) -> list[NetworkName]:
@@ -256,10 +260,10 @@ def _owner(_key: str, body: JsonObject) -> list[NetworkName]:
 
 def _claim(body: JsonObject, driver: str) -> Claim | None:
     """Read a ResourceClaim. Return None if it asks for no generated class."""
-    metadata, requests = body["metadata"], (body["spec"].get("devices") or {}).get("requests") or ()
-    choices = [
-        choice for request in requests for choice in request.get("firstAvailable") or [request.get("exactly") or {}]
-    ]
+    metadata = body["metadata"]
+    choices = []
+    for request in (body["spec"].get("devices") or {}).get("requests") or ():
+        choices += request.get("firstAvailable") or [request.get("exactly") or {}]
     networks = frozenset(filter(None, (network_of(choice.get("deviceClassName", "")) for choice in choices)))
     if not networks:
         return None
@@ -280,7 +284,8 @@ def _claim(body: JsonObject, driver: str) -> Claim | None:
     pods = [owner["uid"] for owner in metadata.get("ownerReferences") or () if owner["kind"] == "Pod"]
     # The scheduler adds its finalizer just before the allocation.
     is_taken = claim.is_allocated or _SCHEDULERS_FINALIZER in (metadata.get("finalizers") or ())
-    if is_taken or metadata.get("deletionTimestamp") or not pods or annotation(body, POD_CLAIM_NAME) != POD_CLAIM:
+    is_of_converted_pod = bool(pods) and annotation(body, POD_CLAIM_NAME) == POD_CLAIM
+    if is_taken or metadata.get("deletionTimestamp") or not is_of_converted_pod:
         return claim
     version, claim_hash = metadata["resourceVersion"], annotation(body, CLAIM_ANNOTATION)
     return replace(claim, pod_uid=pods[0], version=version, claim_hash=claim_hash)

@@ -1,7 +1,10 @@
 """Sets of IP addresses as intervals, because a range can have 2**64 of them.
 
-The controller uses them for two checks of a Multus network. Its addresses must be in the subnets that the administrator
-allows for its namespace (the setting ``multus.rules``), and they must not collide with those of other networks.
+The controller uses them for two checks of a ``Network``, which is a translated Multus definition. Its addresses must be
+in the subnets that the administrator allows for its namespace, and they must not collide with those of other networks.
+
+The first functions are interval arithmetic. The last four return the addresses that a network uses: those that pods
+get from the AddressPool that is generated for its IPAM ranges, its gateways, and its static addresses.
 """
 
 from __future__ import annotations
@@ -37,7 +40,9 @@ def span(addresses: Ip | Subnet) -> Span:
 def enclosing(addresses: Span) -> Subnet:
     """Return the smallest subnet that has all of a span."""
     first = IPv4Network(addresses.first) if addresses.version == 4 else IPv6Network(addresses.first)
-    return first.supernet((addresses.first ^ addresses.last).bit_length())
+    # The host bits are those from the highest bit in which the two bounds differ.
+    host_bits = (addresses.first ^ addresses.last).bit_length()
+    return first.supernet(prefixlen_diff=host_bits)
 
 
 def without(spans: Iterable[Span], removed: Iterable[Span]) -> Iterator[Span]:
@@ -46,7 +51,8 @@ def without(spans: Iterable[Span], removed: Iterable[Span]) -> Iterator[Span]:
     for version, start, last in spans:
         first = start
         for hole in holes:
-            if hole.version == version and hole.first <= last and hole.last >= first:
+            overlaps = hole.first <= last and hole.last >= first
+            if hole.version == version and overlaps:
                 if first < hole.first:
                     yield Span(version, first, hole.first - 1)
                 first = hole.last + 1
@@ -56,26 +62,33 @@ def without(spans: Iterable[Span], removed: Iterable[Span]) -> Iterator[Span]:
 
 def overlap(one: Iterable[Span], other: Iterable[Span]) -> bool:
     """Return whether two sets have an address in common."""
-    # Sweep over the spans in order. For each set, ``reach`` has the IP version and the highest address so far.
+    # Sweep over the spans of both sets, which are the sides 0 and 1, in the order of their first addresses.
+    sided = [(part, 0) for part in one] + [(part, 1) for part in other]
+    # For each side: the IP version and the highest address so far. It starts below every address.
     reach = [(0, -1), (0, -1)]
-    for part, side in sorted([*((part, 0) for part in one), *((part, 1) for part in other)]):
-        if (part.version, part.first) <= reach[1 - side]:
+    for part, side in sorted(sided):
+        other_side = 1 - side
+        if (part.version, part.first) <= reach[other_side]:
             return True
         reach[side] = max(reach[side], (part.version, part.last))
     return False
 
 
 def pooled(network: Network, source: Range) -> list[Span]:
-    """Return the addresses that the network's AddressPool can assign from one of its ranges."""
+    """Return the addresses that pods can get from ``source``, which is one of the network's IPAM ranges."""
     version, first, last = span(source.subnet)
-    first, last = first + 1, last - (version == 4)  # without the network address, and IPv4's broadcast address
+    first += 1  # the network address
+    if version == 4:
+        last -= 1  # the broadcast address
     bounded = Span(version, max(first, int(source.start or first)), min(last, int(source.end or last)))
-    skipped = [*map(span, (*source.exclude, *addressing.routers(network))), *pool_gateways(network), *static(network)]
-    return list(without([bounded], skipped))
+
+    excluded = [span(subnet) for subnet in source.exclude]
+    next_hops = [span(router) for router in addressing.routers(network)]
+    return list(without([bounded], [*excluded, *next_hops, *pool_gateways(network), *static(network)]))
 
 
 def pool_gateways(network: Network) -> list[Span]:
-    """Return the gateways that the network's AddressPool lists, and that all pools of its address space skip."""
+    """Return the gateway of each IPAM range that has one inside its own subnet. The AddressPool lists these."""
     return [
         span(source.gateway) for source in network.ipam.ranges if source.gateway and source.gateway in source.subnet
     ]
@@ -86,6 +99,6 @@ def static(network: Network) -> list[Span]:
     return [span(entry.address.ip) for entry in network.ipam.addresses]
 
 
-def on_node(network: Network) -> list[Cidr]:
-    """Return the gateway addresses that the node's bridge gets."""
+def bridge_gateways(network: Network) -> list[Cidr]:
+    """Return the addresses, with prefix lengths, that the node's bridge gets if it acts as the pods' gateway."""
     return list(map(parse_cidr, addressing.parameters(network).get("gatewayAddresses", ())))

@@ -3,9 +3,13 @@
 CNI plugins leave much implied: a route without a gateway takes that of the address, and ``isDefaultGateway`` and the
 source-based routing plugin (sbr) add default routes. This module spells all of that out.
 
+The input is a ``Network``, a translated Multus definition. Its ``ipam`` has static addresses, *ranges* from which an
+AddressPool assigns addresses, and routes. Most routes become parameters of the DeviceClass. A route that takes the
+gateway of the pod's range goes into the AddressPool instead. Other functions warn of doubtful routes and gateways.
+
 sbr normally moves a link's routes from the main table to a table of its choice (``has_own_table``). If its key
-``table`` is set, it only adds rules that lead to that table. The *unspecified* gateway, 0.0.0.0 or ::, marks a route
-that needs no router.
+``table`` is set, it only adds rules that lead to that table. The parameter ``confineRoutes`` keeps a link's routes out
+of the main table, as sbr does. The *unspecified* gateway, 0.0.0.0 or ::, marks a route that needs no router.
 """
 
 from __future__ import annotations
@@ -81,7 +85,9 @@ def routed_subnets(network: Network, path: str) -> Iterator[SubnetRouted]:
     own = {static.address.ip for static in network.ipam.addresses}
     indexes = {route.destination: index for index, route in enumerate(network.ipam.routes)}
     for route in _cni_routes(network):
-        if _overrides_subnet_route(route, network) and route.gateway not in own and route.destination in indexes:
+        if not _overrides_subnet_route(route, network):
+            continue
+        if route.gateway not in own and route.destination in indexes:
             message = (
                 f"sends the link's own subnet {route.destination} to the router {route.gateway}, so pods reach their "
                 "neighbours only if it exists and forwards back into that subnet; remove this route"
@@ -94,9 +100,13 @@ def gateways_outside(network: Network) -> Iterator[tuple[Subnet, Ip]]:
     direct = [subnet for subnet, _ in network.ipam.gateways]
     direct += [route.destination for route in _routes(network) if route.gateway and route.gateway.is_unspecified]
 
-    pairs = network.ipam.gateways
-    subnets = {subnet.version: subnet for subnet, _ in pairs}
-    pairs += [(subnets[router.version], router) for router in routers(network) if router.version in subnets]
+    # Check the gateways of the addresses and the next hops of the routes. A next hop is paired with a subnet of its
+    # own IP family.
+    subnet_by_version = {subnet.version: subnet for subnet, _ in network.ipam.gateways}
+    pairs = list(network.ipam.gateways)
+    for router in routers(network):
+        if router.version in subnet_by_version:
+            pairs.append((subnet_by_version[router.version], router))
 
     for subnet, gateway in dict.fromkeys(pairs):
         if gateway is None or gateway.is_link_local or gateway.is_unspecified:
@@ -116,13 +126,14 @@ def has_gateway(network: Network) -> bool:
     """Return whether the link gets a default router from its definition, or can expect one with its address."""
     if network.ipam.is_external:
         return network.ipam.plugin != "dhcp" or network.ipam.asks_for_router
-    return any(not route.destination.prefixlen for route in _routes(network))
+    return any(route.destination.prefixlen == 0 for route in _routes(network))
 
 
 def with_foreign_gateway(network: Network) -> Iterator[Address]:
     """Yield the static addresses that use the gateway of another address, because the link has only one table.
 
-    The CNI plugin sbr gives each address a table of its own.
+    The CNI plugin sbr gives each address a table of its own. In the link's one table, the first gateway of each IP
+    family serves all addresses of that family, unless sbr's key ``gateways`` names another.
     """
     sbr = network.source_routing
     if sbr is None or sbr.table:
@@ -150,7 +161,10 @@ def encode(route: Route) -> JsonObject:
 def _gateways(network: Network) -> Iterator[tuple[Subnet, Ip | None]]:
     """Yield the subnet and gateway of each address. If the bridge is the gateway, it defaults to the first address."""
     for subnet, gateway in network.ipam.gateways:
-        yield subnet, gateway or (subnet[1] if network.is_gateway and subnet.num_addresses > 1 else None)
+        if gateway is None and network.is_gateway and subnet.num_addresses > 1:
+            yield subnet, subnet[1]
+        else:
+            yield subnet, gateway
 
 
 def _first_gateway(network: Network, version: int) -> Ip | None:
@@ -172,44 +186,57 @@ def _routes(network: Network) -> list[Route]:
     Under CNI, such a route takes precedence over the kernel's own route to that subnet. The two halves do so too,
     because they are more specific.
     """
-    return [
-        replace(route, destination=part)
-        for route in _cni_routes(network)
-        for part in (route.destination.subnets() if _overrides_subnet_route(route, network) else (route.destination,))
-    ]
+    routes: list[Route] = []
+    for route in _cni_routes(network):
+        if _overrides_subnet_route(route, network):
+            routes += [replace(route, destination=half) for half in route.destination.subnets()]
+        else:
+            routes.append(route)
+    return routes
 
 
 def _cni_routes(network: Network) -> list[Route]:
     """Return the routes that the CNI plugins would install, with their gateways filled in."""
-    # CNI puts each route in front of an equal one, so the last counts.
+    # Of routes with the same destination, table and metric, the last counts: CNI puts each in front of an equal one.
     kept: dict[object, Route] = {}
     gateways = {version: _first_gateway(network, version) for version in DEFAULT}
     for route in (*_implied_defaults(network), *network.ipam.routes):
-        is_direct = route.options.get("scope") in ("link", "host")
         version = route.destination.version
-        gateway = route.gateway or (DEFAULT[version][0] if is_direct else gateways[version])
+        gateway: Ip | None
+        if route.gateway:
+            gateway = route.gateway
+        elif route.options.get("scope") in ("link", "host"):
+            gateway = DEFAULT[version].network_address  # the unspecified gateway
+        else:
+            gateway = gateways[version]
         key = (route.destination, route.options.get("table"), route.options.get("metric"))
         kept[key] = replace(route, gateway=gateway)
-    routes = list(kept.values())
 
-    if network.has_own_table:
-        # sbr takes routes out of the main table. Those that the link's default route covers need no other place.
-        defaults = [route for route in routes if route.destination.prefixlen == 0 and not route.options]
-        covered = [route for route in routes if route not in defaults and _as_default(route) in defaults]
-        if network.routing is not Routing.LEGACY:
-            covered = [route for route in covered if not _is_exception(route, routes)]
-        routes = [route for route in routes if route not in covered]
-    return routes
+    routes = list(kept.values())
+    return _without_covered(routes, network.routing) if network.has_own_table else routes
+
+
+def _without_covered(routes: list[Route], routing: Routing) -> list[Route]:
+    """Leave out the routes that are needless in a link's own table, because its default route has the same router."""
+    defaults = [route for route in routes if route.destination.prefixlen == 0 and not route.options]
+    covered = [route for route in routes if route not in defaults and _as_default(route) in defaults]
+    # ``LEGACY`` asks for the routes of release 0.1.3, which made no exceptions.
+    if routing is not Routing.LEGACY:
+        covered = [route for route in covered if not _is_exception(route, routes)]
+    return [route for route in routes if route not in covered]
 
 
 def _is_exception(route: Route, routes: list[Route]) -> bool:
     """Return whether the route is needed, because a wider route of another router would otherwise get its traffic."""
     first, last = route.destination[0], route.destination[-1]
-    usual = METRICS[route.destination.version]
+    usual_metric = METRICS[route.destination.version]
     for other in routes:
-        is_rival = other.gateway != route.gateway and "table" not in other.options
-        beats_default = other.destination.prefixlen or int(other.options.get("metric", usual)) < usual
-        if is_rival and beats_default and first in other.destination and last in other.destination:
+        if other.gateway == route.gateway or "table" in other.options:
+            continue
+        contains_route = first in other.destination and last in other.destination
+        is_specific = other.destination.prefixlen > 0
+        beats_default = is_specific or int(other.options.get("metric", usual_metric)) < usual_metric
+        if contains_route and beats_default:
             return True
     return False
 
@@ -222,8 +249,9 @@ def _as_default(route: Route) -> Route:
 def _implied_defaults(network: Network) -> Iterator[Route]:
     """Yield the default routes that ``isDefaultGateway`` and sbr add although the IPAM section does not list them."""
     sbr = network.source_routing
-    if network.is_default_gateway or (sbr and not sbr.table):
-        for version in sorted({subnet.version for subnet, via in _gateways(network) if via and not via.is_unspecified}):
+    if network.is_default_gateway or network.has_own_table:
+        versions = {subnet.version for subnet, gateway in _gateways(network) if gateway and not gateway.is_unspecified}
+        for version in sorted(versions):
             yield Route(destination=DEFAULT[version])
     if sbr and not sbr.table:
         yield from (Route(destination=DEFAULT[gateway.version], gateway=gateway) for gateway in sbr.gateways)
@@ -231,7 +259,8 @@ def _implied_defaults(network: Network) -> Iterator[Route]:
 
 def _overrides_subnet_route(route: Route, network: Network) -> bool:
     """Return whether this is a plain IPv4 route that sends one of the link's own subnets to a router."""
-    is_routed = route.gateway and not route.gateway.is_unspecified and route.destination.version == 4
-    if not is_routed or {"metric", "table"} & set(route.options):
+    has_router = route.gateway is not None and not route.gateway.is_unspecified
+    is_plain = "metric" not in route.options and "table" not in route.options
+    if not (has_router and is_plain and route.destination.version == 4):
         return False
     return any(route.destination == subnet for subnet, _ in _gateways(network))

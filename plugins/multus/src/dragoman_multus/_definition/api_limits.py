@@ -1,4 +1,7 @@
-"""Checks that generated objects fit the API server's limits, which CNI lacks. Errors name the definition's keys."""
+"""Checks that the objects generated from a Multus definition fit the API server's limits, which CNI lacks.
+
+The errors name the definition's keys, so that its author sees what to change.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +43,7 @@ def too_large(parameters: JsonObject) -> str:
 
 
 def _size(value: object) -> int:
-    """Return the size as JSON. Go writes each of ``<``, ``>`` and ``&`` as an escape of six bytes."""
+    """Return the size as JSON. Go writes each of ``<``, ``>`` and ``&`` as an escape, which is five bytes longer."""
     text = json.dumps(value, separators=(",", ":"))
-    return len(text) + 5 * sum(map(text.count, "<>&"))
+    escapes = sum(text.count(character) for character in "<>&")
+    return len(text) + 5 * escapes

@@ -1,4 +1,8 @@
-"""The MAC of a bond that the CNI plugin bond creates over a pod's earlier attachments (``linksInContainer``)."""
+"""Decides whether a translated Multus network of the type bond can be given a MAC.
+
+Such a bond joins interfaces that the pod has already, its *members*. With ``failOverMac`` "active", the bond takes the
+MAC of its active member. In the other modes, the bond has a MAC of its own and gives it to members.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,8 @@ from dragoman_multus._json.go_json import Fields
 def without_ignored_mac(plugin: Fields, network: Network) -> Network:
     """Return the network without its MAC if it is a bond that takes the MAC of its active member.
 
-    The kernel would ignore a configured MAC on such a bond.
+    The kernel would ignore a configured MAC on such a bond. If the definition sets one, with the chained plugin tuning,
+    ``plugin`` gets a note for the author. A pod's annotation can no longer ask for a MAC either (``accepts``).
     """
     if not network.link.members or sets_macs(network):
         return network

@@ -27,11 +27,18 @@ _LINK_SYSCTL = re.compile(r"net\.ipv([46])\.conf\.IFNAME\.([^.]+)")
 
 
 def _with(network: Network, parameters: JsonObject, *accepts: str) -> Network:
-    """Return the network with these parameters merged in, and accepting further keys of a pod's annotation."""
+    """Return the network with these parameters merged in. ``accepts`` are further keys that a pod's annotation may set.
+
+    A parameter that is None or empty changes nothing, and a mapping is merged with the one that is there.
+    """
     merged = dict(network.parameters)
     for key, value in parameters.items():
-        if value is not None and value != {}:
-            merged[key] = merged.get(key, {}) | value if isinstance(value, dict) else value
+        if value is None or value == {}:
+            continue
+        if isinstance(value, dict):
+            merged[key] = merged.get(key, {}) | value
+        else:
+            merged[key] = value
     return replace(network, parameters=merged, accepts=network.accepts.union(accepts))
 
 
@@ -41,6 +48,8 @@ def has_capability(plugin: Fields, name: str) -> bool:
 
 
 def _tuning(plugin: Fields, network: Network) -> Network:
+    """Translate the plugin that sets a link's MAC, MTU, flags and sysctls."""
+    has_fixed_mac = network.link.plugin in ("ipvlan", "ib-sriov")
     plugin.drop("not needed: the agent keeps the link's previous settings", "dataDir")
     # ``args.cni`` comes second, so its values override the plugin's own.
     for source in (plugin, plugin.section("args").section("cni")):
@@ -51,11 +60,11 @@ def _tuning(plugin: Fields, network: Network) -> Network:
             "allMulticast": source.flag("allmulti"),
             "txQueueLength": source.number("txQLen", 0, _U32),
         }
-        if parameters["mac"] and network.link.plugin in ("ipvlan", "ib-sriov"):
+        if parameters["mac"] and has_fixed_mac:
             source.error("mac", f"the MAC of an {network.link.plugin} link cannot be changed")
         network = _with(network, parameters | _sysctls(source))
     # With tuning, a pod's annotation may set the MAC, on the links that allow it.
-    return network if network.link.plugin in ("ipvlan", "ib-sriov") else _with(network, {}, "mac")
+    return network if has_fixed_mac else _with(network, {}, "mac")
 
 
 def _sysctls(source: Fields) -> JsonObject:
@@ -68,7 +77,8 @@ def _sysctls(source: Fields) -> JsonObject:
         elif not name.startswith("net."):
             source.error("sysctl", f"{shown(key)} is not a network sysctl")
         elif match := _LINK_SYSCTL.fullmatch(name):
-            parameters[f"interfaceSysctlIPv{match[1]}"][match[2]] = value.strip()
+            version, setting = match.groups()
+            parameters[f"interfaceSysctlIPv{version}"][setting] = value.strip()
         else:
             parameters["podSysctls"][name] = " ".join(value.split())
     return parameters
@@ -76,7 +86,8 @@ def _sysctls(source: Fields) -> JsonObject:
 
 def _sbr(plugin: Fields, network: Network) -> Network:
     keeps_subnet = bool(plugin.flag("addSourceHints"))
-    table, gateways = plugin.number("table", 1, _U32), plugin.each("gateways", parse_ip, "a list of IP addresses")
+    table = plugin.number("table", 1, _U32)
+    gateways = plugin.each("gateways", parse_ip, "a list of IP addresses")
     if len({gateway.version for gateway in gateways}) < len(gateways):
         plugin.error("gateways", "takes one address of each IP family")
     if table and network.ipam.is_external:
@@ -86,6 +97,7 @@ def _sbr(plugin: Fields, network: Network) -> Network:
         return network
 
     network = replace(network, source_routing=SourceRouting(table=table, gateways=gateways, keeps_subnet=keeps_subnet))
+    # Without ``table``, sbr uses table 100. Dragoman chooses another number, which matters to a pod that adds routes.
     if not table and not gateways and not addressing.has_gateway(network):
         advice = "write a default router into sbr's gateways, and other routes into ipam"
         plugin.note("type", f"sbr works, but a route that the pod adds to table 100 has no effect; for those, {advice}")
@@ -102,20 +114,25 @@ def _vrf(plugin: Fields, network: Network) -> Network:
     name, table = plugin.link_name("vrfname"), plugin.number("table", 0, _U32)
     if not plugin.raw("vrfname"):
         plugin.error("vrfname", "is required")
-    return _with(network, {"vrf": {"name": name} | ({"table": table} if table else {})} if name else {})
+    if not name:
+        return network
+    vrf = {"name": name, "table": table} if table else {"name": name}
+    return _with(network, {"vrf": vrf})
 
 
 def rate_limit(entry: Fields) -> JsonObject:
     """Return the parameter ``rateLimit`` for the rates and bursts of the bandwidth plugin, which are in bits."""
     limit = {}
     for direction in ("ingress", "egress"):
-        # The plugin's burst is in bits, and the parameter's in bytes, of which it must fit into 32 bits.
-        rate, burst = entry.number(f"{direction}Rate", 0, 2**64), entry.number(f"{direction}Burst", 0, 8 * _U32)
+        rate = entry.number(f"{direction}Rate", 0, 2**64)
+        # The plugin counts the burst in bits. The parameter counts it in bytes, as a number of 32 bits.
+        burst = entry.number(f"{direction}Burst", 0, 8 * _U32)
         if rate and rate < _MIN_RATE:
             entry.error(f"{direction}Rate", f"must be 0 or at least {_MIN_RATE} bits per second, not {rate}")
         elif rate:
             limit[direction] = min(rate, _MAX_RATE)
-            limit |= {f"{direction}Burst": max(burst // 8, 1)} if burst else {}
+            if burst:
+                limit[f"{direction}Burst"] = max(burst // 8, 1)
         elif burst:
             entry.error(f"{direction}Burst", f"needs {direction}Rate")
     return limit
@@ -123,7 +140,7 @@ def rate_limit(entry: Fields) -> JsonObject:
 
 def _bandwidth(plugin: Fields, network: Network) -> Network:
     # The definition's own values win over the pod's, even if they are 0.
-    is_fixed = any(plugin.raw(way + key) is not None for way in ("ingress", "egress") for key in ("Rate", "Burst"))
+    is_fixed = any(plugin.raw(key) is not None for key in ("ingressRate", "ingressBurst", "egressRate", "egressBurst"))
     accepts = ("bandwidth",) if has_capability(plugin, "bandwidth") and not is_fixed else ()
 
     limit = rate_limit(plugin)

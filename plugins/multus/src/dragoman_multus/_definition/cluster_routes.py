@@ -1,6 +1,12 @@
 """Finds out whether a link's routes take a pod's traffic to Services and DNS away from eth0.
 
-If so, the network gets the parameter ``keepClusterRoutes`` where the user has asked for it, and a note otherwise.
+A default route over the extra link of a Multus network would do so. The parameter ``keepClusterRoutes`` prevents it, by
+routing the cluster's networks over eth0. The network gets that parameter if the user has asked for it, in an annotation
+of the definition or in the cluster's settings. Otherwise it gets a note that tells its author of the annotation.
+
+``parameters`` are those of the link's DeviceClass. With ``sourceRouting``, the link has a routing table of its
+own, and ``confineRoutes`` keeps all of its routes there. ``network.ipam.pools`` are pools of NVIDIA's IPAM plugin
+nv-ipam, whose routes are unknown here.
 """
 
 from __future__ import annotations
@@ -22,19 +28,22 @@ PARAMETER = "keepClusterRoutes"
 def decide(network: Network, path: str, *, annotated: bool | None, default: bool) -> Network:
     """Return the network with the parameter, or with a note at ``path`` if it takes Services and does not keep them.
 
-    ``annotated`` is the definition's own choice, and ``default`` that of the cluster.
+    ``annotated`` is the definition's own choice, or None if it makes none. ``default`` is the cluster's choice.
     """
     parameters = addressing.parameters(network)
-    keeps = (default if annotated is None else annotated) and "vrf" not in network.parameters
+    is_wanted = default if annotated is None else annotated
+    keeps = is_wanted and "vrf" not in network.parameters
     network = replace(network, keeps_cluster_routes=keeps)
 
-    is_routed = network.ipam.plugin and not network.is_vfio
-    # If the definition's annotation asks for the parameter, set it even without a default route: a route such as
-    # 10.0.0.0/8 may take Services too, and a subnet may contain nodes. Only the author can know that.
-    # Also set it with nv-ipam, because the routes in its pools are unknown here.
-    may_take = annotated or network.ipam.pools
-    is_asked = may_take and keeps and is_routed and not _has_source_routed_default(network, parameters)
-    if not (takes_default(network, parameters) or is_asked):
+    # In two cases, the parameter is set even without a known default route. One is the annotation: a route such as
+    # 10.0.0.0/8 may take Services too, and a subnet may contain nodes, which only the author can know. The other is
+    # nv-ipam, whose pools may have any routes.
+    may_take_services = bool(annotated or network.ipam.pools)
+    has_routes = bool(network.ipam.plugin) and not network.is_vfio
+    is_precaution = keeps and may_take_services and has_routes
+    if is_precaution and _has_source_routed_default(network, parameters):
+        is_precaution = False
+    if not (takes_default(network, parameters) or is_precaution):
         return network
 
     if keeps:
@@ -45,14 +54,16 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
 def takes_default(network: Network, parameters: JsonObject) -> bool:
     """Return whether a link with these parameters gets the default route of an IP family, or half of it."""
     preferred = list(_preferred(network, parameters))
-    families: list[list[Any]] = [
-        [subnet for subnet in preferred if subnet.version == version] for version in addressing.METRICS
-    ]
-    return any(whole.prefixlen <= 1 for family in families for whole in collapse_addresses(family))
+    for version in (4, 6):
+        # Several routes together may cover a half, so merge them first.
+        of_family: list[Any] = [subnet for subnet in preferred if subnet.version == version]
+        if any(merged.prefixlen <= 1 for merged in collapse_addresses(of_family)):
+            return True
+    return False
 
 
 def may_have_ipv4_default(network: Network, parameters: JsonObject) -> bool:
-    """Return whether the link has an IPv4 default route before that of eth0, or may get one from its server or pool."""
+    """Return whether the link has an IPv4 default route that beats eth0's, or may get one from DHCP or nv-ipam."""
     is_unknown = "dhcpDefaultRoute" in parameters or bool(network.ipam.pools)
     return is_unknown or addressing.DEFAULT[4] in _preferred(network, parameters)
 
@@ -67,9 +78,12 @@ def note(path: str, link: str, definition: str) -> DefaultRouteMoved:
 
 
 def _has_source_routed_default(network: Network, parameters: JsonObject) -> bool:
-    """Return whether the link may have a default route in its own table, which the parameter would make the pod's."""
+    """Return whether the link may have a default route in its own table.
+
+    ``keepClusterRoutes`` would turn such a route into the default route of the whole pod.
+    """
     routes = (*parameters.get("routes", ()), *addressing.pool_routes(network))
-    has_default = any(not ip_network(route["destination"]).prefixlen for route in routes)
+    has_default = any(ip_network(route["destination"]).prefixlen == 0 for route in routes)
     return "sourceRouting" in parameters and (has_default or bool(network.ipam.pools))
 
 
@@ -79,7 +93,11 @@ def _preferred(network: Network, parameters: JsonObject) -> Iterator[Subnet]:
         return
     for route in (*parameters.get("routes", ()), *addressing.pool_routes(network)):
         destination, metric = ip_network(route["destination"]), route.get("metric", 0)
-        is_source_routed = "sourceRouting" in parameters and not metric
-        loses = not destination.prefixlen and (is_source_routed or metric > addressing.METRICS[destination.version])
-        if route.get("table", addressing.MAIN_TABLE) == addressing.MAIN_TABLE and not loses:
-            yield destination
+        if route.get("table", addressing.MAIN_TABLE) != addressing.MAIN_TABLE:
+            continue
+        if destination.prefixlen == 0:
+            is_only_in_own_table = "sourceRouting" in parameters and not metric
+            loses_to_eth0 = metric > addressing.METRICS[destination.version]
+            if is_only_in_own_table or loses_to_eth0:
+                continue
+        yield destination

@@ -4,7 +4,9 @@ These are the SR-IOV operator's SriovNetworkNodePolicy and the device plugin's C
 name as attributes, by which the class of a definition with that resource selects them.
 
 VFs are offered by *groups*, the entries in the settings of the sriov manager. Other NICs are offered by selectors of
-the netdev manager. On the input's keys, ``refuse`` records an error for a key that is set, and ``drop`` records a note.
+the netdev manager. The input is read through ``Fields``, which collects errors and notes on its keys: ``refuse``
+records an error for a key that is set, ``drop`` records a note, ``finish`` notes all unread keys, and
+``findings.check()`` raises the errors. ``label`` makes a name from its first argument and a hash of all of them.
 """
 
 from __future__ import annotations
@@ -62,7 +64,7 @@ def of_policy(body: Fields) -> list[Resource]:
     _refuse_unsupported(spec, nic)
     name, nodes = _resource_name(spec, ""), _node_labels(spec)
     hardware = {"vendorIDs": _id(nic, "vendor"), "deviceIDs": _id(nic, "deviceID")}
-    driver = {"vfio-pci": "vfio-pci"}.get(spec.choice("deviceType", "netdevice", "vfio-pci"), "kernel")
+    driver = "vfio-pci" if spec.choice("deviceType", "netdevice", "vfio-pci") == "vfio-pci" else "kernel"
     common = {
         "vfCount": None if spec.flag("externallyManaged") else count,
         "mtu": mtu(spec),
@@ -84,7 +86,7 @@ def of_policy(body: Fields) -> list[Resource]:
 
     source = label(metadata.text("name"), metadata.text("namespace"), "policy", shown=1)
     body.findings.check()
-    return [_with_topology(_resource(name, source, groups, [], nodes), spec)]
+    return [_with_topology(_resource(name, source, groups=groups, nics=[], nodes=nodes), spec)]
 
 
 def _refuse_unsupported(spec: Fields, nic: Fields) -> None:
@@ -112,14 +114,16 @@ def _node_labels(spec: Fields) -> JsonObject:
 
 def _id(nic: Fields, key: str) -> list[str]:
     # An unquoted 8086 is a number in YAML, but means the same digits.
-    text = str(value) if type(value := nic.raw(key)) is int else nic.text(key)
+    value = nic.raw(key)
+    text = str(value) if type(value) is int else nic.text(key)
     pci_id = nic.parsed(key, text, values.PCI_ID.parse, values.PCI_ID.expected)
     return [pci_id] if pci_id else []
 
 
 def is_device_plugin_config(body: JsonObject) -> bool:
     """Return whether a ConfigMap configures the SR-IOV device plugin."""
-    return isinstance(data := body.get("data"), dict) and any(map(_has_resources, data.values()))
+    data = body.get("data")
+    return isinstance(data, dict) and any(map(_has_resources, data.values()))
 
 
 def _has_resources(text: object) -> bool:
@@ -129,7 +133,8 @@ def _has_resources(text: object) -> bool:
 
 def of_config_map(body: Fields) -> list[Resource]:
     """Translate the device plugin's configuration. Raises ``InvalidConfig``."""
-    metadata, resources = body.section("metadata"), []
+    resources = []
+    metadata = body.section("metadata")
     name, namespace = metadata.text("name"), metadata.text("namespace")
     for key, text in body.mapping("data").items():
         if not _has_resources(text):
@@ -139,9 +144,10 @@ def of_config_map(body: Fields) -> list[Resource]:
         # The operator writes one configuration for each node.
         nodes = _of_node(key) if name == _PER_NODE_CONFIG_MAP and key != "config.json" else {}
         for position, entry in enumerate(config.sections("resourceList")):
-            resource = _resource_name(entry, entry.text("resourcePrefix"))
-            source = label(resource, namespace, name, key, str(position), shown=1)
-            resources.append(_with_topology(_resource(resource, source, *_devices(entry, position), nodes), entry))
+            resource_name = _resource_name(entry, entry.text("resourcePrefix"))
+            source = label(resource_name, namespace, name, key, str(position), shown=1)
+            groups, nics = _devices(entry, position)
+            resources.append(_with_topology(_resource(resource_name, source, groups, nics, nodes), entry))
         config.finish("the device plugin")
 
     if resources:
@@ -178,14 +184,16 @@ def _devices(entry: Fields, position: int) -> tuple[list[JsonObject], list[JsonO
     for selectors in listed:
         selectors.refuse("devices cannot be selected by this", "acpiIndexes", "ddpProfiles", "pKeys")
         selectors.refuse("vDPA devices are not supported", "vdpaType")
-        hardware, rdma, vhost = _set(_hardware(selectors)), selectors.flag("isRdma"), selectors.flag("needVhostNet")
+        hardware = _without_empty(_hardware(selectors))
+        rdma = selectors.flag("isRdma")
+        vhost = selectors.flag("needVhostNet")
         layers = selectors.each("linkTypes", _link_layer, "ether or infiniband")
         common = {"linkLayer": layers[0] if len(set(layers)) == 1 else None, "rdma": rdma}
 
         # The device plugin gives a device to the first resource that matches it.
-        own = {"selectors": [hardware] if hardware else None, "needVhostNet": vhost, "priority": position}
-        by_pf = _by_pf(selectors, {})
-        groups += [common | own | group for group in by_pf]
+        of_vfs = {"selectors": [hardware] if hardware else None, "needVhostNet": vhost, "priority": position}
+        by_pf = _by_pf(selectors, hardware={})
+        groups += [common | of_vfs | group for group in by_pf]
         # Selectors that name no PF can also match a whole NIC, or a VF that was passed into a virtual machine.
         if hardware and not any(group.get("pfs") for group in by_pf):
             nics.append(_with_link_drivers(hardware, selectors) | common | {"standalone": True})
@@ -233,10 +241,14 @@ def _link_layer(text: str) -> str:
 
 
 def _by_pf(selectors: Fields, hardware: JsonObject) -> list[JsonObject]:
-    """Return ``pfs`` and ``indexes`` of one group for each range of VFs that ``pfNames`` and ``rootDevices`` name."""
+    """Return one partial group for each set of VF indexes in ``pfNames`` and ``rootDevices``.
+
+    For example, ``pfNames: [ens1f0#0-3]`` gives ``{"pfs": [{"ifNames": ["ens1f0"]}], "indexes": ["0-3"]}``.
+    ``hardware`` has further conditions on the PFs.
+    """
     expected = "a list such as [{}] or [{}#0-3]"
-    names = selectors.each("pfNames", _named, expected.format("ens1f0", "ens1f0"))
-    addresses = selectors.each("rootDevices", _addressed, expected.format("0000:3b:00.0", "0000:3b:00.0"))
+    names = selectors.each("pfNames", _parse_pf_name, expected.format("ens1f0", "ens1f0"))
+    addresses = selectors.each("rootDevices", _parse_pf_address, expected.format("0000:3b:00.0", "0000:3b:00.0"))
     if any(indexes for _, indexes in names) and any(indexes for _, indexes in addresses):
         selectors.error("rootDevices", "cannot have ranges of VFs if pfNames has them too")
         return []
@@ -247,15 +259,17 @@ def _by_pf(selectors: Fields, hardware: JsonObject) -> list[JsonObject]:
     groups: list[JsonObject] = []
     for name_indexes, pf_names in _by_indexes(names):
         for address_indexes, pf_addresses in _by_indexes(addresses):
-            pf = _set(hardware | {"ifNames": pf_names, "pciAddrs": pf_addresses})
+            pf = _without_empty(hardware | {"ifNames": pf_names, "pciAddrs": pf_addresses})
             groups.append({"pfs": [pf] if pf else None, "indexes": name_indexes + address_indexes})
     return groups
 
 
 def _by_indexes(choices: Sequence[_Choice]) -> Iterator[tuple[list[str], list[str]]]:
     """Yield each distinct list of VF indexes, with the PFs that have it. Without PFs, yield one empty pair."""
-    for indexes in dict.fromkeys(indexes for _, indexes in choices) or [()]:
-        yield list(indexes), [pf for pf, own in choices if own == indexes]
+    if not choices:
+        yield [], []
+    for indexes in dict.fromkeys(indexes for _, indexes in choices):
+        yield list(indexes), [pf for pf, pf_indexes in choices if pf_indexes == indexes]
 
 
 def _choice(text: str) -> _Choice:
@@ -265,19 +279,22 @@ def _choice(text: str) -> _Choice:
     for index_range in indexes:
         # One index, or a range such as 0-3.
         match = re.fullmatch(r"([0-9]{1,5})(?:-([0-9]{1,5}))?", index_range)
-        if not match or not int(match[1]) <= int(match[2] or match[1]) < _MAX_VFS:
+        if not match:
+            raise ValueError(text)
+        first, last = int(match[1]), int(match[2] or match[1])
+        if first > last or last >= _MAX_VFS:
             raise ValueError(text)
     return pf, indexes
 
 
-def _named(text: str) -> _Choice:
+def _parse_pf_name(text: str) -> _Choice:
     name, indexes = _choice(text)
     if not name:
         raise ValueError(text)
     return literal_pattern(name), indexes
 
 
-def _addressed(text: str) -> _Choice:
+def _parse_pf_address(text: str) -> _Choice:
     address, indexes = _choice(text)
     return values.PCI_ADDRESS.parse(address), indexes
 
@@ -295,8 +312,7 @@ def _with_topology(resource: Resource, source: Fields) -> Resource:
     return replace(resource, excludes_topology=source.raw("excludeTopology") is True)
 
 
-def _set(entry: JsonObject) -> JsonObject:
-    """Return the keys of an entry that are set."""
+def _without_empty(entry: JsonObject) -> JsonObject:
     return {key: value for key, value in entry.items() if value}
 
 
@@ -310,10 +326,15 @@ def _resource(
     """
 
     def named(entries: Sequence[JsonObject]) -> list[JsonObject]:
-        by_name = {label(name, source, json.dumps(_set(entry)), shown=1): _set(entry) for entry in entries}
+        # The name is a hash of the content, so equal entries become one.
+        by_name = {}
+        for entry in map(_without_empty, entries):
+            by_name[label(name, source, json.dumps(entry), shown=1)] = entry
         return [{"name": entry_name, **entry} for entry_name, entry in by_name.items()]
 
-    managers = {"sriov": {"groups": named(groups)}} | ({"netdev": {"selectors": named(nics)}} if nics else {})
+    managers = {"sriov": {"groups": named(groups)}}
+    if nics:
+        managers["netdev"] = {"selectors": named(nics)}
     required, optional = resource_attributes(name)
     attributes = {key: {"value": value} for key, value in (required | optional).items()}
     settings = {"deviceManagerConfigs": managers, "pools": [{"name": source, "filter": {}, "attributes": attributes}]}

@@ -1,4 +1,4 @@
-"""Builds the manifests for a translated network.
+"""Builds the manifests for a ``Network``, which is a translated Multus definition.
 
 The DeviceClass selects the device and holds the parameters, the ConfigFragment makes nodes offer the device, and the
 AddressPool has the addresses. A network with a node selector also gets a class for its *node tag*: a placeholder device
@@ -39,8 +39,12 @@ def objects(network: Network, driver: str) -> list[JsonObject]:
 
 
 def fragment(network: Network) -> JsonObject | None:
-    """Return the ConfigFragment with the network's node tag, and with its device unless a resource offers that."""
-    managers, nodes = network.link.settings, {}
+    """Return the ConfigFragment that makes nodes offer the network's device and node tag, or None if it needs none.
+
+    A device of an extended resource has no settings here, because the resource's own fragment offers it.
+    """
+    managers = network.link.settings
+    nodes = {}
     if node_label := network.node_label:
         managers = managers | {_node_tags.TYPE: {"tags": [{"name": tag_name(node_label)}]}}
         nodes = {node_label.key: node_label.value}
@@ -89,9 +93,11 @@ def class_config(network: Network) -> JsonObject:
 
 def class_parameters(network: Network) -> JsonObject:
     """Return the parameters of the class, without ``locked`` and ``allowed``."""
-    source = {"addressFrom": {"pool": pool_name(network.name)}} if network.ipam.ranges else {}
+    source: JsonObject = {}
     if network.ipam.pools:
         source = {"addressFrom": {"cni": nv_ipam.source(network.ipam)}}
+    elif network.ipam.ranges:
+        source = {"addressFrom": {"pool": pool_name(network.name)}}
     return network.parameters | source | addressing.parameters(network)
 
 
@@ -101,20 +107,30 @@ def _allowed(network: Network) -> JsonObject:
     Each key is a parameter. Its value restricts that parameter, and is ``{}`` if anything goes. ``routes`` is always
     allowed, because ``default-route`` in a pod's annotation changes the routes.
     """
-    allowed: JsonObject = {"podIfName": {}, "routes": {}} | ({"members": {}} if network.link.members else {})
+    allowed: JsonObject = {"podIfName": {}, "routes": {}}
+    if network.link.members:  # a bond
+        allowed["members"] = {}
+
+    # ``accepts`` has the optional keys of a pod's annotation that the definition's CNI plugins act on.
     allowed |= {parameter: {} for key, parameter in PARAMETER_OF_KEY.items() if key in network.accepts}
     if "ipam-claim-reference" in network.accepts:
         allowed["ipamClaim.name"] = {}
+    # A pod may get its default route over such a link, and must then be able to keep Services on eth0.
     if network.keeps_cluster_routes or network.has_own_table or network.has_leased_default:
         allowed["keepClusterRoutes"] = {}
 
-    if network.ipam.takes_requests:
+    # The annotation's ``ips`` either choose among the IPAM plugin's addresses, or are static addresses.
+    ipam = network.ipam
+    if ipam.takes_requests:
         allowed["requestedAddresses"] = {}
-    elif network.ipam.plugin in ("static", "whereabouts"):
-        allowed["addresses"] = {} if network.ipam.addresses or network.ipam.ranges else {"required": True}
-        allowed |= {"rules": {}} if network.source_routing and network.source_routing.table else {}
-    if network.ipam.plugin and not network.ipam.is_external and network.uses_main_table and "rules" not in allowed:
-        # A pod with another link in the same subnet needs routing rules that lead to the main table.
+    elif ipam.plugin in ("static", "whereabouts"):
+        allowed["addresses"] = {} if ipam.addresses or ipam.ranges else {"required": True}
+        if network.source_routing and network.source_routing.table:
+            allowed["rules"] = {}  # each address needs a rule that leads to that table
+
+    # A pod with another link in the same subnet needs routing rules that lead to the main table.
+    lists_subnets = bool(ipam.plugin) and not ipam.is_external
+    if lists_subnets and network.uses_main_table and "rules" not in allowed:
         allowed |= {"rules.source": {}, "rules.destination": {}, "rules.table": {"values": [addressing.MAIN_TABLE]}}
     return allowed | {name: {} for name in sysctls.allowed(network)}
 
@@ -171,9 +187,8 @@ def _range(span: Range, network: Network) -> JsonObject:
     exclude = [block for block in span.exclude if block.version == subnet.version and block.overlaps(subnet)]
     exclude += [ip_network(address) for address in in_use if address in subnet and address != gateway]
 
-    pool_range: JsonObject = {
-        key: str(value)
-        for key, value in {"cidr": subnet, "start": span.start, "end": span.end, "gateway": gateway}.items()
-        if value is not None
-    }
-    return pool_range | ({"exclude": list(map(str, dict.fromkeys(exclude)))} if exclude else {})
+    fields = {"cidr": subnet, "start": span.start, "end": span.end, "gateway": gateway}
+    pool_range: JsonObject = {key: str(value) for key, value in fields.items() if value is not None}
+    if exclude:
+        pool_range["exclude"] = [str(block) for block in dict.fromkeys(exclude)]
+    return pool_range

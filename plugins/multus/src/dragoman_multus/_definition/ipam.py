@@ -2,7 +2,11 @@
 
 ``READERS`` has a function for each IPAM plugin: static, host-local, whereabouts, dhcp and nv-ipam. A reader records
 errors and notes on the section's keys and goes on, so that one run reports all mistakes.
-On the keys, ``refuse`` records an error for a key that is set, and ``drop`` records a note that it has no effect.
+The section is read through ``Fields``. Its ``refuse`` records an error for a key that is set, ``drop`` records a note
+that a key has no effect, and ``finish`` notes all unread keys. Its typed getters, such as ``ip``, return nothing for
+an invalid value and record the error, while ``raw`` returns the value as written.
+
+The ranges of host-local and whereabouts later become an AddressPool, so they must fit what a pool can do.
 """
 
 from __future__ import annotations
@@ -17,6 +21,7 @@ from dragoman_multus._definition.network import Address, Ipam, Range, Route
 from dragoman_multus._json.go_json import Cidr, Fields, Ip, Subnet, Unsupported, parse_cidr, parse_ip, shown
 
 _U32 = 2**32 - 1
+_MAX_RANGES = 64
 _SCOPES = {0: "global", 253: "link", 254: "host"}
 _ONE_PER_FAMILY = "would give a link several addresses of one IP family; an AddressPool gives one of each"
 _ALWAYS_UNIQUE = (
@@ -49,11 +54,11 @@ def read_ipam(section: Fields, network: str) -> Ipam:
 
 
 def why_not_assigned(address: Ip, ranges: Sequence[Range]) -> str:
-    """Return why host-local would not assign an address of one of these subnets, or ""."""
+    """Return why host-local would not assign this address from these ranges, or "" if it would."""
     if any(address == span.gateway for span in ranges):
         return "is the gateway"
-    spans = (_bounds(span) for span in ranges if address in span.subnet)
-    return "" if any(low <= int(address) <= high for low, high in spans) else "is outside the assignable range"
+    bounds = (_bounds(span) for span in ranges if address in span.subnet)
+    return "" if any(low <= int(address) <= high for low, high in bounds) else "is outside the assignable range"
 
 
 def _static(section: Fields, _network: str) -> Ipam:
@@ -105,23 +110,25 @@ def _host_local(section: Fields, network: str) -> Ipam:
     section.drop("only fills in dns of the status annotation; set dns instead", "resolvConf")
 
     # A link gets one address from each set of ranges. A subnet in the section itself is a set of its own.
-    sets = [[section]] if section.raw("subnet") else []
+    written_sets = [[section]] if section.raw("subnet") else []
     listed = section.raw("ranges") or []
     if not isinstance(listed, list) or not all(isinstance(range_set, list) and range_set for range_set in listed):
         section.error("ranges", 'must be a list of lists of ranges, such as [[{"subnet": "192.0.2.0/24"}]]')
         listed = []
-    sets += [section.sections_of(f"{section.path('ranges')}[{index}]", entries) for index, entries in enumerate(listed)]
-    if not sets and not section.raw("ranges"):
+    for index, entries in enumerate(listed):
+        written_sets.append(section.sections_of(f"{section.path('ranges')}[{index}]", entries))
+    if not written_sets and not section.raw("ranges"):
         section.error("", "needs subnet or ranges")
 
-    ranges = [tuple(filter(None, map(_host_local_range, entries))) for entries in sets]
-    if any(len({span.subnet.version for span in range_set}) > 1 for range_set in ranges):
+    range_sets = [tuple(filter(None, map(_host_local_range, entries))) for entries in written_sets]
+    if any(_mixes_families(range_set) for range_set in range_sets):
         section.error("ranges", "mixes IPv4 and IPv6 in one list; give each family its own")
-    elif _repeats_family(range_set[0] for range_set in ranges if range_set):
+    elif _repeats_family(range_set[0] for range_set in range_sets if range_set):
         section.error("ranges", _ONE_PER_FAMILY)
-    flat = tuple(span for range_set in ranges for span in range_set)
-    _check_ranges(section, "ranges", flat)
-    return Ipam(plugin="host-local", ranges=flat, routes=_routes(section), space=network)
+
+    ranges = tuple(span for range_set in range_sets for span in range_set)
+    _check_ranges(section, "ranges", ranges)
+    return Ipam(plugin="host-local", ranges=ranges, routes=_routes(section), space=network)
 
 
 def _host_local_range(entry: Fields) -> Range | None:
@@ -145,7 +152,8 @@ def _host_local_range(entry: Fields) -> Range | None:
 
     # host-local's default gateway is the subnet's first address.
     span = Range(subnet=subnet, start=start, end=end, gateway=gateway or subnet[1])
-    return _not_empty(span, entry, "rangeStart" if start else "rangeEnd", entry)
+    _check_not_empty(span, entry, bound="rangeStart" if start else "rangeEnd", section=entry)
+    return span
 
 
 def _whereabouts(section: Fields, _network: str) -> Ipam:
@@ -156,15 +164,17 @@ def _whereabouts(section: Fields, _network: str) -> Ipam:
         section.note("enable_overlapping_ranges", _ALWAYS_UNIQUE)
 
     # A range in the section itself counts as the first entry.
-    entries = [section] * bool(section.raw("range")) + section.sections("ipRanges")
+    entries = [section] if section.raw("range") else []
+    entries += section.sections("ipRanges")
     gateway = section.parsed("gateway", section.text("gateway"), _sloppy_ip, "an IP address")
     ranges: tuple[Range, ...] = ()
     for entry in entries:
         if span := _whereabouts_range(entry):
-            span = replace(span, gateway=gateway) if gateway and gateway.version == span.subnet.version else span
-            # The key to blame if the range turns out to be empty.
+            if gateway and gateway.version == span.subnet.version:
+                span = replace(span, gateway=gateway)
             bound = next((key for key in ("range_start", "range_end") if entry.raw(key)), "range")
-            ranges += (_not_empty(span, entry, bound, section),)
+            _check_not_empty(span, entry, bound=bound, section=section)
+            ranges += (span,)
 
     if not entries:
         section.error("", "needs range or ipRanges")
@@ -244,28 +254,35 @@ def _sloppy_cidr(text: str) -> Cidr:
     return parse_cidr(_without_leading_zeros(text))
 
 
+def _mixes_families(ranges: Iterable[Range]) -> bool:
+    return len({span.subnet.version for span in ranges}) > 1
+
+
 def _repeats_family(ranges: Iterable[Range]) -> bool:
     versions = [span.subnet.version for span in ranges]
     return len(set(versions)) < len(versions)
 
 
 def _check_ranges(section: Fields, key: str, ranges: tuple[Range, ...]) -> None:
-    if len(ranges) > 64:
-        section.error(key, f"has {len(ranges)} ranges; the limit is 64")
+    if len(ranges) > _MAX_RANGES:
+        section.error(key, f"has {len(ranges)} ranges; the limit is {_MAX_RANGES}")
         return
     for one, other in combinations(ranges, 2):
-        (low, high), (other_low, other_high) = _bounds(one), _bounds(other)
-        if one.subnet.version == other.subnet.version and low <= other_high and other_low <= high:
+        low, high = _bounds(one)
+        other_low, other_high = _bounds(other)
+        overlaps = low <= other_high and other_low <= high
+        if one.subnet.version == other.subnet.version and overlaps:
             section.error(key, f"its ranges in {one.subnet} and {other.subnet} overlap")
 
 
-def _not_empty(span: Range, entry: Fields, bound: str, section: Fields) -> Range:
-    """Return the range unchanged. If it has no address to assign, record an error for the key that causes this.
+def _check_not_empty(span: Range, entry: Fields, *, bound: str, section: Fields) -> None:
+    """If the range has no address to assign, record an error for the key that causes this.
 
-    That is the key named ``bound`` or ``exclude`` of the range's ``entry``, or ``gateway`` of the ``ipam`` section.
+    ``entry`` has the range's keys, and ``bound`` is the key to blame if the range is too narrow. ``section`` is where
+    the key ``gateway`` belongs.
     """
     if _has_addresses(span):
-        return span
+        return
 
     nothing = f"leaves no address of {span.subnet} to assign"
     if not _has_addresses(replace(span, gateway=None, exclude=())):
@@ -277,12 +294,13 @@ def _not_empty(span: Range, entry: Fields, bound: str, section: Fields) -> Range
     else:
         cause = f"host-local keeps {span.gateway} for the gateway unless gateway is set"
         entry.error(bound, f"{nothing}, because {cause}; set gateway, or widen the range")
-    return span
 
 
 def _bounds(span: Range) -> tuple[int, int]:
     """Return the first and last assignable address, which are never the network or IPv4 broadcast address."""
-    first, last = int(span.subnet[0]) + 1, int(span.subnet[-1]) - (span.subnet.version == 4)
+    first, last = int(span.subnet[0]) + 1, int(span.subnet[-1])
+    if span.subnet.version == 4:
+        last -= 1
     return max(first, int(span.start or first)), min(last, int(span.end or last))
 
 
@@ -290,7 +308,8 @@ def _has_addresses(span: Range) -> bool:
     """Return whether the range has an address left beside its exclusions and its gateway."""
     free, last = _bounds(span)
     taken = [(int(block[0]), int(block[-1])) for block in span.exclude if block.version == span.subnet.version]
-    taken += [(int(span.gateway), int(span.gateway))] if span.gateway else []
+    if span.gateway:
+        taken.append((int(span.gateway), int(span.gateway)))
     # Move the first candidate past each taken block that covers it.
     for low, high in sorted(taken):
         if low <= free <= high:
@@ -303,7 +322,8 @@ def _dhcp(section: Fields, _network: str) -> Ipam:
     section.refuse("the agent's DHCP client chooses the metric of its routes", "priority")
 
     # The plugin requests the router (DHCP option 3) by default. After skipDefault, it does so only if that is listed.
-    skips_defaults = names_router = False
+    skips_defaults = False
+    names_router = False
     for entry in section.sections("request"):
         skips_defaults |= bool(entry.raw("skipDefault"))
         if entry.raw("option") in ("routers", "3"):

@@ -1,9 +1,11 @@
 """Translates the main CNI plugin of a definition, which gives the pod its link: macvlan, bridge, sriov and so on.
 
-``READERS`` has a function for each plugin type. It takes the plugin's keys and the definition's extended resource, if
-any. It returns the device to offer and the link's parameters, and records errors and notes on the keys.
+``READERS`` has a function for each plugin type. It takes the plugin's keys, and the extended resource that the Multus
+definition names in an annotation, or "". It returns the link's parameters and a ``Link``, which has the settings that
+make nodes offer the device and the attributes by which a class selects it.
 
-On the keys, ``refuse`` records an error for a key that is set, and ``drop`` records a note that it has no effect.
+The keys are read through ``Fields``, which collects errors and notes for the definition's author. ``refuse`` records an
+error for a key that is set, and ``drop`` records a note that it has no effect.
 """
 
 from __future__ import annotations
@@ -20,8 +22,10 @@ from dragoman_multus._json.go_json import Fields
 from dragoman_multus._json.syntax_faults import unrendered
 
 BRIDGE_RESOURCE = "bridge.network.kubevirt.io/"
+"""The prefix of KubeVirt's *bridge markers*: extended resources that a node has for each of its bridges."""
 UNTAGGED = range(1)
 """The untagged network, among the VLANs of a link or a rule."""
+_MAX_VLAN = 4094
 _LINKS_PER_PARENT = 1000
 _BRIDGE_MTU = 1500  # of a veth
 _BOND_MTU = 1500
@@ -72,11 +76,17 @@ def _stacked(plugin: Fields, kind: str, entry: JsonObject, vlans: tuple[range, .
 
 
 def parent_use(link: Link) -> str:
-    """Return how a link occupies its parent, or "" if that cannot exclude another use."""
+    """Return how a link occupies its parent, or "" if it cannot conflict with another use of that parent."""
+    if link.plugin in ("vlan", "host-device"):
+        return link.plugin if link.parent else ""
     if link.plugin not in ("macvlan", "ipvlan"):
-        return link.plugin if link.plugin in ("vlan", "host-device") and link.parent else ""
+        return ""
+
+    # The kernel lets macvlan's modes share a parent, except for passthru. All ipvlan links of a parent have one mode.
     mode = link.settings[link.plugin]["ifaces"][0]["mode"]
-    return f"{link.plugin} in mode {mode}" if link.plugin == "ipvlan" or mode == "passthru" else "macvlan"
+    if link.plugin == "ipvlan" or mode == "passthru":
+        return f"{link.plugin} in mode {mode}"
+    return "macvlan"
 
 
 def _macvlan(plugin: Fields, _resource: str) -> Main:
@@ -97,7 +107,7 @@ def _vlan(plugin: Fields, _resource: str) -> Main:
     for key in ("master", "vlanId"):
         if not plugin.raw(key):
             plugin.error(key, "is required" if plugin.raw(key) is None else "must not be empty or 0")
-    vlan = plugin.number("vlanId", 0, 4094) or 0
+    vlan = plugin.number("vlanId", 0, _MAX_VLAN) or 0
     link = _stacked(plugin, "vlan", {"vlans": [vlan]}, (range(vlan, vlan + 1),))
     return Main(link=link, parameters={"mtu": mtu(plugin)})
 
@@ -113,12 +123,15 @@ def _bridge(plugin: Fields, resource: str) -> Main:
         plugin.warn("master", f"the bridge plugin ignores it, so pods are not connected to {master}; {advice}")
     plugin.drop("other addresses of the bridge are never removed", "forceAddress")
 
-    # ``vlan`` is the port's untagged VLAN, and ``trunk`` its tagged ones. cni0 is the bridge plugin's default name.
-    name, vlan, trunk = plugin.link_name("bridge") or "cni0", plugin.number("vlan", 0, 4094), _trunk(plugin)
+    name = plugin.link_name("bridge") or "cni0"  # the bridge plugin's default
+    # ``vlan`` is the port's untagged VLAN, and ``trunk`` its tagged ones.
+    vlan = plugin.number("vlan", 0, _MAX_VLAN)
+    trunk = _trunk(plugin)
     vlans = (range(vlan, vlan + 1), *trunk) if vlan else trunk
     # With KubeVirt's bridge marker as the resource, somebody else creates the bridge, and only on some nodes.
     entry: JsonObject = {"ifName": name, "create": not resource.startswith(BRIDGE_RESOURCE)}
-    entry |= {"vlans": _spelt(vlans)} if vlans else {}
+    if vlans:
+        entry["vlans"] = _format_vlans(vlans)
     attributes, settings = offered("bridge", "bridges", entry, f"bridge-{name}")
 
     keeps_default = plugin.flag("preserveDefaultVlan")
@@ -137,7 +150,7 @@ def _bridge(plugin: Fields, resource: str) -> Main:
         "preserveDefaultVlan": keeps_default and bool(vlans),
     }
     parameters: JsonObject = {key: True for key, value in switches.items() if value}
-    parameters |= {"vlan": vlan or None, "vlanTrunk": _spelt(trunk) or None, "mtu": mtu(plugin) or _BRIDGE_MTU}
+    parameters |= {"vlan": vlan or None, "vlanTrunk": _format_vlans(trunk) or None, "mtu": mtu(plugin) or _BRIDGE_MTU}
     parameters["mac"] = plugin.section("args").section("cni").mac("mac")
     # DAD is the duplicate address detection of IPv6.
     if plugin.flag("enabledad"):
@@ -152,7 +165,7 @@ def _trunk(plugin: Fields) -> tuple[range, ...]:
     """Return the VLANs of the bridge plugin's ``vlanTrunk``, whose entries have an ``id``, a range, or both."""
     vlans = []
     for entry in plugin.sections("vlanTrunk"):
-        single, low, high = (entry.number(key, 1, 4094) for key in ("id", "minID", "maxID"))
+        single, low, high = (entry.number(key, 1, _MAX_VLAN) for key in ("id", "minID", "maxID"))
         if (entry.raw("minID") is None) != (entry.raw("maxID") is None):
             entry.error("", "needs both minID and maxID, or neither")
         elif low and high and low > high:
@@ -164,7 +177,7 @@ def _trunk(plugin: Fields) -> tuple[range, ...]:
     return tuple(dict.fromkeys(vlans))
 
 
-def _spelt(vlans: tuple[range, ...]) -> list[int | str]:
+def _format_vlans(vlans: tuple[range, ...]) -> list[int | str]:
     """Return VLAN ranges as settings write them, such as ``[7, "100-199"]``."""
     return [span[0] if len(span) == 1 else f"{span[0]}-{span[-1]}" for span in dict.fromkeys(vlans)]
 
@@ -178,7 +191,7 @@ def _host_device(plugin: Fields, resource: str) -> Main:
     keys = ("device", "hwaddr", "kernelpath", "pciBusID")
     set_keys = [key for key in keys if plugin.text(key)]
     # Multus writes the allocated device into pciBusID, which the plugin tries last.
-    if resource and not set(set_keys) - {"pciBusID"}:
+    if resource and set_keys in ([], ["pciBusID"]):
         plugin.drop("ignored, as under Multus, because the resource chooses the device", "pciBusID")
         return Main(link=_of_resource("host-device", resource), parameters={"resourceName": resource})
     if not set_keys:
@@ -209,7 +222,8 @@ def _host_selector(plugin: Fields, key: str) -> tuple[str, JsonObject]:
         # The path ends in /net/NAME, or else its last PCI address before /virtio, /net or the end is the device.
         if link := re.search(r"/net/([!-.0-9;-~]{1,15})/?$", text):
             return link[1], {"ifNames": [literal_pattern(link[1])]}
-        text = ("", *re.findall(r"[0-9a-fA-F]{4}:[0-9a-fA-F]{2}:[0-9a-fA-F]{2}\.[0-7](?=/virtio|/net|/?$)", text))[-1]
+        addresses = re.findall(r"[0-9a-fA-F]{4}:[0-9a-fA-F]{2}:[0-9a-fA-F]{2}\.[0-7](?=/virtio|/net|/?$)", text)
+        text = addresses[-1] if addresses else ""
         if not text:
             plugin.error(key, "must be the path of a PCI function or of a link in /sys")
     address = plugin.parsed(key, text, values.PCI_ADDRESS.parse, values.PCI_ADDRESS.expected) or ""
@@ -244,7 +258,7 @@ def _switch(plugin: Fields, key: str) -> bool | None:
 
 
 def _sriov(plugin: Fields, resource: str) -> Main:
-    vlan, qos = plugin.number("vlan", 0, 4094), plugin.number("vlanQoS", 0, 7)
+    vlan, qos = plugin.number("vlan", 0, _MAX_VLAN), plugin.number("vlanQoS", 0, 7)
     protocol = plugin.choice("vlanProto", "802.1Q", "802.1ad")
     low, high = (plugin.number(key, 0, 10**7) for key in ("min_tx_rate", "max_tx_rate"))
     for key, is_set in (("vlanQoS", qos), ("vlanProto", protocol == "802.1ad")):
@@ -285,14 +299,17 @@ def _ib_sriov(plugin: Fields, resource: str) -> Main:
 
 def _bond(plugin: Fields, _resource: str) -> Main:
     members = tuple(link.link_name("name") for link in plugin.sections("links"))
-    if len(members) < 2 or not all(members) or len(set(members)) < len(members):
+    has_duplicates = len(set(members)) < len(members)
+    if len(members) < 2 or not all(members) or has_duplicates:
         plugin.error("links", 'must name two or more interfaces, each once: [{"name": "net1"}, {"name": "net2"}]')
     for key in ("mode", "miimon"):
         if plugin.raw(key) in (None, ""):
             plugin.error(key, "is required")
 
-    mode, fail_over_mac = plugin.choice("mode", *_BOND_MODES), plugin.number("failOverMac", 0, 2) or 0
-    dynamic, policy = plugin.number("tlbDynamicLb", 0, 1), plugin.choice("xmitHashPolicy", *_HASH_POLICIES)
+    mode = plugin.choice("mode", *_BOND_MODES)
+    fail_over_mac = plugin.number("failOverMac", 0, 2) or 0
+    dynamic = plugin.number("tlbDynamicLb", 0, 1)
+    policy = plugin.choice("xmitHashPolicy", *_HASH_POLICIES)
     balances_load = mode in ("balance-tlb", "balance-alb")
     hashes = balances_load or mode in ("balance-xor", "802.3ad")
     if dynamic is not None and not balances_load:

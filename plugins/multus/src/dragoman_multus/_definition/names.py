@@ -40,7 +40,7 @@ def tag_class_name(network: NetworkName) -> str:
 
 
 def tag_name(node_label: NodeLabel) -> str:
-    """Return the name of the device that the nodes with a label offer."""
+    """Return the name of a node tag: a placeholder device that only the nodes with this label offer."""
     return label(f"label-{node_label.key.rpartition('/')[2]}-{node_label.value}", *node_label, shown=1)
 
 
@@ -63,12 +63,14 @@ def split_vlan_link(link: str) -> tuple[str, int]:
 
 
 def resource_attributes(resource: str) -> tuple[dict[str, str], dict[str, str]]:
-    """Return the attributes of the devices of an extended resource: those that they have, and those that they may have.
+    """Return the device attributes that stand for an extended resource: the required ones, and the optional ones.
 
-    A node policy does not say which prefix its operator adds, so its devices have none and match any.
+    The prefix, as in ``example.com/fast``, is optional. A SriovNetworkNodePolicy does not say which prefix the SR-IOV
+    operator adds, so its devices lack that attribute and match any prefix.
     """
     prefix, _, name = resource.rpartition("/")
-    return {"resourceName": _attribute(name)}, {"resourcePrefix": _attribute(prefix)} if prefix else {}
+    optional = {"resourcePrefix": _attribute(prefix)} if prefix else {}
+    return {"resourceName": _attribute(name)}, optional
 
 
 def _attribute(text: str) -> str:

@@ -215,7 +215,7 @@ class Network:
     keeps_cluster_routes: bool = False
     """Whether Services stay on eth0, also if a pod's annotation gives the link the default route."""
     checks_sources: bool = False
-    """Whether the rule of its namespace demands the source check, which drops packets with a foreign source address."""
+    """Whether the administrator demands that packets with a foreign source address are dropped in its namespace."""
     routing: Routing = Routing.MULTUS
     notes: tuple[Fault, ...] = ()
 
@@ -236,8 +236,9 @@ class Network:
 
     @property
     def confines_routes(self) -> bool:
-        """Whether the link gets the parameter ``confineRoutes``."""
+        """Whether the link gets the parameter ``confineRoutes``, which keeps its routes out of the main table."""
         if self.keeps_subnet:
+            # The subnet then needs a route of its own in the main table, so it must be known.
             return self.ipam.has_known_subnets
         return self.has_own_table and self.routing is Routing.MULTUS
 
@@ -254,7 +255,7 @@ class Network:
 
     @property
     def replaced_limits(self) -> frozenset[str]:
-        """The extended resources for which a pod with this network needs no limit."""
+        """The extended resources that a pod no longer needs in ``resources.limits``, as its claim replaces them."""
         return frozenset(filter(None, (self.link.resource_name, self.marker)))
 
     @property
@@ -264,5 +265,5 @@ class Network:
 
     @property
     def mistakes(self) -> list[Fault]:
-        """The warnings that probably change what its pods get."""
+        """The warnings that probably change what pods get, which excludes those on harmless unknown keys."""
         return [warning for warning in self.warnings if not isinstance(warning, HarmlessKey)]

@@ -1,4 +1,8 @@
-"""Translates the annotation that lets nodes reach their own macvlan and ipvlan pods into the link plugin nodeAccess."""
+"""Translates a Multus definition's annotation ``node-access`` into the link plugin nodeAccess.
+
+The kernel passes no traffic between a parent and its macvlan or ipvlan links, so a node cannot reach its own pods
+there. The link plugin gives the node a way to them.
+"""
 
 from __future__ import annotations
 
@@ -11,6 +15,7 @@ ANNOTATION = "multus.dragoman.dev/node-access"
 PLUGIN = "nodeAccess"
 
 _MODES = {"macvlan": "bridge", "ipvlan": "l2"}
+"""The one mode of each kind of link that the link plugin supports."""
 
 
 def enabled(network: Network) -> Network:

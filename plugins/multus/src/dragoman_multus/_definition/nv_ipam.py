@@ -23,7 +23,10 @@ _POOL_TYPES: Final = ("ippool", "cidrpool")
 
 
 def read(section: Fields, network: str) -> Ipam:
-    """Translate the ``ipam`` section of the CNI configuration called ``network``. ``with_arguments`` checks it."""
+    """Translate the ``ipam`` section of the CNI configuration called ``network``.
+
+    The pools' names are checked later, by ``with_arguments``. ``drop`` records a note that a key has no effect.
+    """
     section.note("type", f"{NAME} must keep running, and the agents need {_ENTRY}; its pools were not checked")
     program_keys = ("daemonSocket", "daemonCallTimeoutSeconds", "confDir", "logFile", "logLevel")
     section.drop(f"not passed on; set it under ipam of {_ENTRY}", *program_keys)
@@ -47,9 +50,10 @@ def with_arguments(plugin: Fields, ipam: Ipam) -> Ipam:
     pools = overriding or ipam.pools
     if not 1 <= len(pools) <= 2:
         place.error(key, f"must name one or two pools, not {len(pools)}")
-    # ``dns_subdomain`` returns an error message, so the filter keeps the invalid names.
-    for name in filter(rules.dns_subdomain, pools[:2]):
-        place.invalid(key, name, f"{shown(name)} is not the name of a pool")
+    for name in pools[:2]:
+        name_error = rules.dns_subdomain(name)
+        if name_error:
+            place.invalid(key, name, f"{shown(name)} is not the name of a pool")
     return replace(ipam, pools=pools, pool_type=arguments.choice("poolType", *_POOL_TYPES) or ipam.pool_type)
 
 

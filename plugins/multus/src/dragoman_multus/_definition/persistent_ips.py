@@ -1,8 +1,10 @@
 """Translates ``allowPersistentIPs`` and ``ipam-claim-reference``, by which a virtual machine keeps its addresses.
 
-KubeVirt's ipam-extensions creates an IPAMClaim for each network that allows it, and adds the reference to the
-annotation in a webhook. Webhooks run after the admission policy, which has moved the annotation by then if Multus may
-still run.
+A Multus definition allows this with the first key. KubeVirt's ipam-extensions then creates an IPAMClaim for the virtual
+machine, and its webhook adds the second key to the pod's networks annotation.
+
+That fails while Multus may still run in the cluster. Dragoman's admission policy then renames the annotation to hide it
+from Multus, and the webhook, which runs later, no longer finds it. The last two functions explain this to the user.
 """
 
 from __future__ import annotations
@@ -28,9 +30,11 @@ class NotPersistent(Fault):
 def read(config: Fields, main: Fields, network: Network) -> Network:
     """Return the network with persistent addresses, if its definition allows them and its IPAM plugin can keep them.
 
-    ipam-extensions writes the configuration's ``name`` into IPAMClaims, so the parameter has that name.
+    ``config`` is the whole CNI configuration, and ``main`` its first plugin; the key may be in either. ipam-extensions
+    writes the configuration's ``name`` into IPAMClaims, so the parameter ``ipamClaim.network`` has that name.
     """
-    if not (places := [section for section in (config, main) if section.flag(KEY)]):
+    places = [section for section in (config, main) if section.flag(KEY)]
+    if not places:
         return network
     if not network.ipam.ranges:
         message = "ignored, because only the addresses of whereabouts and host-local can be kept"

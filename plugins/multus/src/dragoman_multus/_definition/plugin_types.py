@@ -1,4 +1,9 @@
-"""Decides whether the ``type`` of each plugin of a definition is translated, misplaced, or left to Multus."""
+"""Checks the ``type`` of each CNI plugin in a Multus definition, before the definition is translated.
+
+A plugin has one of three *roles*: the main plugin comes first and creates the link, chained plugins follow it, and the
+IPAM plugin assigns addresses. A type that Dragoman cannot translate in its role is either a mistake, such as an IPAM
+plugin in the place of the main one, or *foreign*: a plugin for which the network has to stay with Multus.
+"""
 
 from __future__ import annotations
 
@@ -77,6 +82,7 @@ def check(main: Fields, later_plugins: Sequence[Fields]) -> None:
 
 
 def _mistake(kind: str, role: str) -> str:
+    """Return what is wrong if the type is in the wrong role or is a template's unfilled variable, or else ""."""
     if role != "IPAM" and kind in (*ipam.READERS, *_OTHER_IPAM):
         example = f'{{"type": "macvlan", "ipam": {{"type": "{kind}", ...}}}}'
         return f"{kind} assigns addresses and creates no link, so it belongs under ipam: {example}"
@@ -96,7 +102,7 @@ def _advice(kind: str, role: str) -> str:
         return "it creates no link, so list it in plugins after one that does, such as macvlan"
     if kind in main_plugins.READERS:
         return "it is translated only as the first plugin, so give it a definition of its own"
-    # Plugins that are not listed here have similar names too, so only one wrong letter counts.
+    # The name may be that of a real plugin that is unknown here, so suggest only a name that is very close.
     similar = [name for name in _TRANSLATED[role] if abs(len(name) - len(kind)) <= 1]
     close = similar_names(kind, similar, cutoff=0.8)
     if close and kind.lower() not in _OTHER_PLUGINS:

@@ -38,7 +38,8 @@ def _traffic_classes(plugin: Fields) -> dict[str, int]:
     section, classes = plugin.section("rdmaQoS"), {}
     for key, parameter in _PARAMETER_OF_KEY.items():
         value = section.raw(key)
-        if value is not None and (type(value) is not int or not 0 <= value <= 255):
+        is_byte = type(value) is int and 0 <= value <= 255
+        if value is not None and not is_byte:
             section.warn(key, f"{_UNMARKED}; write a number from 0 to 255, not {shown(value)}")
         elif value:  # to NVIDIA's plugin, 0 means the node's value
             classes[parameter] = value

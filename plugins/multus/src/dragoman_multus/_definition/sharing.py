@@ -1,4 +1,4 @@
-"""Puts the VLAN networks of one bridge or trunk on one device.
+"""Lets the Multus networks that are VLANs of one bridge or trunk share one device.
 
 The scheduler runs a class's selector on each device of hundreds of nodes for every pod, so the number of devices must
 not grow with that of the networks. ``translate`` gives each VLAN its own entry in the agents' settings, and so its own
@@ -45,33 +45,47 @@ def shared_form(network: Network, trunks: Trunks) -> Network | None:
         (entry,) = link.settings["bridge"]["bridges"]
         return _with_all_vlans(network, "bridges", entry) if "vlans" in entry else None
 
-    trunk, vlan = split_vlan_link(link.parent)
-    if not possible_trunk(network) or not any(vlan in VLANS.parse(item) for item in trunks.get(trunk, ())):
+    if not possible_trunk(network):
         return None
+    trunk, vlan = split_vlan_link(link.parent)
+    is_declared = any(vlan in VLANS.parse(item) for item in trunks.get(trunk, ()))
+    if not is_declared:
+        return None
+
     entry = link.settings[link.plugin]["ifaces"][0] | {"parentIfName": trunk, "count": _LINKS_PER_TRUNK}
     link = replace(link, parent=trunk, vlans=(range(vlan, vlan + 1),))
-    return _with_all_vlans(replace(network, link=link, parameters=network.parameters | {"vlan": vlan}), "ifaces", entry)
+    on_trunk = replace(network, link=link, parameters=network.parameters | {"vlan": vlan})
+    return _with_all_vlans(on_trunk, "ifaces", entry)
 
 
 def possible_trunk(network: Network) -> str:
     """Return the trunk whose device the network would share if its VLAN were declared, or ""."""
     trunk, vlan = split_vlan_link(network.link.parent)
     needs_node_address = node_access.PLUGIN in network.parameters.get("linkPlugins", {})
-    return trunk if vlan and not needs_node_address and parent_use(network.link) in _USES_OF_A_TRUNK else ""
+    if not vlan or needs_node_address:
+        return ""
+    return trunk if parent_use(network.link) in _USES_OF_A_TRUNK else ""
 
 
 def as_selected(network: Network, device_class: JsonObject | None) -> Network:
-    """Return the form that a stored class selects, whichever release wrote it. The class may be unknown."""
+    """Return the network in its shared form if its DeviceClass in the cluster selects that form, or else unchanged.
+
+    If the class is unknown (None), assume that no trunk is declared, so that only bridges are shared.
+    """
     if device_class is None:
-        return shared_form(network, {}) or network
-    shared = shared_form(network, {possible_trunk(network): [_ALL_VLANS]})
-    return shared if shared and shared.link.attributes["entry"] in generated.selected_values(device_class) else network
+        return shared_form(network, trunks={}) or network
+    shared = shared_form(network, trunks={possible_trunk(network): [_ALL_VLANS]})
+    if shared and shared.link.attributes["entry"] in generated.selected_values(device_class):
+        return shared
+    return network
 
 
 def _with_all_vlans(network: Network, key: str, entry: JsonObject) -> Network:
+    """Return the network on a device like ``entry`` that offers all VLANs. ``key`` is the settings' list of entries."""
     link = network.link
     common = {name: value for name, value in entry.items() if name != "name"} | {"vlans": [_ALL_VLANS]}
-    # Each node selector has its own device, so that even a claim without the node tag stays on those nodes.
+    # The entry's name is a hash that includes ``hint``. So each node selector gets its own device, and a claim for that
+    # device can only be allocated on the selected nodes.
     hint = f"{entries.SHARED_VLANS}{link.plugin}-{link.parent} {network.node_label or ''}"
     attributes, settings = offered(link.plugin, key, common, hint)
     return replace(network, link=replace(link, attributes=attributes, settings=settings))

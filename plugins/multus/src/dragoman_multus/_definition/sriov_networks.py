@@ -13,6 +13,7 @@ PLUGINS = {"SriovNetwork": "sriov", "SriovIBNetwork": "ib-sriov"}
 """The CNI plugin of each kind."""
 
 _COMMON = {"linkState": "link_state"}
+"""The CNI plugin's key for each key of the object's spec. ``_ETHERNET`` has those that InfiniBand lacks."""
 _ETHERNET = {
     "vlan": "vlan",
     "vlanQoS": "vlanQoS",
@@ -28,9 +29,12 @@ def definition(body: Fields, plugin: str, prefix: str) -> JsonObject:
     """Return the definition; ``prefix`` is that of the operator's resources. Raises ``InvalidConfig``."""
     metadata, spec = body.section("metadata"), body.section("spec")
 
-    # The operator always sets a VLAN, and so removes one that the VF has.
-    main: JsonObject = {"type": plugin} | ({"vlan": 0} if plugin == "sriov" else {})
-    for key, cni_key in (_COMMON | (_ETHERNET if plugin == "sriov" else {})).items():
+    main: JsonObject = {"type": plugin}
+    cni_keys = _COMMON
+    if plugin == "sriov":
+        main["vlan"] = 0  # The operator always sets a VLAN, and so removes one that the VF has.
+        cni_keys = _COMMON | _ETHERNET
+    for key, cni_key in cni_keys.items():
         if (value := spec.raw(key)) not in (None, ""):
             # YAML reads an unquoted on or off as a boolean.
             main[cni_key] = {True: "on", False: "off"}[value] if isinstance(value, bool) else value

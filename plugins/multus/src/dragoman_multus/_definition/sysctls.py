@@ -1,4 +1,7 @@
-"""Decides which sysctls of a link a pod's claim may set: the harmless ones that its definition does not set itself."""
+"""Decides which sysctls of a link a pod's claim may set: harmless ones that the Multus definition does not set itself.
+
+``Sysctl`` parses the name of a sysctl. A *leaf* is the last part of such a name, such as ``rp_filter``.
+"""
 
 from __future__ import annotations
 
@@ -57,7 +60,7 @@ class Sysctl:
 
     @property
     def is_of_extra_link(self) -> bool:
-        """Whether it names a link that a new sandbox lacks."""
+        """Whether it names a link that a new pod sandbox lacks, such as ``net1``."""
         return self.link not in (*NO_EXTRA_LINKS, *_KERNELS_TUNNELS)
 
 

@@ -80,51 +80,48 @@ def translate(
     Raises ``InvalidConfig`` with every key that cannot be translated. Raises its subclass ``StaysWithMultus`` if the
     definition needs a CNI plugin that Dragoman cannot replace, such as an overlay.
     """
-    name, findings = name_of(definition, namespace), Findings()
+    name = name_of(definition, namespace)
+    findings = Findings()
     body = Fields(definition, findings)
     annotations = body.section("metadata").mapping("annotations")
     config = _config(body.section("spec"))
     main, *later_plugins = _plugins(config)
     plugin_types.check(main, later_plugins)
 
-    # Start with the main plugin's network, and let each chained plugin change it. The prefix "cnv-" only marks
-    # OpenShift Virtualization's copy of a plugin, so the plugin is recorded under its usual name.
+    # Start with the main plugin's network, and let each chained plugin change it.
     network = _main(main, name, _annotation(annotations, RESOURCE_ANNOTATION), config.text("name") or name.name)
     network = persistent_ips.read(config, main, network)
     for plugin in later_plugins:
         kind = plugin.text("type")
-        network = replace(chained.READERS[kind](plugin, network), chained=(*network.chained, kind.removeprefix("cnv-")))
+        network = chained.READERS[kind](plugin, network)
+        # The prefix "cnv-" only marks OpenShift Virtualization's copy of a plugin.
+        network = replace(network, chained=(*network.chained, kind.removeprefix("cnv-")))
     network = bonds.without_ignored_mac(main, network)
 
     # Warn of routes that send the link's own subnet to a router.
     findings.notes += addressing.routed_subnets(network, main.section("ipam").path("routes"))
 
-    # Account for the keys that nothing has read. ``skip`` accepts keys silently, and ``refuse`` records an error for a
-    # key that is set. ``finish(reader)`` gives each remaining key the note "ignored, as by <reader>".
-    main.section("args").finish(f"the {main.text('type')} plugin", free_form=True)
-    for plugin in (main, *later_plugins):
-        plugin.skip("cniVersion", "cniVersions", "name", "capabilities")
-        plugin.refuse("is set by the runtime; write the values into the plugin's own keys", "runtimeConfig")
-        plugin.finish(f"the {plugin.text('type')} plugin")
-    config.skip("cniVersion", "cniVersions", "name", "disableCheck", "disableGC", "loadOnlyInlinedPlugins")
-    config.finish("CNI outside the list of plugins")
+    _account_for_unread_keys(config, main, later_plugins)
 
     # An annotation can ask for the routes that release 0.1.3 gave pods ("legacy") instead of those that match Multus.
     network = replace(network, routing=Routing.LEGACY if _flag(annotations, LEGACY_ROUTES_ANNOTATION) else routing)
     # Add notes on traffic that will take another path than under Multus.
     findings.notes += changed_flows.of_definition(network)
 
+    notes = findings.check()  # raises the errors so far, if there are any
+    network = replace(network, notes=notes, node_label=_node_label(annotations))
+
     # If the link's routes would take traffic to Services and DNS away from eth0, prevent that or add a note.
-    # ``findings.check()`` raises the errors that were recorded so far. If there are none, it returns the notes.
     network = cluster_routes.decide(
-        replace(network, notes=findings.check(), node_label=_node_label(annotations)),
+        network,
         main.path("isDefaultGateway") if network.is_default_gateway else main.section("ipam").path("routes"),
         annotated=_flag(annotations, KEEP_ROUTES_ANNOTATION),
         default=keep_cluster_routes,
     )
 
     # Another annotation turns on the link plugin that lets a node reach its own macvlan and ipvlan pods.
-    network = node_access.enabled(network) if _flag(annotations, node_access.ANNOTATION) else network
+    if _flag(annotations, node_access.ANNOTATION):
+        network = node_access.enabled(network)
 
     # Refuse now what the agent or the API server would refuse later.
     findings.errors += (
@@ -145,6 +142,21 @@ def located(fault: Fault) -> Fault:
         return fault
     is_annotation = "/" in fault.path
     return replace(fault, location=f"{'metadata.annotations' if is_annotation else 'spec.config'}.{fault.path}")
+
+
+def _account_for_unread_keys(config: Fields, main: Fields, later_plugins: list[Fields]) -> None:
+    """Accept, refuse or note each key of the configuration that nothing has read.
+
+    ``skip`` accepts keys silently, and ``refuse`` records an error for a key that is set. ``finish(reader)`` gives each
+    remaining key the note "ignored, as by <reader>".
+    """
+    main.section("args").finish(f"the {main.text('type')} plugin", free_form=True)
+    for plugin in (main, *later_plugins):
+        plugin.skip("cniVersion", "cniVersions", "name", "capabilities")
+        plugin.refuse("is set by the runtime; write the values into the plugin's own keys", "runtimeConfig")
+        plugin.finish(f"the {plugin.text('type')} plugin")
+    config.skip("cniVersion", "cniVersions", "name", "disableCheck", "disableGC", "loadOnlyInlinedPlugins")
+    config.finish("CNI outside the list of plugins")
 
 
 def _annotation(annotations: JsonObject, key: str) -> str:
@@ -254,9 +266,10 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
         if ipam.plugin == nv_ipam.NAME:
             message = "the bridge cannot take its address from nv-ipam; give it one on each node, and remove this key"
         plugin.error("isDefaultGateway" if main.is_default_gateway else "isGateway", message)
-    for subnet, gateway in ipam.gateways if main.is_gateway else ():
-        if gateway and gateway.version != subnet.version:
-            plugin.error("ipam", f"the gateway {gateway} and its subnet {subnet} are of different IP families")
+    if main.is_gateway:
+        for subnet, gateway in ipam.gateways:
+            if gateway and gateway.version != subnet.version:
+                plugin.error("ipam", f"the gateway {gateway} and its subnet {subnet} are of different IP families")
 
     return Network(
         name=name,
@@ -275,16 +288,21 @@ def _with_arguments(plugin: Fields, ipam: Ipam) -> Ipam:
     arguments = plugin.section("args").section("cni")
     if ipam.takes_requests:
         arguments.refuse("would give every pod the same address; use ips in the pod's annotation", "ips")
-    if ipam.plugin == "static" and (ips := arguments.each("ips", parse_cidr, "a list of addresses with prefix length")):
-        return replace(ipam, addresses=tuple(Address(address=address) for address in ips))
+    if ipam.plugin == "static":
+        ips = arguments.each("ips", parse_cidr, "a list of addresses with prefix length")
+        if ips:
+            return replace(ipam, addresses=tuple(Address(address=address) for address in ips))
     return nv_ipam.with_arguments(plugin, ipam) if ipam.plugin == nv_ipam.NAME else ipam
 
 
 def _dns(plugin: Fields) -> JsonObject:
     """Return the DNS settings for ``reportAs``. Multus only reports them in the status annotation."""
     report: JsonObject = {}
+    # The plugin's own ``dns`` comes second, and replaces that of its ``ipam`` section.
     for source in (plugin.section("ipam").section("dns"), plugin.section("dns")):
-        lists = {key: list(source.texts(key)) for key in ("nameservers", "search", "options")}
-        if dns := {key: value for key, value in {**lists, "domain": source.text("domain")}.items() if value}:
+        written: JsonObject = {key: list(source.texts(key)) for key in ("nameservers", "search", "options")}
+        written["domain"] = source.text("domain")
+        dns = {key: value for key, value in written.items() if value}
+        if dns:
             report = {"dns": dns}
     return report

@@ -1,4 +1,7 @@
-"""Checks generated parameters by the agent's rules, so that a mistake shows on the definition and not on a pod."""
+"""Checks the parameters that are generated from a Multus definition by the agent's rules.
+
+A mistake then shows on the definition, and not later on a pod.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from dragoman_kit.hardware import vfio
 
 
 def parameter_faults(parameters: JsonObject, *, complete: bool = False) -> Sequence[Fault]:
-    """Return the errors in the common parameters. Those of a device manager are checked where they are read.
+    """Return the errors in the parameters that all device managers share. A manager's own are not checked here.
 
     ``complete`` means that a pod's annotation is applied already, so nothing adds addresses later.
     """
@@ -31,8 +34,11 @@ def parameter_faults(parameters: JsonObject, *, complete: bool = False) -> Seque
 
 
 def _of_the_bridge(parameters: JsonObject) -> Iterator[Fault]:
+    """Yield the errors in ``gatewayAddresses``, which a node's bridge gets to act as the pods' gateway."""
     gateways = [ip_interface(address).ip for address in parameters.get("gatewayAddresses", ())]
-    for gateway in (ip for ip in gateways if ip.is_unspecified or ip.is_multicast or ip.is_loopback):
-        yield Fault("gatewayAddresses", f"the bridge cannot have the gateway's address {gateway}")
-    for address in (static for static in parameters.get("addresses", ()) if ip_interface(static).ip in gateways):
-        yield Fault("addresses", f"{address} is the gateway's address, which the bridge has")
+    for gateway in gateways:
+        if gateway.is_unspecified or gateway.is_multicast or gateway.is_loopback:
+            yield Fault("gatewayAddresses", f"the bridge cannot have the gateway's address {gateway}")
+    for address in parameters.get("addresses", ()):
+        if ip_interface(address).ip in gateways:
+            yield Fault("addresses", f"{address} is the gateway's address, which the bridge has")

@@ -74,7 +74,9 @@ def parse_ip(text: str) -> Ip:
     if "%" in text:
         raise ValueError(text)
     ip = ipaddress.ip_address(text)
-    return ip.ipv4_mapped or ip if isinstance(ip, ipaddress.IPv6Address) else ip
+    if isinstance(ip, ipaddress.IPv6Address) and ip.ipv4_mapped:
+        return ip.ipv4_mapped
+    return ip
 
 
 def parse_cidr(text: str) -> Cidr:
@@ -129,7 +131,8 @@ class Fields:
     def path(self, key: str) -> str:
         """Return the path of a key, as the user spelt it."""
         # Here and below, ``max`` picks the spelling that Go would use: the last in sorted order.
-        return ".".join(filter(None, (self._path, max(self._spellings.get(key.casefold(), [key])))))
+        spelling = max(self._spellings.get(key.casefold(), [key]))
+        return ".".join(part for part in (self._path, spelling) if part)
 
     def error(self, key: str, message: str, kind: type[Fault] = Fault) -> None:
         """Record an error. The key ``""`` is the object itself."""
@@ -189,10 +192,13 @@ class Fields:
     def choice(self, key: str, *choices: str) -> str:
         """Return one of ``choices``, in whatever case it is written, or an empty string."""
         value = self.raw(key)
-        chosen = next((choice for choice in choices if isinstance(value, str) and choice.lower() == value.lower()), "")
-        if value not in (None, "") and not chosen:
+        if isinstance(value, str):
+            for choice in choices:
+                if choice.lower() == value.lower():
+                    return choice
+        if value not in (None, ""):
             self.invalid(key, value, f"must be one of {', '.join(map(shown, choices))}, not {shown(value)}")
-        return chosen
+        return ""
 
     def link_name(self, key: str) -> str:
         """Return the name of an interface, or an empty string."""
@@ -242,7 +248,7 @@ class Fields:
         return self.each(key, str, "a string")
 
     def mapping(self, key: str) -> JsonObject:
-        """Return an object whose keys are data, so their case matters."""
+        """Return an object whose keys are data, so their case matters. Like Go, merge all spellings of ``key``."""
         self.raw(key)
         merged: JsonObject = {}
         for value in self._spellings.get(key.casefold(), {}).values():
@@ -275,7 +281,8 @@ class Fields:
         ``reader`` names the program that ignores such keys too, for the message "ignored, as by <reader>".
         The reports are warnings. If the object is ``free_form``, which means that any key is legal, they are notes.
         """
-        known, record = list(self._asked.values()), self.note if free_form else self.warn
+        known = list(self._asked.values())
+        record = self.note if free_form else self.warn
         for key, text in self._texts.items():
             if variable := syntax_faults.unrendered(text):
                 record(key, variable)
@@ -304,7 +311,8 @@ class Fields:
         if value is None:
             return None
         # In Python a bool is also an int, but in JSON it is not a number.
-        if isinstance(value, kind) and isinstance(value, bool) == (kind is bool):
+        is_bool_for_number = isinstance(value, bool) and kind is not bool
+        if isinstance(value, kind) and not is_bool_for_number:
             return value
         is_quoted = isinstance(value, str) and kind in _LITERALS and re.fullmatch(_LITERALS[kind], value)
         advice = "; remove the quotes" if is_quoted else ""

@@ -22,12 +22,13 @@ _VARIABLE: Final = re.compile(
 )
 _STRING: Final = r'"(?>(?:[^"\\]++|\\.)*)"'
 """A JSON string with its quotes and escapes. The pattern never backtracks."""
-_TOKEN: Final = re.compile(rf"({_STRING})(\s*+:)?|[][{{}}]")
-"""A JSON string or a bracket. Group 1 is the string, and group 2 the colon that makes it a key."""
+_TOKEN: Final = re.compile(rf"(?P<string>{_STRING})(?P<colon>\s*+:)?|[][{{}}]")
+"""A JSON string or a bracket. A string that is followed by a colon is a key."""
 _TYPOGRAPHIC_QUOTE: Final = re.compile("[\u2018-\u201f\u00ab\u00bb]")
 _CLOSING: Final = {"{": "}", "[": "]"}
 _QUOTE_IT: Final = "has a value without quotes; put it in double quotes"
 _UNCLOSED_STRING: Final = "lacks the closing quote of a string"
+_MAX_SHOWN_KEY: Final = 40
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,12 +43,13 @@ def unrendered(value: object) -> str:
 
 
 def of_syntax(error: json.JSONDecodeError, path: str) -> SyntaxFault:
-    """Return the cause of an error. It quotes a key and no value, which may be a password."""
+    """Return the likeliest cause of a parse error, with the key before it. No value is shown: it may be a password."""
     text = error.doc
-    offset, cause = next(_causes(error), (error.pos, f"is not valid JSON: {error.msg.removesuffix(' at').lower()}"))
+    fallback = (error.pos, f"is not valid JSON: {error.msg.removesuffix(' at').lower()}")
+    offset, cause = next(_causes(error), fallback)
 
-    keys = [token[1] for token in _TOKEN.finditer(text, 0, offset) if token[2]]
-    where = [f"after {keys[-1]}"] if keys and len(keys[-1]) <= 40 else []
+    keys = [token["string"] for token in _TOKEN.finditer(text, 0, offset) if token["colon"]]
+    where = [f"after {keys[-1]}"] if keys and len(keys[-1]) <= _MAX_SHOWN_KEY else []
     if "\n" in text.strip():
         line = text.count("\n", 0, offset) + 1
         where.append(f"in line {line} of the JSON")
@@ -63,22 +65,25 @@ def _causes(error: json.JSONDecodeError) -> Iterator[tuple[int, str]]:
     text, at = error.doc, error.pos
     before, rest = text[:at].rstrip(), text[at:]
 
-    if variable := next((match for match in _VARIABLE.finditer(text) if match.start() <= at < match.end()), None):
-        yield variable.start(), _render_it(variable[0])
+    for variable in _VARIABLE.finditer(text):
+        if variable.start() <= at < variable.end():
+            yield variable.start(), _render_it(variable[0])
     if rest.startswith(("//", "/*", "#")):
         yield at, "has a comment, which JSON does not allow; remove it"
     # Python 3.13 points at the comma, and earlier versions at what follows it.
     comma = len(before) - 1 if before.endswith(",") else at
     if re.match(r",\s*+(?:[]}]|\Z)", text[comma:]):
         yield comma, "has a trailing comma, which JSON does not allow; remove it"
-    # Search the whole line: as a closing quote, such a quote is part of the string, and the parser stops later.
-    if quote := _TYPOGRAPHIC_QUOTE.search(text, text.rfind("\n", 0, at) + 1, at + 1):
+    # Search the line up to the error. The parser takes a typographic closing quote for text, and so fails only later.
+    line_start = text.rfind("\n", 0, at) + 1
+    if quote := _TYPOGRAPHIC_QUOTE.search(text, line_start, at + 1):
         yield quote.start(), f'has a typographic quote, the {_character(quote[0])}; write " instead'
     if rest.startswith("'"):
         yield at, "has single quotes, which JSON does not allow; use double quotes"
     if not rest[:1].isascii():
         yield at, f"has a {_character(rest[0])}; replace or remove it"
-    if error.msg.startswith("Unterminated") or (error.msg.startswith("Invalid control") and rest[0] in "\r\n"):
+    has_line_break_in_string = error.msg.startswith("Invalid control") and rest[0] in "\r\n"
+    if error.msg.startswith("Unterminated") or has_line_break_in_string:
         yield at, _UNCLOSED_STRING
     if error.msg.startswith(("Expecting", "Extra")):
         yield from _unbalanced(error, before, rest)
@@ -96,29 +101,33 @@ def _unbalanced(error: json.JSONDecodeError, before: str, rest: str) -> Iterator
             yield len(before) - 1, f"goes on after its last {before[-1]}; remove a {before[-1]} that closes too early"
         yield error.pos, "has text after the end of the JSON; remove it"
 
-    # Find the brackets that are still open at the error.
+    # Collect the closing brackets that are still due at the error, the innermost last.
     expected: list[str] = []
     for token in _TOKEN.finditer(before):
-        if token[0] in _CLOSING:
+        if token[0] in _CLOSING:  # an opening bracket
             expected.append(_CLOSING[token[0]])
-        elif not token[1]:
+        elif not token["string"]:  # a closing bracket
             expected.pop()
+    if not expected:
+        return
 
     # A bracket was left open if the text ends, or if what follows belongs to the enclosing object or list.
-    is_other_bracket = rest[:1] in ("]", "}") and expected[-1:] != [rest[0]]
-    is_next_item = rest.startswith("{") and before.endswith(",") and expected[-2:] == ["]", "}"]
-    is_next_key = rest.startswith(":") and expected[-1:] == ["]"]
-    if expected and (not rest or is_other_bracket or is_next_item or is_next_key):
+    is_other_bracket = rest[:1] in ("]", "}") and rest[0] != expected[-1]  # {"a": [1}
+    is_next_item = rest.startswith("{") and before.endswith(",") and expected[-2:] == ["]", "}"]  # [{"a": 1, {
+    is_next_key = rest.startswith(":") and expected[-1] == "]"  # {"a": [1, "b":
+    if not rest or is_other_bracket or is_next_item or is_next_key:
         yield len(before), f"lacks a closing {expected[-1]}"
 
 
 def _missing(error: json.JSONDecodeError, before: str, rest: str) -> Iterator[tuple[int, str]]:
     """Yield the causes that concern commas, colons, quotes and values. ``before`` and ``rest`` surround the error."""
-    at, is_word = error.pos, bool(re.match(r"[\w./:-]", rest))
+    at = error.pos
+    is_word = bool(re.match(r"[\w./:-]", rest))
     if rest.startswith(",") and before.endswith(","):
         yield at, "has two commas in a row; remove one"
     # A value breaks off with no space before the error, as in an unquoted 10.0.0.1, where the parser reads only 10.0.
-    if "delimiter" in error.msg and is_word and len(before) == at:
+    follows_directly = len(before) == at
+    if "delimiter" in error.msg and is_word and follows_directly:
         start = len(before.rstrip("0123456789.-"))
         if before.endswith('"'):
             yield at - 1, _UNCLOSED_STRING

@@ -1,6 +1,9 @@
 """A Python copy of the chart's admission policy, which converts an annotated pod into one with a claim.
 
-The sandbox calls ``admit`` in place of the policy, and the controller uses the names here to read converted pods.
+A pod that asks for networks in Multus's annotation gets a reference to a ResourceClaimTemplate whose name is a hash of
+that annotation. The controller later creates the template. ``dragoman sandbox`` has no such policies and calls
+``admit`` instead, and the controller uses the names here to read converted pods.
+
 The policy is in ``deploy/chart/templates/multus-admission.yaml``. tests/cluster/test_multus_admission.py compares them.
 Only the real policy adds NUMA tokens, the limits for a device plugin's resource that keep a pod's CPUs near its
 devices. This copy leaves them out, because the sandbox has no device plugins.
@@ -66,8 +69,13 @@ def template_name(networks: str, sysctls: str = "") -> str:
     # The policy must compute the same name in CEL, which has no hash function. So this is a hash of plain arithmetic:
     # each character and its position give one number, which is scrambled, and the results are added up.
     text = networks + sysctls
-    spread = ((at * 128 + 2 + _ALPHABET.find(char)) * 1583458089 % 2147483647 for at, char in enumerate(text))
-    return f"multus-{sum((x * x % 2147483629) ** 2 % 999999999999989 for x in spread)}"
+    # The constants are arbitrary, but keep every intermediate result within CEL's 64-bit integers.
+    total = 0
+    for position, char in enumerate(text):
+        code = _ALPHABET.find(char) + 2  # 1 for a character outside the alphabet
+        spread = (position * 128 + code) * 1583458089 % 2147483647
+        total += (spread * spread % 2147483629) ** 2 % 999999999999989
+    return f"multus-{total}"
 
 
 def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
@@ -92,7 +100,8 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
     if all(map(_NO_NETWORKS.fullmatch, texts)):
         return _without_claim(pod)
 
-    pod, text = copy.deepcopy(pod), texts[0] or texts[1]
+    pod = copy.deepcopy(pod)
+    text = texts[0] or texts[1]
     metadata = pod["metadata"]
     metadata["labels"] = (metadata.get("labels") or {}) | {CONVERTED_LABEL: "true"}
     metadata["annotations"] = {key: value for key, value in annotations.items() if key not in _STALE_IN_A_COPY}
@@ -101,7 +110,8 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
         metadata["annotations"][LIMITS_ANNOTATION] = ",".join(removed)
 
     # Refer to the template for this text, in place of any template that a copied pod had.
-    template = template_name(text, _move_sysctls(pod, text))
+    sysctls = _move_sysctls(pod, text)
+    template = template_name(text, sysctls)
     others = [claim for claim in pod["spec"].get("resourceClaims") or () if not named_template(claim)]
     pod["spec"]["resourceClaims"] = [*others, {"name": POD_CLAIM, "resourceClaimTemplateName": template}]
 
@@ -150,7 +160,7 @@ def is_longhorn(pod: JsonObject) -> bool:
 
 
 def _without_claim(pod: JsonObject) -> JsonObject:
-    """Undo the conversion in a copy that has no annotations, such as that of ``kubectl debug``."""
+    """Undo the conversion in a copy of a converted pod that has lost the annotations, as ``kubectl debug`` makes."""
     if not any(map(named_template, pod["spec"].get("resourceClaims") or ())):
         return pod
 
@@ -181,7 +191,10 @@ def _move_sysctls(pod: JsonObject, networks: str) -> str:
 
 
 def _replace_limits(spec: JsonObject, resources: Collection[str]) -> list[str]:
-    """Let every container reference the claim instead of these resources. Return those that had a limit."""
+    """Remove the containers' limits for these resources and for KubeVirt's bridges, and let each use the claim instead.
+
+    Return the names of the removed resources.
+    """
     containers = [*(spec.get("initContainers") or ()), *spec["containers"]]
     for container in containers:
         container["resources"] = container.get("resources") or {}
@@ -191,7 +204,9 @@ def _replace_limits(spec: JsonObject, resources: Collection[str]) -> list[str]:
 
     for section in sections:
         for part in ("limits", "requests"):
-            if kept := {name: value for name, value in (section.pop(part, None) or {}).items() if name not in removed}:
+            amounts = section.pop(part, None) or {}
+            kept = {name: value for name, value in amounts.items() if name not in removed}
+            if kept:
                 section[part] = kept
         claims = section.get("claims") or []
         if all(claim["name"] != POD_CLAIM for claim in claims):

@@ -1,4 +1,8 @@
-"""Parses the pod annotation ``k8s.v1.cni.cncf.io/networks``, in its JSON or short form, into ``Attachment`` records."""
+"""Parses the pod annotation ``k8s.v1.cni.cncf.io/networks``, in its JSON or short form, into ``Attachment`` records.
+
+Each entry is read through ``Fields``, whose getters record an error in ``Findings`` for an invalid value, so that one
+run reports all mistakes. ``refuse`` records an error for a key that is set, and ``finish`` notes the unread keys.
+"""
 
 from __future__ import annotations
 
@@ -37,11 +41,11 @@ class Attachment:
     """The IPAMClaim that ``ipam-claim-reference`` names, by which a virtual machine keeps its addresses."""
     maps_ports: bool = False
     replaces_addresses: bool = False
-    """Whether ``ips`` came from ``cni-args``."""
+    """Whether ``ips`` came from ``cni-args``, where they replace the definition's static addresses."""
     tuning: tuple[str, ...] = ()
     """The keys of ``cni-args`` that the tuning plugin would apply."""
     nv_ipam: tuple[str, ...] = ()
-    """The keys of ``cni-args`` that nv-ipam would apply."""
+    """The keys of ``cni-args`` that nv-ipam, NVIDIA's IPAM plugin, would apply."""
     notes: tuple[Fault, ...] = ()
 
 
@@ -65,18 +69,21 @@ def parse_annotation(text: str, namespace: str) -> tuple[Attachment, ...]:
         _attachment(Fields(entry, Findings(errors), f"{_PATH}[{index}]"), namespace, index + 1)
         for index, entry in enumerate(entries)
     ]
-    names = ["eth0", *(attachment.interface for attachment in attachments)]
-    errors += [
-        Fault(f"{_PATH}[{index}].interface", f"the pod already has an interface {shown(name)}")
-        for index, name in enumerate(names[1:])
-        if name in names[: index + 1]
-    ]
+    taken = {"eth0"}
+    for index, attachment in enumerate(attachments):
+        name = attachment.interface
+        if name in taken:
+            errors.append(Fault(f"{_PATH}[{index}].interface", f"the pod already has an interface {shown(name)}"))
+        taken.add(name)
     Findings(errors).check()
     return tuple(attachments)
 
 
 def located(fault: Fault, pod: str) -> Fault:
-    """Return an error or note about a pod with its location. ``pod`` is the prefix of the pod's paths."""
+    """Return an error or note about a pod with its location in the manifest.
+
+    ``pod`` is the pod's own path there, such as ``spec.template.``.
+    """
     place = fault.location or fault.path
     if place.startswith(("spec.", "metadata.")):
         return replace(fault, location=pod + place)
@@ -114,8 +121,9 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
 
     ipam_claim = entry.text("ipam-claim-reference")
     arguments = entry.section("cni-args")
-    ips, from_arguments = (source.each("ips", _address, "a list of IP addresses") for source in (entry, arguments))
     # A pod can give addresses and a MAC directly or in ``cni-args``, and the direct ones win.
+    ips = entry.each("ips", _address, "a list of IP addresses")
+    from_arguments = arguments.each("ips", _address, "a list of IP addresses")
     interface, old_spelling = entry.link_name("interface"), entry.link_name("interfaceRequest")
     mac, mac_argument = entry.mac("mac"), arguments.mac("mac")
     gateways = entry.each("default-route", parse_ip, "a list of IP addresses")

@@ -1,6 +1,8 @@
-"""Connects each bond in a pod's claim to its members, which are earlier entries of the pod's annotation.
+"""Connects each bond in a pod's claim to its members, which are earlier entries of the pod's Multus annotation.
 
-It also checks that the members can be bonded, and asks the scheduler for VFs of different PFs.
+Each entry, or *attachment*, names a network and has one request in the claim. A network is a bond if its definition
+lists interface names in ``link.members``. The bond's parameter ``members`` gets the requests of those interfaces.
+This module also checks that the members can be bonded, and asks the scheduler for VFs of different PFs.
 """
 
 from __future__ import annotations
@@ -41,29 +43,34 @@ def connect(
 
     ``devices`` is the claim's ``spec.devices``. Its requests and configs begin with those of the attachments, in order.
     """
-    # The earlier entries that no bond has taken yet, by interface name. ``entry`` below only records errors.
+    # The earlier entries that no bond has taken yet, by interface name.
     free: dict[str, _Member] = {}
     requests = {body["name"]: body for body in devices["requests"]}
-    for index, (attachment, request) in enumerate(zip(attachments, requests, strict=False)):
-        network, entry = networks[attachment.network], Fields({}, findings, f"networks[{index}]")
+    for index, (attachment, request_name) in enumerate(zip(attachments, requests, strict=False)):
+        network = networks[attachment.network]
         if not network.link.members:
-            free[attachment.interface] = _Member(request, attachment.interface, network)
-        elif missing := [name for name in network.link.members if name not in free]:
+            free[attachment.interface] = _Member(request_name, attachment.interface, network)
+            continue
+
+        entry = Fields({}, findings, f"networks[{index}]")  # only records errors under this entry's path
+        if missing := [name for name in network.link.members if name not in free]:
             message = f"{network.name} bonds the interface {shown(missing[0])}, which must be an earlier entry"
             entry.error("", f"{message} and in no other bond; entries without interface are net1, net2 and so on")
-        else:
-            members = [free.pop(name) for name in network.link.members]
-            devices["config"][index]["opaque"]["parameters"]["members"] = [member.request for member in members]
+            continue
 
-            for reason in filter(None, (_why_unfit(network, member) for member in members)):
+        members = [free.pop(name) for name in network.link.members]
+        config = devices["config"][index]["opaque"]
+        config["parameters"]["members"] = [member.request for member in members]
+
+        for member in members:
+            if reason := _why_unfit(network, member):
                 entry.error("", reason)
-            findings.notes += (_NotRedundant(entry.path(""), note) for note in _shared_parents(members))
-            findings.notes += (ConfigWarning(entry.path(""), note) for note in _lowered_mtus(network, members))
+        findings.notes += (_NotRedundant(entry.path(""), note) for note in _shared_parents(members))
+        findings.notes += (ConfigWarning(entry.path(""), note) for note in _lowered_mtus(network, members))
 
-            vfs = [requests[member.request] for member in members if _is_any_vf(member.network)]
-            if len(vfs) > 1:
-                driver = devices["config"][index]["opaque"]["driver"]
-                devices.setdefault("constraints", []).append(_prefer_other_pfs(vfs, driver))
+        vfs = [requests[member.request] for member in members if _is_any_vf(member.network)]
+        if len(vfs) > 1:
+            devices.setdefault("constraints", []).append(_prefer_other_pfs(vfs, config["driver"]))
 
 
 def _prefer_other_pfs(requests: Sequence[JsonObject], driver: str) -> JsonObject:

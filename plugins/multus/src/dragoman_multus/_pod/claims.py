@@ -51,7 +51,7 @@ def claim_spec(
     ``sysctls`` are those of the pod's sysctls that concern the attached links. The claim sets them instead of the pod.
     """
     link_sysctls.check_links(sysctls, [attachment.interface for attachment in attachments])
-    findings, requests, configs = Findings(), [], []
+    findings = Findings()
     gateways = [gateway for attachment in attachments for gateway in attachment.default_route or ()]
     if len({gateway.version for gateway in gateways}) < len(gateways):
         message = "default-route takes one gateway of each IP family in the whole pod"
@@ -59,11 +59,15 @@ def claim_spec(
     findings.errors += ipam_claims.repeated_references(attachments, networks)
 
     moves_default = any(attachment.default_route is not None for attachment in attachments)
-    moved_default_notes, keeps_cluster_routes = list[Fault](), False
+    requests: list[JsonObject] = []
+    configs: list[JsonObject] = []
     links: list[routes.PodLink] = []
+    moved_default_notes: list[Fault] = []
+    keeps_cluster_routes = False
     for index, attachment in enumerate(attachments):
         # ``entry`` holds no data. Here and in the helpers, it only records errors and notes under this entry's path.
-        entry, request = Fields({}, findings, f"networks[{index}]"), f"net{index + 1}"
+        entry = Fields({}, findings, f"networks[{index}]")
+        request = f"net{index + 1}"
         findings.notes += attachment.notes
         if (network := networks.get(attachment.network)) is None:
             entry.error("", f"there is no translated NetworkAttachmentDefinition {attachment.network}")
@@ -72,8 +76,9 @@ def claim_spec(
         parameters = _parameters(entry, attachment, network, moves_default=moves_default)
         of_link = [sysctl for sysctl in sysctls if sysctl.link == attachment.interface]
         parameters |= link_sysctls.parameters(of_link, network, findings)
-        links.append(routes.PodLink(entry.path(""), attachment, network, parameters))
-        class_and_claim = links[-1].merged
+        link = routes.PodLink(entry.path(""), attachment, network, parameters)
+        links.append(link)
+        class_and_claim = link.merged
         if not findings.errors:
             _check_parameters(entry, class_and_claim)
 
@@ -87,16 +92,17 @@ def claim_spec(
         configs.append({"requests": [request], "opaque": {"driver": driver, "parameters": parameters}})
 
     # One link with keepClusterRoutes is enough: the routes that it keeps on eth0 beat the default routes of all links.
-    findings.notes += () if keeps_cluster_routes else moved_default_notes
+    if not keeps_cluster_routes:
+        findings.notes += moved_default_notes
     # Add notes on traffic that will not go where ``default-route`` asks.
     findings.notes += routes.changed_flows(links)
     if not findings.errors:
         _combine_routes(links, findings)
 
-    requests += _tag_requests([networks[link.network] for link in attachments if link.network in networks], findings)
+    requests += _tag_requests([link.network for link in links], findings)
     devices = {"requests": requests, "config": configs}
-    # Bonds are connected to their member links only if the loop above has found the network of every attachment.
-    if len(configs) == len(attachments):
+    found_all_networks = len(links) == len(attachments)
+    if found_all_networks:
         bond_members.connect(devices, attachments, networks, findings)
     return Claim(spec={"devices": devices}, notes=findings.check())
 
@@ -172,7 +178,8 @@ def _parameters(entry: Fields, attachment: Attachment, network: Network, *, move
 
     # ``gatewayAddresses`` go onto the node's bridge, so only the class may set them. Take them out of the claim, and
     # refuse a pod whose ``ips`` would need one that the class lacks.
-    if not set(changed.pop("gatewayAddresses", ())) <= set(of_class.get("gatewayAddresses", ())):
+    bridge_addresses = set(changed.pop("gatewayAddresses", ()))
+    if not bridge_addresses.issubset(of_class.get("gatewayAddresses", ())):
         message = f"would add a gateway address to the node's bridge; list the subnet in {network.name}"
         entry.error("ips", message, Unsupported)
     return parameters | changed
@@ -189,7 +196,8 @@ def _check_nv_ipam(entry: Fields, attachment: Attachment, network: Network, *, m
 
     # Another entry's ``default-route`` should remove this link's default route. But a route from an nv-ipam pool is
     # unknown here, so it stays.
-    if network.ipam.pools and moves_default and attachment.default_route is None and not network.source_routing:
+    should_lose_default = moves_default and attachment.default_route is None and not network.source_routing
+    if network.ipam.pools and should_lose_default:
         entry.note("", "if its nv-ipam pool has a default route, default-route of another entry does not remove that")
 
 
@@ -244,12 +252,13 @@ def _link_parameters(entry: Fields, attachment: Attachment, network: Network) ->
 def _requested(entry: Fields, attachment: Attachment, network: Network) -> list[str]:
     """Return the attachment's ``ips`` for the parameter ``requestedAddresses``, and check that they are assignable."""
     addresses = [ip.ip if isinstance(ip, IPv4Interface | IPv6Interface) else ip for ip in attachment.ips]
-    for address in () if network.ipam.is_external else addresses:
-        if not any(address in span.subnet for span in network.ipam.ranges):
-            subnets = ", ".join(dict.fromkeys(str(span.subnet) for span in network.ipam.ranges))
-            entry.error("ips", f"{address} is in no range of {network.name}, which has {subnets}")
-        elif reason := why_not_assigned(address, network.ipam.ranges):
-            entry.error("ips", f"{address} {reason} of {network.name}; ask for another address")
+    if not network.ipam.is_external:  # Only an external IPAM program knows its own ranges.
+        for address in addresses:
+            if not any(address in span.subnet for span in network.ipam.ranges):
+                subnets = ", ".join(dict.fromkeys(str(span.subnet) for span in network.ipam.ranges))
+                entry.error("ips", f"{address} is in no range of {network.name}, which has {subnets}")
+            elif reason := why_not_assigned(address, network.ipam.ranges):
+                entry.error("ips", f"{address} {reason} of {network.name}; ask for another address")
     if len({address.version for address in addresses}) < len(addresses):
         entry.error("ips", "takes one address of each IP family")
     return list(map(str, addresses))
@@ -275,6 +284,8 @@ def _with_ips(entry: Fields, attachment: Attachment, network: Network) -> Networ
                 entry.warn("ips", f"{ip} is outside {subnets[0]}, the subnet of {network.name}")
         entry.note("ips", "as under whereabouts, the link gets these beside an address of the range")
 
-    # With the static plugin, the pod's addresses can replace the definition's. In all other cases they are added.
-    replaces = requested and ipam.plugin == "static" and (attachment.replaces_addresses or "ips" in network.accepts)
-    return replace(network, ipam=replace(ipam, addresses=(*(() if replaces else ipam.addresses), *requested)))
+    # With the static plugin, the pod's addresses replace the definition's if they come from ``cni-args``, or if the
+    # plugin has the capability ``ips``. In all other cases they are added.
+    may_replace = ipam.plugin == "static" and (attachment.replaces_addresses or "ips" in network.accepts)
+    kept = () if requested and may_replace else ipam.addresses
+    return replace(network, ipam=replace(ipam, addresses=(*kept, *requested)))

@@ -1,7 +1,11 @@
-"""Warnings about a workload whose link would exist twice.
+"""Warnings of ``dragoman config check`` about a workload on a Multus network whose link would exist twice.
 
-Either two of its pods have one fixed MAC, as replicas or during a rolling update, or a pod gets a device from both
-Dragoman and another DRA network driver.
+In the first case, two of its pods have the same fixed MAC. They are either replicas, or the workload *surges*: its
+rolling update starts a new pod before it stops the old one. In the second case (``OtherDrivers``), a pod gets a device
+from both Dragoman and another DRA network driver.
+
+An *attachment* is one entry of the pod's networks annotation. Its ``network`` is the translated definition, or None if
+that is not among the checked files.
 """
 
 from __future__ import annotations
@@ -26,14 +30,17 @@ A name that is followed by a slash does not match, because it is then only the d
 
 _CLAIM_FIELDS: Final = {"resourceClaimName": "ResourceClaim", "resourceClaimTemplateName": "ResourceClaimTemplate"}
 _CLASS: Final = re.compile(r'"deviceClassName": "([^"]+)"')
+"""Finds the classes that a claim names, in the claim's JSON text."""
 _ATTRIBUTE_DOMAIN: Final = re.compile(r"attributes\[[^]]*\]")
+"""``attributes["domain"]`` in a CEL selector. Any driver's devices may have attributes of another driver's domain."""
 
 
 def shared_mac(template: PodTemplate, attachment: Attachment, network: Network | None) -> str:
     """Return the warning for a MAC that two pods of a workload would have at the same time, or ""."""
     # A DaemonSet on a bridge is exempt: it has one pod per node, and the bridge's network may end at that node.
     is_alone = template.per_node and network is not None and network.link.plugin == "bridge"
-    if template.has_replicas and not is_alone and (mac := _mac(attachment, network)):
+    mac = _mac(attachment, network)
+    if mac and template.has_replicas and not is_alone:
         return f"all replicas have the MAC {mac} on {attachment.network.name}; to give each its own, remove it"
     return fixed_mac(attachment, network) if template.surges else ""
 
@@ -49,19 +56,22 @@ def fixed_mac(attachment: Attachment, network: Network | None) -> str:
 
 
 def _mac(attachment: Attachment, network: Network | None) -> str | None:
-    if network is None:
+    """Return the link's fixed MAC: the pod's own if the network lets pods choose, and otherwise the definition's."""
+    if network is None or (attachment.mac and "mac" in network.accepts):
         return attachment.mac
-    return (attachment.mac if "mac" in network.accepts else None) or network.parameters.get("mac")
+    return network.parameters.get("mac")
 
 
 def chart_surges(mention: Mention) -> bool:
     """Return whether the chart values around an annotation start a new pod before they stop the old one.
 
-    The innermost object that names an update strategy decides. Without one, return False: a chart's default is unknown.
+    ``mention`` is the annotation's place in the values, and its ``parents`` are the objects that enclose it. The
+    innermost object that names an update strategy decides. Without one, return False: a chart's default is unknown.
     """
     for parent in reversed(mention.parents):
         # Charts put the strategy beside the annotations, under "controller", or under "controllers.NAME".
         holders = [parent, object_at(parent, "controller")]
+        # An annotation under one controller takes no strategy from the others.
         if "controllers." not in mention.path:
             holders += (object_at(parent, "controllers", name) for name in object_at(parent, "controllers"))
         if chosen := [holder for holder in holders if holder.get("strategy") or holder.get("deploymentStrategy")]:
@@ -71,35 +81,45 @@ def chart_surges(mention: Mention) -> bool:
 
 def _surges(values: JsonObject) -> bool:
     strategy = values.get("strategy") or values.get("deploymentStrategy")
-    name, options = (strategy.get("type"), strategy) if isinstance(strategy, dict) else (strategy, values)
-    limits = object_at(options, "rollingUpdate")
+    # The strategy is either an object as in a Deployment, or only a name with ``rollingUpdate`` beside it.
+    if isinstance(strategy, dict):
+        name, limits = strategy.get("type"), object_at(strategy, "rollingUpdate")
+    else:
+        name, limits = strategy, object_at(values, "rollingUpdate")
+    max_surge = limits.get("maxSurge", limits.get("surge"))
     is_deployment = str(values.get("type") or values.get("kind")).lower() not in ("statefulset", "daemonset")
-    return is_deployment and name == "RollingUpdate" and limits.get("maxSurge", limits.get("surge")) not in (0, "0%")
+    return is_deployment and name == "RollingUpdate" and max_surge not in (0, "0%")
 
 
 class OtherDrivers:
     """The claims and templates among some objects that ask another network driver for a device."""
 
     def __init__(self, bodies: Sequence[JsonObject] = ()) -> None:
-        classes = {_name(body): _driver(body) for body in bodies if body.get("kind") == "DeviceClass"}
-        self.objects = [body for body in bodies if body.get("kind") == "DeviceClass" and classes[_name(body)]]
+        classes = [body for body in bodies if body.get("kind") == "DeviceClass"]
+        driver_of_class = {_name(body): _driver(body) for body in classes}
+        self.objects = [body for body in classes if driver_of_class[_name(body)]]
         """The claims and templates that ask another network driver for a device, and the classes of such drivers."""
         self._drivers: dict[tuple[str, str], dict[str, str]] = {}
         """The other driver of each such claim or template: by kind and name, then by namespace."""
 
         for body in bodies:
-            if body.get("kind") in _CLAIM_FIELDS.values():
-                of_classes = (classes.get(name) for name in _CLASS.findall(json.dumps(body.get("spec"))))
-                if driver := _driver(body) or next(filter(None, of_classes), ""):
-                    self.objects.append(body)
-                    namespace = text_at(body, "metadata", "namespace")
-                    self._drivers.setdefault((body["kind"], _name(body)), {})[namespace] = driver
+            if body.get("kind") not in _CLAIM_FIELDS.values():
+                continue
+            # A claim names the driver either itself, or through one of its classes.
+            class_names = _CLASS.findall(json.dumps(body.get("spec")))
+            drivers = [_driver(body), *(driver_of_class.get(name) for name in class_names)]
+            if driver := next(filter(None, drivers), ""):
+                self.objects.append(body)
+                namespace = text_at(body, "metadata", "namespace")
+                self._drivers.setdefault((body["kind"], _name(body)), {})[namespace] = driver
 
     def warnings(self, spec: JsonObject, namespace: str, networks: Iterable[Network]) -> Iterator[Fault]:
-        """Yield a warning for each such claim of a pod, if one of its networks takes a device too."""
+        """Yield a warning for each of a pod's claims for another driver, if a network of the pod takes a device too."""
         names = ", ".join(sorted({network.name.name for network in networks if network.link.resource_name}))
         claims = spec.get("resourceClaims")
-        for index, claim in enumerate(claims if names and isinstance(claims, list) else ()):
+        if not names or not isinstance(claims, list):
+            return
+        for index, claim in enumerate(claims):
             if isinstance(claim, dict) and (driver := self._of_claim(claim, namespace)):
                 yield ConfigWarning(
                     f"spec.resourceClaims[{index}]",
@@ -110,8 +130,9 @@ class OtherDrivers:
     def _of_claim(self, claim: JsonObject, namespace: str) -> str:
         """Return the other driver that an entry of ``resourceClaims`` uses, or "". An empty namespace matches any."""
         for field, kind in _CLAIM_FIELDS.items():
-            for own, driver in self._drivers.get((kind, text_at(claim, field)), {}).items():
-                if not own or namespace in ("", own):
+            by_namespace = self._drivers.get((kind, text_at(claim, field)), {})
+            for claim_namespace, driver in by_namespace.items():
+                if not claim_namespace or namespace in ("", claim_namespace):
                     return driver
         return ""
 

@@ -11,7 +11,10 @@ from dragoman_multus._pod.annotation import Attachment
 
 
 def migration_warnings(attachments: Sequence[Attachment], networks: Mapping[NetworkName, Network]) -> Iterator[Fault]:
-    """Yield the warnings that follow from the definitions. For ranges and other IPAM plugins, the provider warns."""
+    """Yield the warnings that follow from the Multus definitions of the entries in a pod's networks annotation.
+
+    Addresses from a pool or from other IPAM plugins are not covered here, because their address provider warns.
+    """
     for index, attachment in enumerate(attachments):
         network = networks[attachment.network]
         checks_mac = network.link.plugin == "bridge" and network.parameters.get("spoofCheck")

@@ -1,4 +1,9 @@
-"""Checks the IPAMClaims that a virtual machine's pod names in its annotation, to keep its addresses over restarts."""
+"""Checks the IPAMClaims that a virtual machine's pod names in its annotation, to keep its addresses over restarts.
+
+A Multus definition allows this with ``allowPersistentIPs`` (``KEY``). KubeVirt's webhook should then add the key
+``ipam-claim-reference`` (``REFERENCE``) to each *attachment*, which is an entry of the pod's networks annotation.
+A translated network lists that key in ``accepts`` if it supports it.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +28,8 @@ def repeated_references(attachments: Sequence[Attachment], networks: Mapping[Net
         network = networks.get(attachment.network)
         if not (attachment.ipam_claim and network and REFERENCE in network.accepts):
             continue
-        if (first := users.setdefault(attachment.ipam_claim, attachment)) is attachment:
+        first = users.setdefault(attachment.ipam_claim, attachment)
+        if first is attachment:
             continue
 
         advice = "give each its own IPAMClaim"
@@ -42,7 +48,7 @@ def refusal(network: NetworkName) -> str:
 
 
 def warning(network: NetworkName) -> Fault:
-    """Return the note for a virtual machine without the reference, where the webhook could have added one."""
+    """Return the note for a virtual machine without the reference, in a cluster where the webhook could add one."""
     return NotPersistent(
         "networks",
         f"{network} has {KEY}, but this pod was created without {REFERENCE}, so it loses its address at a restart; "

@@ -1,6 +1,9 @@
 """Moves a pod's ``securityContext.sysctls`` for its extra links into the parameters of its claim.
 
-The runtime writes a pod's sysctls before the links arrive, and fails the sandbox if one does not exist.
+The runtime writes a pod's sysctls before Dragoman attaches the links, and fails the pod sandbox if a sysctl does not
+exist. So when a pod with Multus's annotation is converted, these sysctls are taken from its spec and kept in an
+annotation. ``parameters`` then turns them into the claim's parameters. A pod may set only harmless sysctls
+(``FOR_PODS``), and none that the network's definition sets itself (``is_fixed``).
 """
 
 from __future__ import annotations
@@ -48,10 +51,13 @@ def of_attachments(spec: JsonObject, annotation: str) -> list[Sysctl]:
 
 
 def take(spec: JsonObject, annotation: str) -> list[Sysctl]:
-    """Remove the sysctls ``of_attachments`` from a pod's spec, and return them."""
-    if taken := of_attachments(spec, annotation):
-        names, context = {sysctl.name for sysctl in taken}, spec["securityContext"]
-        if kept := [entry for entry in context.pop("sysctls") if str(entry.get("name")) not in names]:
+    """Remove the sysctls that ``of_attachments`` selects from a pod's spec, and return them."""
+    taken = of_attachments(spec, annotation)
+    if taken:
+        names = {sysctl.name for sysctl in taken}
+        context = spec["securityContext"]
+        kept = [entry for entry in context.pop("sysctls") if str(entry.get("name")) not in names]
+        if kept:
             context["sysctls"] = kept
     return taken
 
@@ -78,14 +84,17 @@ def parameters(sysctls: Iterable[Sysctl], network: Network, findings: Findings) 
     """Return the parameters of a claim for the sysctls of one link, and record those that the pod may not set."""
     by_parameter: JsonObject = {}
     for sysctl in sysctls:
-        _, family, folder, _, leaf = sysctl.parts
-        in_tuning, value = f"net.{family}.{folder}.IFNAME.{leaf}", sysctl.value.strip()
+        # For example, net.ipv4.conf.net1.rp_filter. The CNI plugin tuning writes IFNAME for the link's name.
+        _net, family, folder, _link, leaf = sysctl.parts
+        in_tuning = f"net.{family}.{folder}.IFNAME.{leaf}"
+        value = sysctl.value.strip()
         if of_definition(network).get(in_tuning) == value:
-            continue
+            continue  # The definition already sets this value.
 
+        is_harmless = folder == "conf" and leaf in FOR_PODS.get(family, ())
         if mistake := check_pod_sysctl(in_tuning, value) or _range_conflict(network, leaf, value):
             findings.errors.append(_refusal(sysctl, mistake))
-        elif folder == "conf" and leaf in FOR_PODS.get(family, ()) and not is_fixed(network, family, leaf):
+        elif is_harmless and not is_fixed(network, family, leaf):
             by_parameter.setdefault(PARAMETERS[family], {})[leaf] = value
         else:
             message = (

@@ -1,4 +1,4 @@
-"""Recognize the objects that put Longhorn on a Multus network.
+"""Recognizes the manifests that put the storage system Longhorn on a Multus network, so that a migration can warn.
 
 Longhorn needs Multus. Converting a pod to a claim replaces its ``nodeName`` by a node affinity, and Longhorn deletes a
 backing image pod whose ``nodeName`` is empty.
@@ -33,6 +33,7 @@ def is_longhorn_pod(value: JsonObject) -> bool:
     annotations = object_at(value, "metadata", "annotations")
     if "containers" not in object_at(value, "spec") or not annotations.get(NETWORKS_ANNOTATION):
         return False
+    # ``is_longhorn`` needs valid metadata. It reads only the labels' keys, which must be strings.
     labels = dict.fromkeys(map(str, object_at(value, "metadata", "labels")))
     return is_longhorn({"metadata": {"annotations": annotations, "labels": labels}})
 

@@ -46,7 +46,7 @@ _MIGRATION_NETWORKS: Final = {
 """By kind, the field that names a network for virt-handler's pods, which run in the object's namespace."""
 _COPIES: Final = ("managedFields", "kubectl.kubernetes.io/last-applied-configuration")
 """These keys hold copies of the object's own fields, which would be found a second time."""
-_PATTERNS: Final = ("openAPIV3Schema", "validate", "match", "exclude")
+_DESCRIPTIONS: Final = ("openAPIV3Schema", "validate", "match", "exclude")
 """Under these keys, schemas and admission policies describe the annotation without setting it."""
 
 
@@ -77,9 +77,8 @@ class Mention:
         mention's path. A fault with any other path is located at the mention as a whole.
         """
         place = fault.location or fault.path
-        return replace(
-            fault, location=self.path + (place.removeprefix("networks") if place.startswith("networks") else "")
-        )
+        rest = place.removeprefix("networks") if place.startswith("networks") else ""
+        return replace(fault, location=self.path + rest)
 
 
 def namespace_of(parents: Sequence[JsonObject]) -> str:
@@ -106,7 +105,7 @@ def find(value: Any, path: str = "", parents: tuple[JsonObject, ...] = ()) -> It
             if mention.value and not is_schema:
                 yield replace(mention, path=prefix + mention.path, parents=parents)
         for key, child in value.items():
-            if key not in _COPIES and key not in _PATTERNS:
+            if key not in _COPIES and key not in _DESCRIPTIONS:
                 yield from find(child, f"{prefix}{key}", parents)
     elif isinstance(value, list):
         for index, child in enumerate(value):
@@ -131,8 +130,9 @@ def _of_object(value: JsonObject) -> Iterator[Mention]:
     if name := text_at(value, "multus", "networkName"):
         is_default = value["multus"].get("default") is True
         yield Mention(path="multus.networkName", value=name, program="KubeVirt", replaces_eth0=is_default)
-    if (keys := _MIGRATION_NETWORKS.get(text_at(value, "kind"))) and (name := text_at(value, *keys)):
-        yield Mention(path=".".join(keys), value=name, program="virt-operator")
+    migration_field = _MIGRATION_NETWORKS.get(text_at(value, "kind"))
+    if migration_field and text_at(value, *migration_field):
+        yield Mention(path=".".join(migration_field), value=text_at(value, *migration_field), program="virt-operator")
     if value.get("provider") == "multus":
         for role, selector in object_at(value, "selectors").items():
             # Rook also takes a single JSON object. The annotation's syntax needs a list around it.

@@ -1,4 +1,4 @@
-"""Keeps a pod's CPUs on the NUMA node of its VFs when the pod is converted, or notes that this alignment is lost.
+"""Keeps a pod's CPUs on the NUMA node of its VFs when a claim replaces its VF limits, or notes that this is lost.
 
 The kubelet aligns a pod's CPUs with the VFs of a device plugin, but not with those of a claim. A *token* is an extended
 resource of the numa plugin, which a container asks for in place of the VF's resource so that it stays aligned.
@@ -36,18 +36,21 @@ class Alignment:
     with_tokens: Collection[str]
     """The resources that stay aligned."""
     known: list[Resource] = field(default_factory=list)
-    """The resources whose definition was seen. The list grows as node policies are converted."""
+    """The resources from the SR-IOV node policies and device plugin settings that were converted so far."""
 
     def is_lost(self, resource: str) -> bool:
         """Return whether the device plugin may have aligned a resource that gets no tokens."""
-        sources = [source for source in self.known if source.name in (resource, resource.rpartition("/")[2])]
+        # A node policy names its resource without the prefix. With ``excludeTopology``, it was never aligned.
+        unprefixed = resource.rpartition("/")[2]
+        sources = [source for source in self.known if source.name in (resource, unprefixed)]
         was_excluded = bool(sources) and all(source.excludes_topology for source in sources)
         return not was_excluded and resource not in self.with_tokens
 
 
 def definition_notes(network: Network, alignment: Alignment) -> Iterator[Fault]:
     """Yield a note if the network's resource loses its alignment."""
-    if (resource := network.link.resource_name) and alignment.is_lost(resource):
+    resource = network.link.resource_name
+    if resource and alignment.is_lost(resource):
         yield NumaNotAligned(
             "",
             f"the kubelet's Topology Manager keeps pinned pods on the NUMA node of {resource} "
@@ -56,14 +59,16 @@ def definition_notes(network: Network, alignment: Alignment) -> Iterator[Fault]:
 
 
 def keep_alignment(spec: JsonObject, resources: Iterable[str], alignment: Alignment) -> list[Fault]:
-    """Add tokens to a pod that still has its limits. Return notes on the resources that get none."""
+    """Add tokens to a pod's spec, before its limits for ``resources`` are removed. Return notes on those without."""
     containers = [*objects_at(spec, "containers"), *objects_at(spec, "initContainers")]
-    own = sorted(set(filter(None, resources)))
+    replaced = sorted(set(filter(None, resources)))
     notes: list[Fault] = []
-    for resource in own:
+    for resource in replaced:
         if resource in alignment.with_tokens:
             _add_tokens(containers, resource)
-        elif alignment.is_lost(resource) and (pinned := _pinned(containers, own)):
+            continue
+        pinned = _pinned(containers, replaced) if alignment.is_lost(resource) else ""
+        if pinned:
             message = (
                 f"under a Topology Manager policy, the pod's {pinned} no longer come from the NUMA node of this "
                 "device; to keep that, list the resource in the chart value plugins.numa.resources, "
@@ -75,9 +80,10 @@ def keep_alignment(spec: JsonObject, resources: Iterable[str], alignment: Alignm
 
 def _add_tokens(containers: Sequence[JsonObject], resource: str) -> None:
     with_limit = [container for container in containers if resource in object_at(container, "resources", "limits")]
-    # For a pod without the limit, network-resources-injector has put it into the first container.
+    # If no container has the limit, the webhook network-resources-injector would have put it into the first.
     for container in with_limit or containers[:1]:
-        section = container["resources"] = container.get("resources") or {}
+        section = container.get("resources") or {}
+        container["resources"] = section
         if isinstance(section, dict):  # anything else is refused when the claim is added
             section["limits"] = object_at(container, "resources", "limits") | {numa_token(resource): "1"}
 
@@ -95,5 +101,6 @@ def _pinned(containers: Sequence[JsonObject], replaced: Collection[str]) -> str:
             elif name.startswith("hugepages-"):
                 aligned.add("huge pages")
             elif "/" in name and name not in replaced and not name.startswith((BRIDGE_RESOURCE, NUMA_TOKEN_PREFIX)):
+                # Another device plugin's resource, such as a GPU. Bridge markers and tokens are no real devices.
                 aligned.add(f"{name} devices")
     return " and ".join(sorted(aligned))

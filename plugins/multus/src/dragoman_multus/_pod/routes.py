@@ -1,10 +1,15 @@
 """Sets the routes that depend on a pod's whole annotation: ``default-route``, and equal routes of several links.
 
-The aim is that packets leave by the same link as under Multus. ``claims`` calls these functions.
-sbr is the CNI plugin for source-based routing, which moves a link's routes from the main table to a table of its own.
-The parameter ``keepClusterRoutes`` (``cluster_routes.PARAMETER``) keeps traffic to Services and DNS on eth0 although
-another link has the default route. A network's ``routing`` is normally ``MULTUS``. It is ``LEGACY`` if the definition
-asks for the routes of release 0.1.3, and ``UNTIL_UPGRADED`` while agents of that release still run.
+The aim is that packets leave by the same link as under Multus. The functions are called while the pod's claim is
+built. They return or change the claim's parameters for a link, or note where traffic goes another way.
+
+sbr is the CNI plugin for source-based routing, which moves a link's routes from the main table to a table of its own
+(``has_own_table``). The parameter ``confineRoutes`` does the same in Dragoman (``confines_routes``). The parameter
+``keepClusterRoutes`` (``cluster_routes.PARAMETER``) keeps traffic to Services and DNS on eth0 although another link has
+the default route. It also lets a default route without a metric out of a link's own table into the main table.
+
+A network's ``routing`` is normally ``MULTUS``. It is ``LEGACY`` if the definition asks for the routes of release 0.1.3,
+and ``UNTIL_UPGRADED`` while agents of that release still run.
 """
 
 from __future__ import annotations
@@ -23,6 +28,8 @@ from dragoman_multus._json.go_json import Subnet
 from dragoman_multus._pod.annotation import Attachment
 
 _DEFAULTS = frozenset(map(str, addressing.DEFAULT.values()))
+_OWN_TABLE_METRIC = addressing.METRICS[6] + 1
+"""A metric that loses to a route without one in both IP families."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,39 +59,49 @@ class PodLink:
 def for_default_route(parameters: JsonObject, attachment: Attachment, network: Network) -> JsonObject:
     """Return a link's changed parameters in a pod whose annotation has ``default-route``.
 
-    Only an entry with that key has default routes. They lead through the gateways that the key lists. If that list is
-    empty, the link keeps the default routes of its definition.
+    An entry's ``default-route`` has one of three forms. With gateways, the link's default routes lead through those.
+    With an empty list, the link keeps the default routes of its definition. Without the key, the link loses them.
     """
     gateways, routes = attachment.default_route, parameters["routes"]
+    changed: JsonObject = {}
+
     # Under Multus, the entry with ``default-route`` removes the default route of eth0. A vfio device is not a link.
-    removes = gateways is not None and not network.is_vfio and network.routing is Routing.MULTUS
-    changed: JsonObject = {"removeDefaultRoute": True} if removes else {}
-    # Source routing alone would keep the default route out of the main table.
-    if (network.has_own_table and (gateways or removes)) or (network.keeps_cluster_routes and removes):
+    has_key = gateways is not None
+    replaces_eth0_default = has_key and not network.is_vfio and network.routing is Routing.MULTUS
+    if replaces_eth0_default:
+        changed["removeDefaultRoute"] = True
+
+    # A link with its own table needs keepClusterRoutes to get its default route into the main table at all.
+    needs_main_table = network.has_own_table and (bool(gateways) or replaces_eth0_default)
+    protects_services = network.keeps_cluster_routes and replaces_eth0_default
+    if needs_main_table or protects_services:
         changed[cluster_routes.PARAMETER] = True
 
-    # The link keeps its default routes if its list of gateways is empty, or if it names none and has sbr's table.
-    if gateways == () and network.confines_routes:
-        return changed | {"routes": [_through_best_router(route, routes) for route in routes]}
-    if gateways == () or (network.has_own_table and not gateways):
+    if gateways == ():
+        if network.confines_routes:
+            changed["routes"] = [_through_best_router(route, routes) for route in routes]
         return changed
+    if not has_key and network.has_own_table:
+        return changed  # Multus removes default routes only from the main table.
 
-    # Otherwise, replace its default routes by one for each listed gateway. An entry without the key lists none.
-    kept = [route for route in routes if not _is_default(route)]
-    chosen = (Route(destination=addressing.DEFAULT[gateway.version], gateway=gateway) for gateway in gateways or ())
-    kept += map(addressing.encode, chosen)
+    # Replace the link's default routes by one for each listed gateway.
+    new_routes = [route for route in routes if not _is_default(route)]
+    for gateway in gateways or ():
+        new_routes.append(addressing.encode(Route(destination=addressing.DEFAULT[gateway.version], gateway=gateway)))
     if network.confines_routes:
-        # Multus leaves the table of sbr alone. With a metric, a default route goes only there.
-        kept += [{"metric": addressing.METRICS[6] + 1} | route for route in routes if _is_default(route)]
-    return changed | {"routes": kept}
+        # The old default routes stay in sbr's table under Multus. With a metric, they go only into the link's table.
+        new_routes += [{"metric": _OWN_TABLE_METRIC} | route for route in routes if _is_default(route)]
+    return changed | {"routes": new_routes}
 
 
 def _through_best_router(route: JsonObject, routes: Sequence[JsonObject]) -> JsonObject:
-    """Return the route, or for the plain IPv6 default route the best of its rivals, without a metric.
+    """Return the route unchanged, unless it is the plain IPv6 default route of a link with its own table.
 
-    Only the default route without a metric enters the main table, but in IPv6 one with a metric can outrank it.
+    Only that route, which has no metric, enters the main table. But IPv6 gives it the metric 1024, so another default
+    route of the link can outrank it. Then return that better route, without its metric.
     """
-    if route["destination"] != str(addressing.DEFAULT[6]) or route.keys() & {"metric", "table"}:
+    is_plain = "metric" not in route and "table" not in route
+    if route["destination"] != str(addressing.DEFAULT[6]) or not is_plain:
         return route
     rivals = (other for other in routes if other["destination"] == route["destination"] and "table" not in other)
     best = min(rivals, key=lambda other: other.get("metric") or addressing.METRICS[6])
@@ -122,7 +139,8 @@ def rank_equal_routes(links: Sequence[PodLink]) -> None:
         taken: set[tuple[str, int]] = set()
         for link in (*preferred, *with_sbr):
             written = link.merged.get("routes", [])
-            if (ranked := [_ranked(route, version, taken) for route in written]) != written:
+            ranked = [_ranked(route, version, taken) for route in written]
+            if ranked != written:
                 link.parameters["routes"] = ranked
 
 
@@ -135,17 +153,23 @@ def _last_first(links: Sequence[PodLink]) -> list[PodLink]:
 
     def position(link: PodLink) -> int:
         peers = [other for other in links if other.subnets & link.subnets]
-        return links.index(peers[-1] if any(peer.network.checks_sources for peer in peers) else link)
+        if any(peer.network.checks_sources for peer in peers):
+            return links.index(peers[-1])  # All peers get the same position, and the sort is stable.
+        return links.index(link)
 
     return sorted(links, key=position, reverse=True)
 
 
 def _ranked(route: JsonObject, version: int, taken: set[tuple[str, int]]) -> JsonObject:
-    """Return a specific route of this IP version with the first free metric, and add that to ``taken``."""
+    """Return the route with the first metric that is free for its destination, and add that metric to ``taken``.
+
+    Default routes, routes in other tables and routes of the other IP version are returned unchanged.
+    """
     destination = route["destination"]
     if "table" in route or destination in _DEFAULTS or ip_network(destination).version != version:
         return route
-    metric = written = route.get("metric") or addressing.METRICS[version]
+    written = route.get("metric") or addressing.METRICS[version]
+    metric = written
     while (destination, metric) in taken:
         metric += 1
     taken.add((destination, metric))
@@ -157,7 +181,8 @@ def changed_flows(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
     for link in links:
         if link.attachment.default_route is None or link.network.routing is Routing.LEGACY:
             continue
-        path, lost = f"{link.path}.default-route", f"if {link.attachment.interface} is lost, traffic"
+        path = f"{link.path}.default-route"
+        lost = f"if {link.attachment.interface} is lost, traffic"
         if link.network.is_vfio:
             yield FlowChanged(
                 path, "a vfio device is not a link, so eth0 keeps its default route and the pod's traffic"

@@ -12,6 +12,10 @@ If a link is lost, the kernel removes its routes from the main table, so the age
 
 The *source check*, which a namespace's rule can demand, drops a packet that leaves by another link than the one with
 its source address. With that check, each link gets the winning routes as its own, and no rules.
+
+A ``PodLink`` is one entry of the pod's Multus annotation. ``parameters`` are the claim's parameters for it, and
+``merged`` those of class and claim together. A network that ``uses_main_table`` has neither a VRF nor a table of the
+CNI plugin sbr. ``Routing.LEGACY`` marks a definition that asks for the routes of release 0.1.3, which did none of this.
 """
 
 from __future__ import annotations
@@ -41,7 +45,7 @@ class _Hop(NamedTuple):
 
 
 def changed_flows(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
-    """Yield a note where a rule would need what is known only on the node: a lease's routes, or a pooled address."""
+    """Yield a note where a rule cannot be exact, because only the node knows a lease's routes or a pooled address."""
     translated = [link for link in links if link.network.uses_main_table and link.network.routing is not Routing.LEGACY]
     for link, other in itertools.permutations(translated, 2):
         ipam, name, other_name = link.network.ipam, link.attachment.interface, other.attachment.interface
@@ -80,12 +84,14 @@ def share_routers(links: Sequence[PodLink]) -> None:
     if shared:
         _prefer_last_default(in_main)
     for subnet in sorted(shared, key=str):
-        best = _best_hops(shared[subnet], subnet.version)
-        for link in shared[subnet]:
-            if any(peer.network.checks_sources for peer in shared[subnet]):
+        peers = shared[subnet]
+        best = _best_hops(peers, subnet.version)
+        has_source_check = any(peer.network.checks_sources for peer in peers)
+        for link in peers:
+            if has_source_check:
                 _adopt_routes(link, subnet, best)
             else:
-                _follow_main_table(link, subnet, best, is_first=link is shared[subnet][0])
+                _follow_main_table(link, subnet, best, is_first=link is peers[0])
 
 
 def _main_routes(link: PodLink) -> list[JsonObject]:
@@ -116,23 +122,24 @@ def _first_default(link: PodLink) -> JsonObject | None:
 
 
 def _hops(link: PodLink, version: int) -> list[_Hop]:
-    usual = addressing.METRICS[version]
-    routes = ((ip_network(route["destination"]), route) for route in _main_routes(link))
-    return [
-        _Hop(to, route.get("gateway"), route.get("metric") or usual, route)
-        for to, route in routes
-        if to.version == version
-    ]
+    hops = []
+    for route in _main_routes(link):
+        destination = ip_network(route["destination"])
+        if destination.version == version:
+            metric = route.get("metric") or addressing.METRICS[version]
+            hops.append(_Hop(destination, route.get("gateway"), metric, route))
+    return hops
 
 
 def _best_hops(links: Sequence[PodLink], version: int) -> list[_Hop]:
     """Return the main table's choice for each destination, unless that is the default route of ``eth0``."""
     # Of routes with equal metrics, the last link's wins in IPv4, and the first link's in IPv6. The sort is stable.
-    hops = [hop for link in (reversed(links) if version == 4 else links) for hop in _hops(link, version)]
+    ordered = reversed(links) if version == 4 else links
+    hops = [hop for link in ordered for hop in _hops(link, version)]
     best: dict[Subnet, _Hop] = {}
     for hop in sorted(hops, key=lambda hop: hop.metric):
-        # A default route with a higher metric than the usual one loses to that of eth0.
-        if hop.destination.prefixlen or hop.metric <= addressing.METRICS[version]:
+        loses_to_eth0 = hop.destination.prefixlen == 0 and hop.metric > addressing.METRICS[version]
+        if not loses_to_eth0:
             best.setdefault(hop.destination, hop)
     return list(best.values())
 
@@ -154,22 +161,25 @@ def _follow_main_table(link: PodLink, subnet: Subnet, best: Sequence[_Hop], *, i
     ``best`` are the winning routes. ``is_first`` is whether this is the pod's first link in the subnet.
     """
     own, merged = _hops(link, subnet.version), link.merged
-    foreign = [hop for hop in best if not any(_is_as_good(rival, hop) for rival in own)]
-    # ``foreign`` are the winning routes that this link lacks. With keepClusterRoutes, the link's own table may get a
-    # default route that is not among its parameters, and that would take their packets too.
+    lacking = [hop for hop in best if not any(_is_as_good(rival, hop) for rival in own)]
+    # With keepClusterRoutes, the agent may add a default route to the link's own table that is not among its
+    # parameters. That route would divert the packets for every winning route that the link lacks.
     has_guessed_default = cluster_routes.PARAMETER in merged
 
     rules = []
-    for hop in foreign:
+    for hop in lacking:
         if has_guessed_default or any(_diverts(rival, hop) for rival in own):
             to = {"destination": str(hop.destination)} if hop.destination.prefixlen else {}
             rules += [{"source": source, **to, "table": addressing.MAIN_TABLE} for source in _sources(link, subnet)]
     if rules:
         link.parameters["rules"] = [*merged.get("rules", ()), *rules]
 
-    # Under CNI, a strict filter lets only the first link answer ARP, so only that link's routes work for all.
-    needs_loose_filter = rules or (foreign and not is_first)
-    if needs_loose_filter and subnet.version == 4 and not sysctls.is_fixed(link.network, "ipv4", "rp_filter"):
+    # Under CNI, a strict filter lets only the first link answer ARP, so that link's routes serve all links' addresses.
+    # To match that, a later link that lacks a winning route needs the loose filter even if it got no rule.
+    needs_loose_filter = bool(rules) or (bool(lacking) and not is_first)
+    if not needs_loose_filter or subnet.version != 4:
+        return
+    if not sysctls.is_fixed(link.network, "ipv4", "rp_filter"):  # unless the definition sets it
         link.parameters.setdefault(sysctls.PARAMETERS["ipv4"], {}).setdefault("rp_filter", _LOOSE)
 
 

@@ -6,10 +6,11 @@ also on the nodes that fit. So a *counted* claim begins with a request for the n
 its number of VFs from a capacity for each resource. That request has no other choice, and if it succeeds, so do those
 for the VFs.
 
-The counting device is a node tag (a placeholder device, see ``_node_tags``), because an agent of 0.1.3 can prepare,
-recover and free such a device after a rollback. The built-in ``vf_count`` adds its capacities. An extended resource of
-the node would not do: admission does not know a definition's resource, a pod's limits cannot be taken back, and the
-kubelet fails pods whose resource is missing when it starts.
+The counting device is a node tag: a placeholder device without hardware. So an agent of 0.1.3 can still prepare,
+recover and free it after a rollback. The agent's built-in ``vf_count`` gives it its capacities.
+
+An extended resource of the node would not do: admission does not know a definition's resource, a pod's limits cannot be
+taken back, and the kubelet fails pods whose resource is missing when it starts.
 """
 
 from __future__ import annotations
@@ -48,9 +49,13 @@ def objects(driver: str) -> list[JsonObject]:
 
 
 def needed(attached: Sequence[Network]) -> Counter[str]:
-    """Return a pod's number of VFs by capacity."""
-    resources = filter(None, (network.link.resource_name for network in attached))
-    return Counter(VfCount.capacity(resource_attributes(resource)[0]["resourceName"]) for resource in resources)
+    """Return how many VFs a pod with these networks takes from each capacity of the counting device."""
+    counts = Counter[str]()
+    for network in attached:
+        if resource := network.link.resource_name:
+            attributes, _optional = resource_attributes(resource)
+            counts[VfCount.capacity(attributes["resourceName"])] += 1
+    return counts
 
 
 def with_count(claim: Claim, attached: Sequence[Network], obstacle: str) -> Claim:
@@ -66,6 +71,8 @@ def with_count(claim: Claim, attached: Sequence[Network], obstacle: str) -> Clai
 
     amounts = {name: str(number) for name, number in vfs.items()}
     count = {"name": VfCount.DEVICE, "exactly": {"deviceClassName": NAME, "capacity": {"requests": amounts}}}
+    # The claim has a request for each attached network, and then those for the node tags of node selectors. The tags
+    # move ahead of the links, so that a node without a tag fails at once too.
     links, tags = devices["requests"][: len(attached)], devices["requests"][len(attached) :]
     claim = replace(claim, spec={"devices": devices | {"requests": [count, *tags, *links]}})
 
@@ -83,7 +90,8 @@ def _first_late_link(attached: Sequence[Network]) -> Network | None:
     """Return a network that the scheduler looks for only after many VFs, except a bond, which must follow them."""
     # Such a request cannot be moved ahead of the VFs: the order of requests is that of routes and of network-status.
     for position, network in enumerate(attached):
-        if not (network.link.resource_name or network.link.members) and needed(attached[:position]).total() >= MANY:
+        is_vf_or_bond = bool(network.link.resource_name or network.link.members)
+        if not is_vf_or_bond and needed(attached[:position]).total() >= MANY:
             return network
     return None
 

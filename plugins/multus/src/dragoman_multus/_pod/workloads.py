@@ -2,7 +2,7 @@
 
 Each pod gets a ResourceClaimTemplate, and loses the annotation and the containers' limits for the networks' extended
 resources. Errors and notes are collected in ``Findings``. The paths that ``nested_objects`` yields end in a dot, as
-in ``metadata.annotations.``.
+in ``metadata.annotations.``. The first functions only recognize requests for networks, also misspelt ones.
 """
 
 from __future__ import annotations
@@ -67,8 +67,8 @@ def _is_request(value: JsonObject) -> bool:
 def misspellings(body: JsonObject) -> Iterator[str]:
     """Yield the paths of annotations whose key is nearly Multus's."""
     for path, value in nested_objects(body):
-        keys = map(str, value) if path.lower().endswith("annotations.") else ()
-        yield from (path + key for key in keys if is_misspelt(key))
+        if path.lower().endswith("annotations."):
+            yield from (path + key for key in map(str, value) if is_misspelt(key))
 
 
 def is_misspelt(key: str) -> bool:
@@ -99,13 +99,17 @@ class Workloads:
         self._count_obstacle = "" if count_vfs else _NOT_COUNTED
         """Why claims get no request that counts their VFs, or "" if they may get one."""
         self._alignment = alignment
-        self._networks, self._why_missing, self._driver, self._namespace = networks, why_missing, driver, namespace
+        self._networks = networks
+        self._why_missing = why_missing
+        self._driver = driver
+        self._namespace = namespace
         self.users: dict[NetworkName, set[str]] = {}
         """The namespaces of the workloads that were seen on each network."""
 
     def convert(self, original: JsonObject, findings: Findings) -> list[JsonObject]:
         """Return the generated objects, and then a changed copy of this one. Raises ``InvalidConfig``."""
         body = json.loads(json.dumps(original))  # Unlike deepcopy, this separates what YAML anchors share.
+        # The pods and pod templates in the object, by their paths.
         pods = {
             candidate.prefix: candidate
             for candidate in pod_templates(body)
@@ -114,7 +118,7 @@ class Workloads:
 
         templates = []
         for path, pod in pods.items():
-            if template := self._located(body, pod.body, path, findings):
+            if template := self._convert_at(body, pod.body, path, findings):
                 templates.append(template)
                 # The object's kind is unknown, and this part of it only looks like a pod.
                 if pod.partial:
@@ -136,19 +140,20 @@ class Workloads:
 
         # A claim that counts its VFs needs further objects for that count.
         is_counted = any(vf_count.is_counted(template["spec"]["spec"]) for template in templates)
-        return [*(vf_count.objects(self._driver) if is_counted else ()), *templates, body]
+        for_count = vf_count.objects(self._driver) if is_counted else []
+        return [*for_count, *templates, body]
 
-    def _located(self, body: JsonObject, pod: JsonObject, path: str, findings: Findings) -> JsonObject | None:
+    def _convert_at(self, body: JsonObject, pod: JsonObject, path: str, findings: Findings) -> JsonObject | None:
         """Convert the pod at ``path``, and give its errors and notes their location in the object."""
         own = Findings()
         try:
-            return self._pod(body, pod, own)
+            return self._convert_pod(body, pod, own)
         except InvalidConfig as error:
             raise InvalidConfig(located(fault, path) for fault in error.faults) from None
         finally:
             findings.notes += (located(note, path) for note in own.notes)
 
-    def _pod(self, body: JsonObject, pod: JsonObject, findings: Findings) -> JsonObject | None:
+    def _convert_pod(self, body: JsonObject, pod: JsonObject, findings: Findings) -> JsonObject | None:
         """Change a pod in place, and return its ResourceClaimTemplate, or None if it needs none."""
         annotations = object_at(pod, "metadata", "annotations")
         spec, metadata = pod["spec"], object_at(body, "metadata")
@@ -177,7 +182,8 @@ class Workloads:
         ]
         claim = claim_spec(attachments, self._networks, self._driver, sysctls)
         attached = [self._networks[attachment.network] for attachment in attachments]
-        requests = zip(claim.spec["devices"]["requests"], attached, strict=False)  # node tags come last
+        # The claim has a request for each attachment, in order. Further requests, for node selectors, are left out.
+        requests = zip(claim.spec["devices"]["requests"], attached, strict=False)
         resources = {request["name"]: network.link.resource_name for request, network in requests}
         claim = vf_count.with_count(claim, attached, self._count_obstacle)
         findings.notes += claim.notes
@@ -205,19 +211,23 @@ def _attach(spec: JsonObject, template: str, resources: Mapping[str, str], findi
     claims = _list(spec, "resourceClaims")
     name = _unused_name(claims)
     claims.append({"name": name, "resourceClaimTemplateName": template})
-    containers = [*_list(spec, "containers"), *(_list(spec, "initContainers") if spec.get("initContainers") else ())]
-    holders = _holders(containers, resources, findings)
+    containers = list(_list(spec, "containers"))
+    if spec.get("initContainers"):
+        containers += _list(spec, "initContainers")
+    holders = _take_device_limits(containers, resources, findings)
 
     # A container refers to each request for whose resource it had a limit, and to each request for which no container
     # had one. If those are all requests, it refers to the claim as a whole.
     for index, container in enumerate(containers):
         _remove_bridge_limits(container)
-        requests = [request for request in resources if index in holders.get(request, [index])]
-        entries = [{"name": name, "request": request} for request in requests]
-        if requests:
-            _list(_object(container, "resources"), "claims").extend(
-                [{"name": name}] if len(requests) == len(resources) else entries
-            )
+        requests = [request for request in resources if request not in holders or index in holders[request]]
+        if not requests:
+            continue
+        references = _list(_object(container, "resources"), "claims")
+        if len(requests) == len(resources):
+            references.append({"name": name})
+        else:
+            references.extend({"name": name, "request": request} for request in requests)
 
     if node := spec.pop("nodeName", None):
         require_node(spec, node)
@@ -235,7 +245,7 @@ def _unused_name(claims: Sequence[JsonObject]) -> str:
     return name
 
 
-def _holders(
+def _take_device_limits(
     containers: Sequence[JsonObject], resources: Mapping[str, str], findings: Findings
 ) -> dict[str, list[int]]:
     """Remove the old limits, and return for each request the indexes of the containers that had a limit for its device.
@@ -257,6 +267,7 @@ def _holders(
 
 
 def _remove_bridge_limits(container: JsonObject) -> None:
+    """Remove the limits for KubeVirt's bridge markers, which chose the pod's node as the claim now does."""
     for resource in list(object_at(container, "resources", "limits")):
         if str(resource).startswith(BRIDGE_RESOURCE):
             _take_limit(container, resource)

@@ -1,4 +1,8 @@
-"""Writes a pod's ``network-status`` annotation, in one request that replaces the whole value."""
+"""Writes a pod's ``network-status`` annotation, in one request that replaces the whole value.
+
+The agent builds entries for eth0 and for the pod's devices (``entries.of_pod``). If the pod has other links, which
+Multus has attached, their entries are copied from the annotation that Multus wrote.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,10 @@ DIVERTED: Final = "multus.dragoman.dev/default-network-status"
 
 
 def write(request: ReportPod, *, required: bool, logger: logging.Logger) -> None:
-    """Write the annotation, unless the pod is gone. Raises ``DragomanError``."""
+    """Write the annotation, unless the pod is gone. Raises ``DragomanError``.
+
+    If the agent lacks the right to write it, that is an error only if the annotation is ``required``.
+    """
     pod_entries = entries.of_pod(request)
     if not pod_entries.entries:
         return
@@ -64,9 +71,11 @@ def _completed(pod_entries: entries.PodEntries, pod: JsonObject) -> list[JsonObj
 
 
 def _entries_for(interfaces: Collection[str], annotation: str | None) -> list[JsonObject]:
+    """Return the entries of a stored annotation that are about these interfaces. Malformed parts are left out."""
     try:
-        theirs = json.loads(annotation or "[]")
+        stored = json.loads(annotation or "[]")
     except (ValueError, RecursionError):
         return []
-    listed = (entry for entry in theirs if isinstance(entry, dict)) if isinstance(theirs, list) else ()
-    return [entry for entry in listed if str(entry.get("interface")) in interfaces]
+    if not isinstance(stored, list):
+        return []
+    return [entry for entry in stored if isinstance(entry, dict) and str(entry.get("interface")) in interfaces]

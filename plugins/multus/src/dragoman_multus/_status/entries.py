@@ -53,9 +53,13 @@ class PodEntries:
 def of_pod(request: ReportPod) -> PodEntries:
     """Return the entries of the default network and the devices.
 
-    There are none if no device names a network. Raises ``DeviceError`` if the namespace cannot be read.
+    A device gets an entry if its parameter ``reportAs`` names a network, as the classes of Multus definitions do.
+    Without such a device there are no entries at all. Raises ``DeviceError`` if the namespace cannot be read.
     """
-    named = [(device, name) for device in request.devices if (name := device.record.allocation.parameters.report_as)]
+    named: list[tuple[PodDevice, ReportAs]] = []
+    for device in request.devices:
+        if report_as := device.record.allocation.parameters.report_as:
+            named.append((device, report_as))
     if not named:
         return PodEntries()
 
@@ -69,6 +73,7 @@ def of_pod(request: ReportPod) -> PodEntries:
         # Under vfio there is no link, and the application applies the addresses.
         link = link or _Link(mac=data.get("hardwareAddress"), addresses=data.get("ips", ()), gateways=_gateways(device))
         entries.append(_entry(report_as, interface, link) | _device_info(device))
+    # The loop has taken the devices' links out of ``links``.
     return PodEntries(entries=entries, others=links.keys() - {DEFAULT_INTERFACE}, of_guest=of_guest)
 
 
@@ -96,7 +101,10 @@ def _gateways(device: PodDevice) -> list[str]:
 
 def _device_info(device: PodDevice) -> JsonObject:
     attributes = device.metadata.attributes
-    info = {key: value for key, name in _PCI_ATTRIBUTES.items() if (value := attributes.get(name, {}).get("string"))}
+    info = {}
+    for key, name in _PCI_ATTRIBUTES.items():
+        if value := attributes.get(name, {}).get("string"):
+            info[key] = value
     if "pci-address" not in info:
         return {}
     if device.record.allocation.parameters.enables("need_vhost_net"):
@@ -123,7 +131,11 @@ def _read_links(request: ReportPod) -> dict[str, _Link]:
 
 
 def _find_links(request: ReportPod, links: Sequence[LinkInfo]) -> Iterator[tuple[str, FoundLink]]:
-    """Yield the devices' links under the names that they were attached as, and the other links that are in use."""
+    """Yield the devices' links under the names that they were attached as, and the other links that are in use.
+
+    ``find_attached`` also finds the placeholder of a link that a virtual machine has taken. It raises ``ForeignLink``
+    if the name now belongs to another link than the device's.
+    """
     own = {device.record.attached.interface: device.record for device in request.devices if device.record.attached}
     for name, record in own.items():
         with contextlib.suppress(ForeignLink):
@@ -134,7 +146,9 @@ def _find_links(request: ReportPod, links: Sequence[LinkInfo]) -> Iterator[tuple
             continue
         if _is_used(link):
             yield link.name, FoundLink(link=link)
-        elif (located := find_attached(links, link.name)).placeholder:
+            continue
+        located = find_attached(links, link.name)
+        if located.placeholder:
             yield link.name, located
 
 
