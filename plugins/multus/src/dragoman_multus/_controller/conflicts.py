@@ -155,10 +155,7 @@ def _wire(network: Network) -> Wire:
     if link.members:  # Each pod chooses the networks of a bond's members, so the wire is unknown.
         return Wire(f"bond {network.name}", 0)
 
-    if link.plugin == _VLAN:
-        vlan = link.vlans[0].start
-    else:
-        vlan = network.parameters.get("vlan", 0)
+    vlan = link.vlans[0].start if link.plugin == _VLAN else network.parameters.get("vlan", 0)
     if link.plugin == "bridge" and vlan == 1:  # a bridge's default VLAN, which untagged ports are in
         vlan = 0
     if vlan or link.resource_name:

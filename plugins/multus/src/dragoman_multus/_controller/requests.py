@@ -104,10 +104,7 @@ class Requests:
             raise Unavailable(ipam_claims.refusal(unreferenced[0]))
 
         # The pod has lost its limits for the networks' extended resources. Check that it escapes no quota by that.
-        by_resource: defaultdict[str, dict[NetworkName, Outcome]] = defaultdict(dict)
-        for name, network in networks.items():
-            for resource in network.replaced_limits:
-                by_resource[resource][name] = outcomes[name]
+        by_resource = _by_replaced_resource(outcomes)
         is_pending = any(outcome.is_pending for outcome in outcomes.values())
         if not is_pending:  # Until a class is written, it is unknown whether quotas count its devices.
             for resource in sorted(by_resource):
@@ -121,14 +118,7 @@ class Requests:
                 return None  # not known yet
             claim = vf_count.with_count(claim, attached, obstacle)
 
-        # Pass on the definitions' notes that explain a waiting pod: another definition has the parent link, or no node
-        # offers the device.
-        taken: list[Fault] = []
-        absent: list[Fault] = []
-        for name, outcome in outcomes.items():
-            taken += [ParentTaken(str(name), note.message) for note in outcome.notes if isinstance(note, ParentTaken)]
-            absent += [note for note in outcome.notes if isinstance(note, NotOffered)]
-        notes = (*taken, *absent, *claim.notes, *map(ipam_claims.warning, unreferenced))
+        notes = (*_reasons_to_wait(outcomes), *claim.notes, *map(ipam_claims.warning, unreferenced))
         if for_guest:
             notes = (*notes, *guests.migration_warnings(attachments, networks))
         return Request(text=text, spec=claim.spec, notes=notes, resources=frozenset(by_resource), is_pending=is_pending)
@@ -157,3 +147,23 @@ class Requests:
                 f"ResourceQuota {min(escaped)} limits {resource}, but would not count this pod's devices. The pod "
                 f"waits until a ResourceQuota in {namespace} limits {keys}; `dragoman multus convert` prints one"
             )
+
+
+def _by_replaced_resource(outcomes: Mapping[NetworkName, Outcome]) -> dict[str, dict[NetworkName, Outcome]]:
+    """Group the outcomes by the extended resources whose limits their networks replace."""
+    by_resource: defaultdict[str, dict[NetworkName, Outcome]] = defaultdict(dict)
+    for name, outcome in outcomes.items():
+        if outcome.network:
+            for resource in outcome.network.replaced_limits:
+                by_resource[resource][name] = outcome
+    return by_resource
+
+
+def _reasons_to_wait(outcomes: Mapping[NetworkName, Outcome]) -> list[Fault]:
+    """Return the definitions' notes that explain a waiting pod: the parent link is taken, or no node has the device."""
+    taken: list[Fault] = []
+    absent: list[Fault] = []
+    for name, outcome in outcomes.items():
+        taken += [ParentTaken(str(name), note.message) for note in outcome.notes if isinstance(note, ParentTaken)]
+        absent += [note for note in outcome.notes if isinstance(note, NotOffered)]
+    return taken + absent

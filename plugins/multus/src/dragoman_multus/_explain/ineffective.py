@@ -51,8 +51,8 @@ def _findings(request: ExplainSubject) -> Iterator[Cause | Fact]:
         return
 
     annotations = object_at(pod, "metadata", "annotations")
-    # The cases, in order: the pod was converted; it asks for no network; it has hostNetwork; it was not converted.
-    if template_of(pod):
+    is_converted = bool(template_of(pod))
+    if is_converted:
         yield from _changed(request, annotations)
     elif not admission.asks_for_networks(annotations.get(NETWORKS_ANNOTATION)):
         causes = list(_misplaced(pod["metadata"], request.workload)) or list(_of_workload(request))
@@ -88,7 +88,8 @@ def _unconverted(request: ExplainSubject) -> Iterator[Cause | Fact]:
 
 def _changed(request: ExplainSubject, annotations: JsonObject) -> Iterator[Cause]:
     """Yield a cause if a converted pod's annotation has changed since the pod was created."""
-    old, new = str(annotations.get(admission.REQUEST_ANNOTATION, "")), str(admission.requested(annotations))
+    old = str(annotations.get(admission.REQUEST_ANNOTATION, ""))
+    new = admission.requested(annotations)
     if not differ(old, new, request.subject["metadata"]["namespace"]):
         return
     if NETWORKS_ANNOTATION in annotations and _is_partly_converted(request):
@@ -104,7 +105,8 @@ def _changed(request: ExplainSubject, annotations: JsonObject) -> Iterator[Cause
 def _is_partly_converted(request: ExplainSubject) -> bool:
     """Return whether a webhook has added a network for Multus to the converted pod.
 
-    The controller's event expires, and a tenant may be unable to read the definition, so either is enough.
+    There are two signs: the annotation names a definition that needs Multus, or the controller has written an event.
+    Either is enough, because a tenant may be unable to read the definition, and the event expires.
     """
     if why_left_to_multus(request.subject, request.objects):
         return True
@@ -139,9 +141,8 @@ def _of_workload(request: ExplainSubject) -> Iterator[Cause]:
     collection = ObjectKind(_WORKLOADS[kind], kind, f"{kind.lower()}s", namespaced=True)
     workloads = request.objects.list(collection, request.subject["metadata"]["namespace"]) or ()
     workload = next((body for body in workloads if body["metadata"]["name"] == name), {})
-    if admission.asks_for_networks(
-        object_at(workload, "spec", "template", "metadata", "annotations").get(NETWORKS_ANNOTATION)
-    ):
+    template_annotations = object_at(workload, "spec", "template", "metadata", "annotations")
+    if admission.asks_for_networks(template_annotations.get(NETWORKS_ANNOTATION)):
         yield Cause(text=f"it is older than the networks in the pod template of {request.workload}", advice=_ONLY_NEW)
     elif keys := _like_ours(object_at(workload, "metadata", "annotations") | object_at(workload, "metadata", "labels")):
         yield Cause(

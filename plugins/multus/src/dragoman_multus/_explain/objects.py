@@ -27,7 +27,10 @@ def find_network(objects: ObjectReader, name: NetworkName) -> Network | None:
 
 
 def find_served_network(objects: ObjectReader, name: NetworkName) -> Network | None:
-    """Return a definition's network in the form, shared or not, that its stored class selects."""
+    """Return a definition's network with the device that its DeviceClass in the cluster selects.
+
+    A network on a VLAN has either a device of its own, or the one that all VLANs of its trunk or bridge share.
+    """
     if (network := find_network(objects, name)) is None:
         return None
     classes = (body for body in objects.list(DEVICE_CLASSES) or () if body["metadata"]["name"] == class_name(name))

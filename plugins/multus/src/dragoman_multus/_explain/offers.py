@@ -1,4 +1,6 @@
-"""Adds to ``dragoman explain`` why nodes have no device of a network.
+"""Adds to ``dragoman explain`` why nodes have no device of a Multus network.
+
+A ``Cause`` is a problem with advice. ``NodeCauses`` is what one node's NodeReport says about its links and devices.
 
 ``request.unmatched`` has, for each DeviceClass, the nodes on which it selects no device. A network with a node selector
 has a second class, its *tag class*, which selects a placeholder device on the nodes that have the label.
@@ -49,13 +51,14 @@ def missing_everywhere(request: ExplainSubject, name: NetworkName) -> list[Cause
 
 
 def _nodes(request: ExplainSubject) -> list[NodeCauses]:
-    return [node for body in request.objects.list(NODE_REPORTS) or () if (node := NodeCauses.of(body, request.driver))]
+    reports = (NodeCauses.of(body, request.driver) for body in request.objects.list(NODE_REPORTS) or ())
+    return [report for report in reports if report]  # Another driver's report gives None.
 
 
 def _without_label(network: Network, names: Sequence[str]) -> Cause:
     return Cause(
         text=f"network {network.name} is only for nodes with the label {network.node_label}, which "
-        f"{node_names(names)} {'lack' if names[1:] else 'lacks'}",
+        f"{node_names(names)} {'lack' if len(names) > 1 else 'lacks'}",
         advice=f"label a node, or change the annotation {NODE_SELECTOR_ANNOTATION} of the definition",
         nodes=names,
     )
@@ -72,7 +75,9 @@ def _without_device(request: ExplainSubject, network: Network, names: Sequence[s
     yield from causes
 
     # A cause that lists no nodes applies to all of them.
-    explained = {name for cause in causes for name in cause.nodes or names}
+    explained: set[str] = set()
+    for cause in causes:
+        explained.update(cause.nodes or names)
     if rest := [name for name in names if name not in explained]:
         yield _unexplained(network, rest, reported)
 
@@ -86,7 +91,7 @@ def _unexplained(network: Network, names: Sequence[str], reported: Sequence[Node
         return Cause(text=f"{start}, where no agent reports", advice="check the agent's pod there", nodes=names)
 
     parent = network.link.parent or "a default route"
-    text = start if network.link.members else f"{start}, where it needs {parent}"
+    text = start if network.link.members else f"{start}, where it needs {parent}"  # A bond has no parent.
     if node := next((report for report in nodes if report.warnings), None):
         quoted = some([f'"{warning}"' for warning in node.warnings])
         text += f"; node {node.name} reports, about this network or another: {quoted}"
@@ -100,9 +105,10 @@ def _unexplained(network: Network, names: Sequence[str], reported: Sequence[Node
 def _without_resource(request: ExplainSubject, network: Network, names: Sequence[str]) -> Cause:
     resource, offered = network.link.resource_name, set(_resources(request))
     start = f"network {network.name} needs a device of resource {resource}"
-    name = resource_attributes(resource)[0]["resourceName"]
-    if resource in offered or name in offered:
-        text = f"{start}, which {node_names(names)} {'do' if names[1:] else 'does'} not offer"
+    # A device may publish its resource without the prefix.
+    attributes, _optional = resource_attributes(resource)
+    if resource in offered or attributes["resourceName"] in offered:
+        text = f"{start}, which {node_names(names)} {'do' if len(names) > 1 else 'does'} not offer"
         return Cause(text=text, advice=f"dragoman status {names[0]} shows devices that are held back", nodes=names)
 
     close = similar_names(resource, sorted(offered), cutoff=0.4)

@@ -1,6 +1,8 @@
 """Maps generated classes, templates and claims to their definition or annotation, for ``dragoman explain``.
 
 The command can then speak of what the user wrote, such as "network default/storage", and not of a generated name.
+An ``Origin`` gives one object such a text. A pod is *converted* if admission has replaced its Multus annotation with a
+claim from a generated template.
 """
 
 from __future__ import annotations
@@ -46,5 +48,7 @@ def classes(request: ExplainSubject) -> dict[str, NetworkName]:
 
 def template_of(subject: JsonObject) -> str:
     """Return the name of a converted pod's template, and "" for any other subject."""
-    claims = object_at(subject, "spec").get("resourceClaims") or () if subject["kind"] == "Pod" else ()
+    if subject["kind"] != "Pod":
+        return ""
+    claims = object_at(subject, "spec").get("resourceClaims") or ()
     return next(filter(None, map(admission.named_template, claims)), "")

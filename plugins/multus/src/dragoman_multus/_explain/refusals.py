@@ -59,11 +59,13 @@ def _is_new(subject: JsonObject) -> bool:
 
 
 def _of_new_pod(request: ExplainSubject, names: Sequence[NetworkName]) -> Iterator[Cause | Fact]:
-    yield from _of_definitions(request, names) or _not_offered(request, names)
+    causes = _of_definitions(request, names) or _not_offered(request, names)
+    yield from causes
     yield Fact(text=f"it gets a claim for its networks ({', '.join(map(str, names))}) when it is created; {_TRY_IT}")
 
 
 def _of_waiting_pod(request: ExplainSubject, names: Sequence[NetworkName]) -> Iterator[Cause | Fact]:
+    # Take the first source that has any cause: the definitions, the controller's event, or the nodes' reports.
     causes = _of_definitions(request, names) or list(_of_event(request, names)) or _not_offered(request, names)
     yield from causes
     if not causes:
@@ -100,7 +102,8 @@ def _of_definition(request: ExplainSubject, name: NetworkName) -> Iterator[Cause
             yield _missing(request, name)
         return
 
-    status, by_itself = NetworkStatus.of(body), _translation_status(body)
+    status = NetworkStatus.of(body)  # as the controller has written it on the definition
+    by_itself = _translation_status(body)
     if status.state is None:  # the controller has not seen a definition in a file
         status = by_itself
     if status.state is NetworkState.REFUSED:
@@ -127,9 +130,10 @@ def _translation_status(definition: JsonObject) -> NetworkStatus:
 
 def _missing(request: ExplainSubject, name: NetworkName) -> Cause:
     """Return the cause for a definition that does not exist, with the one that may be meant."""
-    bodies = (
-        request.objects.list(NETWORK_DEFINITIONS) or request.objects.list(NETWORK_DEFINITIONS, name.namespace) or ()
-    )
+    # A user who may not list all namespaces may still list this one.
+    bodies = request.objects.list(NETWORK_DEFINITIONS)
+    if not bodies:
+        bodies = request.objects.list(NETWORK_DEFINITIONS, name.namespace) or ()
     known = sorted(NetworkName(body["metadata"]["namespace"], body["metadata"]["name"]) for body in bodies)
     text, create = f"NetworkAttachmentDefinition {name} does not exist", "create the definition"
     if namesakes := [other for other in known if other.name == name.name]:

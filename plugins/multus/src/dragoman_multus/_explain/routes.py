@@ -22,21 +22,26 @@ from dragoman_multus._pod.ipam_claims import is_virtual_machine
 
 def explain_routes(request: ExplainSubject) -> Iterator[Cause | Fact]:
     """Yield keys and gateways that have no effect, missing addresses, and a default route that takes too much."""
+    if request.stuck:
+        return
     uid = request.subject["metadata"].get("uid")
-    claims = () if request.stuck else request.claims
-    devices = [device for claim in claims for device in reported_devices(claim, request.driver)]
+    devices = [device for claim in request.claims for device in reported_devices(claim, request.driver)]
 
-    # No missing address is reported for a virtual machine, which configures its links itself. In a pod with a bond
-    # (a device with ``members``), only the bond needs an address, because its members have none.
-    is_exempt = is_virtual_machine(request.subject) or any("members" in device.parameters for device in devices)
+    # No missing address is reported for a virtual machine, which configures its links itself. In a pod with a bond,
+    # only the bond needs an address, because its members have none.
+    is_exempt = is_virtual_machine(request.subject) or any(map(_is_bond, devices))
     for device in devices:
         if device.pod_uid != uid:
             continue
         if (name := network_of(device.device_class)) is None:
             continue
         if definition := find_definition(request.objects, name):
-            needs_address = device.status.is_link and (not is_exempt or "members" in device.parameters)
+            needs_address = device.status.is_link and (_is_bond(device) or not is_exempt)
             yield from _route_warnings(definition, device, needs_address=needs_address)
+
+
+def _is_bond(device: ReportedDevice) -> bool:
+    return "members" in device.parameters
 
 
 def explain_refused_gateways(request: ExplainSubject) -> Iterator[Cause]:
@@ -46,7 +51,7 @@ def explain_refused_gateways(request: ExplainSubject) -> Iterator[Cause]:
     for claim in request.claims:
         for device in reported_devices(claim, request.driver):
             name = network_of(device.device_class)
-            if not name or device.interface:
+            if not name or device.interface:  # A device with an interface was attached, and so has its routes.
                 continue
             if network := find_network(request.objects, name):
                 yield from _refused_gateways(network, device)
@@ -104,22 +109,25 @@ def _takes_default(network: Network, device: ReportedDevice) -> bool:
 
 def _gateways(network: Network, device: ReportedDevice, config: str) -> Iterator[Cause]:
     """Yield a cause for each gateway that the definition's ``config`` names and no route of the device uses."""
-    pairs = [(span.subnet, span.gateway) for span in network.ipam.ranges]
-    pairs += [(static.address.network, static.gateway) for static in network.ipam.addresses]
-    routed = {route.network.version for route in device.routes if route.gateway}
-    written = "".join(config.lower().split())
+    # A bridge's own gateway needs no route: it is the address from which the node reaches the pod. And the CNI plugin
+    # for source-based routing adds a default route by itself.
+    if network.is_gateway or network.source_routing:
+        return
+    routed_versions = {route.network.version for route in device.routes if route.gateway}
+    compact_config = "".join(config.lower().split())
 
-    # Only a gateway that is written in the configuration counts, because host-local assumes one otherwise.
-    # A bridge's own gateway needs no route: it is the address from which the node reaches the pod.
-    for subnet, gateway in () if network.is_gateway or network.source_routing else dict.fromkeys(pairs):
-        if gateway is None or gateway.version in routed or f'"gateway":"{gateway}"' not in written:
+    for subnet, gateway in dict.fromkeys(network.ipam.gateways):
+        if gateway is None or gateway.version in routed_versions:
             continue
+        # Only a gateway that is written in the configuration counts, because host-local assumes one otherwise.
+        if f'"gateway":"{gateway}"' not in compact_config:
+            continue
+
         # No route of the device uses this gateway. Either the definition has gained routes since the pod started, or
         # the gateway is unreachable, or the definition has no route of this IP family.
         if any(route.destination.version == gateway.version for route in network.ipam.routes):
-            if {route.network for route in device.routes}.isdisjoint(
-                route.destination for route in network.ipam.routes
-            ):
+            installed = {route.network for route in device.routes}
+            if not any(route.destination in installed for route in network.ipam.routes):
                 text = f"{device.interface} lacks the routes that network {network.name} has gained since"
                 yield Cause(text=text, advice="recreate the pod: a running pod keeps its settings")
         elif (subnet, gateway) in addressing.gateways_outside(network):

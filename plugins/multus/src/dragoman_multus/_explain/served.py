@@ -1,4 +1,7 @@
-"""Finds the definitions that Dragoman serves, and their conflicts, for ``dragoman explain`` and ``status``."""
+"""Finds the Multus definitions that Dragoman serves, and their conflicts, for ``dragoman explain`` and ``status``.
+
+Conflicts are found between *footprints*. A footprint is what a definition occupies: its parent link and addresses.
+"""
 
 from __future__ import annotations
 
@@ -23,12 +26,15 @@ class ServedNetworks:
         self.networks: list[Network] = []
         self._footprints: dict[NetworkName, Footprint] = {}
         classes = objects.list(DEVICE_CLASSES) if definitions else ()
+        are_classes_unknown = classes is None  # The user may not list them.
         by_name = {body["metadata"]["name"]: body for body in classes or () if _may_be_of(body, driver)}
         for body in definitions:
             with contextlib.suppress(InvalidConfig):
                 network = translate(body)
-                if classes is None or class_name(network.name) in by_name:
-                    self.networks.append(as_selected(network, by_name.get(class_name(network.name))))
+                device_class = by_name.get(class_name(network.name))
+                if device_class or are_classes_unknown:
+                    # The class shows whether the network has a device of its own, or shares that of a trunk.
+                    self.networks.append(as_selected(network, device_class))
                     self._footprints[network.name] = footprint(network, body)
         self._neighbours = Footprints(self._footprints.values())
 

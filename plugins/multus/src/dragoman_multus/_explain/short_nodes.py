@@ -42,10 +42,12 @@ def risks(request: ExplainStatus, networks: Sequence[Network], slices: Iterable[
     if not vf_classes:
         return
 
-    uncounted, counted_classes = [], set[str]()
+    uncounted: list[str] = []
+    counted_classes: set[str] = set()
     for template in request.objects.list(CLAIM_TEMPLATES) or ():
         classes = list(_classes(template))
-        if sum(name in vf_classes for name in classes) < vf_count.MANY:
+        vf_requests = [name for name in classes if name in vf_classes]
+        if len(vf_requests) < vf_count.MANY:
             continue
         if vf_count.NAME in classes:
             counted_classes.update(classes)
@@ -78,7 +80,8 @@ def _nodes_with_vfs(slices: Iterable[JsonObject], driver: str) -> dict[str, _Nod
                 node.vfs.add(device["name"])
                 node.prefixes.setdefault(resource, set()).add(_attribute(device, "resourcePrefix"))
             elif _attribute(device, "deviceManager") == "bond":
-                node.can_bond |= not any(map(_repels, objects_at(device, "taints")))
+                is_usable = not any(map(_repels, objects_at(device, "taints")))
+                node.can_bond = node.can_bond or is_usable
     return {name: node for name, node in sorted(nodes.items()) if node.vfs}
 
 
@@ -109,7 +112,8 @@ def _tainted_vfs(rules: Iterable[JsonObject], nodes: dict[str, _Node], driver: s
         selector = object_at(rule, "spec", "deviceSelector")
         if selector.get("driver", driver) != driver or not _repels(object_at(rule, "spec", "taint")):
             continue
-        pools = nodes.keys() & {selector["pool"]} if "pool" in selector else nodes
+        # A DRA pool is named after its node.
+        pools = [name for name in nodes if name == selector.get("pool", name)]
         if matching := [name for name in pools if selector.get("device") in nodes[name].vfs]:
             names.append(rule["metadata"]["name"])
             tainted.update(matching)
@@ -122,6 +126,7 @@ def _tainted_vfs(rules: Iterable[JsonObject], nodes: dict[str, _Node], driver: s
 
 
 def _shared_counts(nodes: dict[str, _Node]) -> Iterator[Cause]:
+    """Yield a cause for resources such as a.com/fast and b.com/fast on one node, whose VFs are counted together."""
     by_resource = defaultdict(list)
     for name, node in nodes.items():
         for resource, prefixes in node.prefixes.items():

@@ -1,4 +1,8 @@
-"""Adds each network to ``dragoman status``, with the probable mistakes in its definition and its pods."""
+"""Adds each Multus network to ``dragoman status``, with the probable mistakes in its definition and its pods.
+
+A ``NetworkSummary`` is one line of the command's table of networks, and a ``Cause`` is a note below it. A *trunk* is a
+host link with VLANs, such as bond0. The networks on its VLANs can share one device, which speeds up scheduling.
+"""
 
 from __future__ import annotations
 
@@ -66,7 +70,8 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:
 
 def _trunk_advice(on_trunks: Mapping[str, Set[tuple[str, str]]]) -> Iterator[Cause]:
     for trunk, devices in sorted(on_trunks.items()):
-        if len(devices) >= _MANY_DEVICES and len({name for _, name in devices}) >= _MANY_VLANS:
+        vlans = {device_name for _node, device_name in devices}  # Each VLAN's device has its own name.
+        if len(devices) >= _MANY_DEVICES and len(vlans) >= _MANY_VLANS:
             yield Cause(
                 text=f"the networks on VLAN links of {trunk} are {len(devices)} devices, which slows the scheduler",
                 advice=f"list the VLANs that every node with {trunk} has in the chart value multus.trunks",
@@ -132,4 +137,6 @@ class _Devices:
             self._with_key[key].add(device)
 
     def _having(self, attributes: Mapping[str, str]) -> set[tuple[str, str]]:
-        return set.intersection(*sorted((self._with_value[pair] for pair in attributes.items()), key=len))
+        """Return the devices that have all of these attribute values."""
+        matches = [self._with_value[key, value] for key, value in attributes.items()]
+        return set.intersection(*sorted(matches, key=len))  # Starting with the smallest set is fastest.

@@ -15,7 +15,11 @@ _IN_DEFINITION: Final = "the definition's tuning plugin"
 
 
 def explain_sysctls(request: ExplainSubject) -> Iterator[Cause]:
-    """Yield the sysctls that no conversion has taken from the pod, as with a hand-written claim."""
+    """Yield a cause for each sysctl of an extra link that is still in the pod's ``securityContext``.
+
+    Admission moves such sysctls into the claim when it converts a pod with Multus's annotation. They stay in a pod
+    with a hand-written claim.
+    """
     early = [entry for entry in link_sysctls.of_pod(object_at(request.subject, "spec")) if entry.is_of_extra_link]
     if not (early and request.stuck and request.claims and _sandbox_failed(request)):
         return

@@ -100,7 +100,10 @@ def why_left_to_multus(pod: JsonObject, objects: ObjectReader) -> str:
     with contextlib.suppress(InvalidConfig):
         for attachment in parse_annotation(annotations[NETWORKS_ANNOTATION], pod["metadata"]["namespace"]):
             definition = find_definition(objects, attachment.network)
-            if definition and (status := NetworkStatus.of(definition)).state is NetworkState.LEFT_TO_MULTUS:
+            if not definition:
+                continue
+            status = NetworkStatus.of(definition)
+            if status.state is NetworkState.LEFT_TO_MULTUS:
                 return f"network {attachment.network} needs Multus ({status.message})"
     return ""
 

@@ -1,4 +1,8 @@
-"""Adds to ``dragoman explain`` what the controller warns of for a running pod or its definitions."""
+"""Adds to ``dragoman explain`` what the Multus controller warns of for a running pod or its definitions.
+
+Conflicts between definitions are worked out again here. Warnings on how admission has *converted* the pod, by replacing
+its networks annotation with a claim, are read from the controller's events.
+"""
 
 from __future__ import annotations
 

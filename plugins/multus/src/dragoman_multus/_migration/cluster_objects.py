@@ -103,6 +103,8 @@ def read(survey: Survey, namespace: str | None) -> Iterator[Manifest]:
         listed = survey.list(workload.kind, namespace)
         bodies += (body for body in listed if not _has_listed_owner(body) and _may_be_affected(body))
 
+    # If a workload has claims of its own, add the templates and classes of other DRA network drivers. The conversion
+    # warns of a pod that would get a device from both drivers.
     if any(object_at(pod.body, "spec").get("resourceClaims") for body in bodies for pod in pod_templates(body)):
         listed = [*survey.optional_list("ResourceClaimTemplate"), *survey.optional_list("DeviceClass")]
         bodies += OtherDrivers(listed).objects

@@ -75,15 +75,23 @@ _Step = Callable[[JsonObject, Findings], Sequence[JsonObject]]
 
 def convert(manifests: Sequence[Manifest], options: Options) -> list[Result]:
     """Return a result for each manifest, in their order."""
-    converter, results = _Converter(manifests, options), {}
-    # A definition goes before the SriovNetwork that generated it, because only it has the resource's prefix.
-    order = {kind: rank for rank, kind in enumerate((POLICY, "ConfigMap", DEFINITION, *sriov_networks.PLUGINS))}
-    for index, manifest in sorted(enumerate(manifests), key=lambda item: order.get(_kind(item[1].body), len(order))):
-        results[index] = _run(converter.step(manifest.body), manifest)
+    converter = _Converter(manifests, options)
+    # Resources come first, then networks, then all other kinds. A definition goes before the SriovNetwork that
+    # generated it, because only the definition has the resource's prefix.
+    first_kinds = (POLICY, "ConfigMap", DEFINITION, *sriov_networks.PLUGINS)
+
+    def rank(index: int) -> int:
+        kind = _kind(manifests[index].body)
+        return first_kinds.index(kind) if kind in first_kinds else len(first_kinds)
+
+    results = {}
+    for index in sorted(range(len(manifests)), key=rank):
+        results[index] = _run(converter.step(manifests[index].body), manifests[index])
     return [converter.with_conflicts(results[index]) for index in sorted(results)]
 
 
 def _kind(body: JsonObject) -> str:
+    """Return an object's kind, in its proper spelling if it is one of ``KINDS`` in any case."""
     kind = Fields(body, Findings()).text("kind").strip()
     return next((known for known in KINDS if known.lower() == kind.lower()), kind)
 
@@ -98,6 +106,7 @@ def _run(step: _Step | None, manifest: Manifest) -> Result:
         result = Result(manifest=manifest, objects=[manifest.body], errors=error.faults)
     if _kind(manifest.body) != DEFINITION:
         return result
+    # The paths of a definition's faults are relative to its CNI configuration. Locate them in the manifest.
     return replace(result, errors=tuple(map(located, result.errors)), notes=tuple(map(located, result.notes)))
 
 
@@ -140,10 +149,10 @@ class _Converter:
         kind = _kind(body)
         if kind in sriov_networks.PLUGINS:
             return partial(self._sriov_network, sriov_networks.PLUGINS[kind])
-        if kind == POLICY or (kind == "ConfigMap" and extended_resources.is_device_plugin_config(body)):
-            return partial(
-                self._resource, extended_resources.of_policy if kind == POLICY else extended_resources.of_config_map
-            )
+        if kind == POLICY:
+            return partial(self._resource, extended_resources.of_policy)
+        if kind == "ConfigMap" and extended_resources.is_device_plugin_config(body):
+            return partial(self._resource, extended_resources.of_config_map)
         if kind == DEFINITION:
             return self._definition
         if kind == QUOTA:
@@ -169,8 +178,12 @@ class _Converter:
         """Return whether claims replace an extended resource, because it was converted or a network uses it."""
         if "/" not in resource:
             return False
-        is_defined = not self._resources.isdisjoint((resource, _bare(resource)))
-        return is_defined or any(network.link.resource_name == resource for network in self._networks.values())
+        is_used = any(network.link.resource_name == resource for network in self._networks.values())
+        return self._is_defined(resource) or is_used
+
+    def _is_defined(self, resource: str) -> bool:
+        """Return whether a converted node policy or ConfigMap defines the resource, with or without its prefix."""
+        return resource in self._resources or _bare(resource) in self._resources
 
     def _policy_step(self, body: JsonObject) -> _Step | None:
         named = [name for name in policies.networks(body, self._options.namespace) if name in self._networks]
@@ -192,7 +205,8 @@ class _Converter:
         if self._options.in_cluster:
             self._blocked[name] = "is refused"
             self._check_status(body, network)
-        if replace(self._networks.setdefault(name, network), notes=()) != replace(network, notes=()):
+        first_version = self._networks.setdefault(name, network)
+        if replace(first_version, notes=()) != replace(network, notes=()):
             raise InvalidConfig.at("", f"{name} is defined twice, differently; convert the two separately")
 
         findings.notes += network.notes
@@ -200,7 +214,7 @@ class _Converter:
         self._neighbours.add(own)
 
         resource = network.link.resource_name
-        if resource and self._resources.isdisjoint((resource, _bare(resource))):
+        if resource and not self._is_defined(resource):
             advice = "convert its node policy or the device plugin's ConfigMap too"
             findings.notes.append(Fault("", f"nothing here defines the devices of {resource}; {advice}"))
         findings.notes += vf_notes.of_definition(network, self._options.driver)
@@ -216,15 +230,17 @@ class _Converter:
         Add its network and its conflicts, and move it to the device that a trunk's VLANs share if that is possible.
         """
         # Find the definition by the name of its generated class. Results without such a class stay as they are.
-        generated_objects = result.objects if result.concerns_multus and not result.errors else ()
-        classes = (body["metadata"]["name"] for body in generated_objects if body.get("kind") == "DeviceClass")
-        if (name := next(map(network_of, classes), None)) is None:
+        if result.errors or not result.concerns_multus:
             return result
-        if (own := self._footprints.get(name)) is None:
+        classes = [body["metadata"]["name"] for body in result.objects if body.get("kind") == "DeviceClass"]
+        name = network_of(classes[0]) if classes else None
+        if name is None or name not in self._footprints:
             return result
+        own = self._footprints[name]
 
         notes = (*self._needed_values.get(name, ()), *result.notes, *self._neighbours.conflicts(own))
         shared = sharing.shared_form(self._networks[name], self._options.trunks)
+        # It cannot share if another definition wants its parent link for an incompatible use.
         if shared and not is_contested(own, self._neighbours.beside(own)):
             result = replace(result, objects=self._objects(shared, own))
         return replace(result, notes=notes, network=self._networks[name])
@@ -248,12 +264,16 @@ class _Converter:
 
         # The object does not name its resource's prefix. Take it from the option, or else from the pods' limits, or
         # else from the definition that the operator has generated.
-        used = {name.rpartition("/")[0] for name in self._limits if "/" in name and _bare(name) == resource}
-        prefix = self._options.resource_prefix or (used.pop() if len(used) == 1 else None)
+        prefixes = {name.rpartition("/")[0] for name in self._limits if "/" in name and _bare(name) == resource}
+        prefix = self._options.resource_prefix
+        if not prefix and len(prefixes) == 1:
+            prefix = prefixes.pop()
         definition = sriov_networks.definition(fields, plugin, prefix or DEFAULT_PREFIX)
+
         known = self._networks.get(name_of(definition, self._options.namespace))
-        if known and known.link.resource_name and _bare(known.link.resource_name) == resource and not prefix:
-            prefix = known.link.resource_name.rpartition("/")[0]
+        known_resource = known.link.resource_name if known else ""
+        if not prefix and known_resource and _bare(known_resource) == resource:
+            prefix = known_resource.rpartition("/")[0]
             definition = sriov_networks.definition(fields, plugin, prefix)
 
         if not prefix:

@@ -1,6 +1,7 @@
 """Notes for the migration report on what Multus's daemon and the SR-IOV device plugin do without a pod asking for it.
 
-The two programs are found by their own configuration. Nothing here blocks a move.
+The two programs are found by their own configuration, in a cluster (``Survey`` lists its objects) or in files.
+A ``Row`` is one item of a cluster's report. Nothing here blocks a move from Multus to Dragoman.
 """
 
 from __future__ import annotations
@@ -70,8 +71,9 @@ def _of_multus(body: JsonObject) -> Iterator[str]:
         yield f"--namespace-isolation: {_SETTINGS['namespaceIsolation']}"
     if body.get("kind") == "ConfigMap":
         for config in map(_settings, object_at(body, "data").values()):
-            for key in filter(config.raw, _SETTINGS):
-                yield f"{key} is {json.dumps(config.raw(key))}: {_SETTINGS[key]}"
+            for key, advice in _SETTINGS.items():
+                if value := config.raw(key):
+                    yield f"{key} is {json.dumps(value)}: {advice}"
 
 
 def _settings(text: object) -> go_json.Fields:

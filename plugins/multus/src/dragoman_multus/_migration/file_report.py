@@ -63,6 +63,7 @@ def report_on(files: Sequence[Path], options: Options, form: str | None, namespa
         sections = [_table(assessment), _notes(verdicts, programs), _values_file(values) if verdicts else [], caveats]
         text = "\n\n".join("\n".join(map(printable, lines)) for lines in sections if lines)
     text = text.replace(f"{UNSET}/", "").replace(UNSET, _PLACEHOLDER)
+    # Without any verdict, the report is incomplete if the input only points to other folders (``layout.unread``).
     complete = all(verdict.can_move for verdict in verdicts) if verdicts else not assessment.layout.unread
     return Output(text=text, messages=(), complete=complete)
 
@@ -98,15 +99,17 @@ def _chart_values(assessment: Assessment) -> JsonObject:
         assert definition.defines
         return NetworkName(shown(definition.namespace, definition), definition.defines.name)
 
-    # ``left`` are the names of the definitions that stay with Multus. ``users`` are the namespaces that use each other
-    # network. A namespace is ``ready`` if one of its workloads can move, and ``blocked`` if one cannot or is in doubt.
-    # A workload that uses any network which stays with Multus does not decide whether its namespace is served.
+    # The names of the definitions that stay with Multus.
     left = {verdict.defines.name for verdict in assessment.verdicts if verdict.defines and verdict.errors}
-    users: dict[NetworkName, set[str]] = defaultdict(set)
-    ready: set[str] = set()
-    blocked: set[str] = set()
+
+    users: dict[NetworkName, set[str]] = defaultdict(set)  # the namespaces that use each network
+    ready: set[str] = set()  # the namespaces with a workload that can move
+    blocked: set[str] = set()  # the namespaces with a workload that cannot move, or is in doubt
     for verdict in assessment.verdicts:
-        if verdict.defines or any(name_of(use.definition).name in left for use in verdict.uses):
+        if verdict.defines:
+            continue  # a definition, not a workload
+        # Multus keeps serving a workload with any such network, so it does not decide whether its namespace is served.
+        if any(name_of(use.definition).name in left for use in verdict.uses):
             continue
         namespaces = set()
         for use in verdict.uses:
@@ -153,11 +156,13 @@ def _caveats(assessment: Assessment, inputs: repository.Repository, values: Json
         open_points.append(f"The namespace of {some(inferred)} is taken from the workloads that name it.")
     if repeated := [str(name) for name, versions in assessment.definitions.items() if len(versions) > 1]:
         open_points.append(f"Defined more than once, as in overlays: {some(repeated)}. The rules allow each version.")
-    if any(verdict.doubts and (verdict.defines or not verdict.uses) for verdict in assessment.verdicts):
+    # The values come from the definitions and from their known users, so a doubt about either leaves a gap.
+    doubted = [verdict for verdict in assessment.verdicts if verdict.doubts]
+    if any(verdict.defines or not verdict.uses for verdict in doubted):
         open_points.append("The values lack what the objects marked unknown need.")
     yield from open_points
 
-    if open_points or any(verdict.doubts for verdict in assessment.verdicts):
+    if open_points or doubted:
         yield f"For an exact answer, {RENDER_FIRST}."
     if unread := list(dict.fromkeys(assessment.layout.unread)):
         yield f"Not checked, because the input only points to them: {some(unread)}. Add them with -f."
@@ -175,7 +180,13 @@ def _name(verdict: Verdict) -> str:
     name = text_at(verdict.manifest.body, "metadata", "name")
     if name and not unrendered(name):
         return name
-    return "/".join(Path(verdict.manifest.place(Fault("", ""))).parts[-3:])
+    path = Path(_source(verdict))
+    return "/".join(path.parts[-3:])
+
+
+def _source(verdict: Verdict) -> str:
+    """Return where the document is. ``place`` locates a fault, and one without a path means the whole document."""
+    return verdict.manifest.place(Fault("", ""))
 
 
 def _to_json(verdict: Verdict) -> JsonObject:
@@ -183,7 +194,7 @@ def _to_json(verdict: Verdict) -> JsonObject:
         "kind": _kind(verdict),
         "namespace": None if verdict.namespace == UNSET else verdict.namespace,
         "name": _name(verdict),
-        "source": verdict.manifest.place(Fault("", "")),
+        "source": _source(verdict),
         "canMove": verdict.can_move,
         "errors": list(dict.fromkeys([*verdict.errors, *verdict.doubts])),
         "notes": list(dict.fromkeys(map(str, verdict.notes))),
@@ -215,7 +226,9 @@ def _groups(verdicts: Sequence[Verdict]) -> list[list[Verdict]]:
 
     if len(verdicts) <= _MAX_ROWS:
         return [[verdict] for verdict in verdicts]
-    return list((by_reason if len(by_reason) <= _MAX_ROWS else by_answer).values())
+    if len(by_reason) <= _MAX_ROWS:
+        return list(by_reason.values())
+    return list(by_answer.values())
 
 
 def _reason(verdict: Verdict) -> str:

@@ -4,6 +4,10 @@ Files say less than a cluster. Kustomize or Helm may set a namespace, fill in a 
 versions of a definition. So a verdict can be yes, no or unknown. A folder has the namespace that Flux gives it.
 Elsewhere, a definition without a namespace gets the one in which its users look for it, or else ``UNSET``. Each version
 of a definition is judged by itself, and a workload against all of them.
+
+The verdicts build on a trial conversion of the files, which gives each object a ``Result`` with errors and notes.
+A ``Mention`` is a place in a document that asks for networks, and an ``Attachment`` is one network that it names.
+``unrendered`` finds a template's variable in a text.
 """
 
 from __future__ import annotations
@@ -12,7 +16,7 @@ import contextlib
 import itertools
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple
 
@@ -73,7 +77,16 @@ class Verdict:
     @property
     def can_move(self) -> bool | None:
         """Whether the document can move, or None if the files do not show it."""
-        return None if self.doubts and not self.errors else not self.errors
+        if self.errors:
+            return False
+        return None if self.doubts else True
+
+    def add_problems(self, messages: Iterable[str], *, has_variable: bool) -> None:
+        """Add errors. They are only doubts if they may go away once a template's variable is filled in."""
+        if has_variable:
+            self.doubts += messages
+        else:
+            self.errors += messages
 
 
 class Assessment:
@@ -88,23 +101,25 @@ class Assessment:
         """The definitions whose namespace was taken from the workloads that name them."""
         self.layout = Layout(repository)
 
-        # Settle the namespaces. ``requests`` has, for each document, the places where it asks for networks. The
-        # documents that could not be parsed (``unread``) come last.
+        # Settle the namespaces. ``layout`` knows those that Flux sets, and the workloads show where they look.
         applied = [*map(self._as_applied, repository.objects), *repository.others]
-        documents = [*applied, *repository.unread]
-        requests = [list(mentions.find(manifest.body)) for manifest in documents]
-        self._sought = self._sought_namespaces(documents, requests)
-        parsed = [self._placed(manifest) for manifest in applied]
+        requests = [list(mentions.find(manifest.body)) for manifest in applied]
+        unparsed = repository.unread
+        unparsed_requests = [list(mentions.find(manifest.body)) for manifest in unparsed]
+        self._sought = self._sought_namespaces([*applied, *unparsed], [*requests, *unparsed_requests])
+        placed = [self._placed(manifest) for manifest in applied]
 
         # Judge the definitions first, because a workload inherits from their verdicts.
-        self.results = convert.convert(parsed, options)
+        self.results = convert.convert(placed, options)
         self.verdicts = [self._definition(result) for result in self.results if _is_definition(result)]
-        for result, its_requests in zip(self.results, requests, strict=False):
-            if not _is_definition(result) and (verdict := self._other(result, its_requests)):
+        for result, its_requests in zip(self.results, requests, strict=True):
+            if _is_definition(result):
+                continue
+            if verdict := self._other(result, its_requests):
                 self.verdicts.append(verdict)
 
         # An unparsed document that seems to concern Multus gets the verdict "unknown".
-        for manifest, its_requests in zip(repository.unread, requests[len(parsed) :], strict=True):
+        for manifest, its_requests in zip(unparsed, unparsed_requests, strict=True):
             if its_requests or _is_definition_text(text_of(manifest)):
                 self.verdicts.append(Verdict(manifest, self._default_namespace(manifest), doubts=[_NEEDS_RENDERING]))
 
@@ -131,7 +146,8 @@ class Assessment:
         body, name = manifest.body, text_at(manifest.body, "metadata", "name")
         if body.get("kind") != DEFINITION or self._namespace(body) != UNSET:
             return manifest
-        if len(namespaces := self._sought[name] - {UNSET}) != 1:
+        namespaces = self._sought[name] - {UNSET}
+        if len(namespaces) != 1:
             return manifest
 
         (namespace,) = namespaces
@@ -151,12 +167,12 @@ class Assessment:
         if result.errors:
             (result,) = convert.convert([result.manifest], self._options)
 
+        # A SriovNetwork can name the namespace of the definition that it generates.
         namespace = text_at(body, "spec", "networkNamespace") or self._namespace(body)
         name = NetworkName(UNSET if unrendered(namespace) else namespace, text_at(body, "metadata", "name"))
         verdict = Verdict(result.manifest, name.namespace, notes=[*result.notes], defines=name, network=result.network)
-        # An error may go away once a template's variable is filled in, so with a variable it is only a doubt.
-        has_variable = unrendered(f"{namespace} {name.name} {body.get('spec')}")
-        (verdict.doubts if has_variable else verdict.errors).extend(map(str, result.errors))
+        has_variable = bool(unrendered(f"{namespace} {name.name} {body.get('spec')}"))
+        verdict.add_problems(map(str, result.errors), has_variable=has_variable)
         self.definitions[name].append(verdict)
         return verdict
 
@@ -195,7 +211,7 @@ class Assessment:
             try:
                 self._attachments(parse_annotation(mention.value, verdict.namespace), mention, verdict)
             except InvalidConfig as error:
-                (verdict.doubts if unrendered(mention.value) else verdict.errors).extend(map(str, error.faults))
+                verdict.add_problems(map(str, error.faults), has_variable=bool(unrendered(mention.value)))
         if mention.program == "KubeVirt":
             verdict.notes.append(Fault("", _KUBEVIRT))
 
@@ -208,11 +224,15 @@ class Assessment:
         for chosen in itertools.islice(itertools.product(*versions), _MAX_COMBINATIONS):
             networks = dict(zip(names, chosen, strict=True))
             verdict.notes += claim_spec(attachments, networks, self._options.driver).notes
-            verdict.notes += pod_notes.find(body, verdict.namespace, networks, lambda _: False, self._other_drivers)
+            # Notes on replaced limits come from the trial conversion, so no resource counts as replaced here.
+            verdict.notes += pod_notes.find(
+                body, verdict.namespace, networks, is_replaced=lambda _: False, other_drivers=self._other_drivers
+            )
             # A chart that starts a new pod before it stops the old one would have a fixed MAC in use twice.
-            for index, attachment in enumerate(attachments if doubled.chart_surges(mention) else ()):
-                if message := doubled.fixed_mac(attachment, networks[attachment.network]):
-                    verdict.notes.append(ConfigWarning(f"networks[{index}]", message))
+            if doubled.chart_surges(mention):
+                for index, attachment in enumerate(attachments):
+                    if message := doubled.fixed_mac(attachment, networks[attachment.network]):
+                        verdict.notes.append(ConfigWarning(f"networks[{index}]", message))
 
     def _versions(self, name: NetworkName, user: Verdict) -> list[Network]:
         """Return the translations that a name may mean, and add to the user's verdict what it inherits from them."""
@@ -263,4 +283,5 @@ def _is_ignored(mention: Mention, body: JsonObject) -> bool:
     for template in templates:
         if mention.path.startswith(template.path("metadata.annotations.")):
             return object_at(template.body, "spec").get("hostNetwork") is True
+    # In a workload of a known kind, an annotation outside the pod template has no effect.
     return bool(templates)

@@ -1,4 +1,7 @@
-"""Keeps a definition in the output of ``convert -f`` while anything in the input still names it.
+"""Keeps a Multus definition in the output of ``dragoman multus convert -f`` while anything in the input still names it.
+
+A ``Result`` is the conversion of one input document: its ``manifest`` is the original, ``objects`` are printed in its
+place, and ``network`` is set if it is a definition.
 
 Flux and Argo CD delete what leaves a repository, so a dropped definition is a deleted network. A definition that stays
 is printed in place of the objects generated from it, because the controller would refuse it beside those objects. Its
@@ -48,8 +51,8 @@ class _Use:
         """Return whether this place may name the definition."""
         if not definition.network or self.network.name not in (_ANY, definition.network.name.name):
             return False
-        is_placed = text_at(definition.manifest.body, "metadata", "namespace")
-        return not is_placed or self.network.namespace in (_ANY, definition.network.name.namespace)
+        has_namespace = bool(text_at(definition.manifest.body, "metadata", "namespace"))
+        return not has_namespace or self.network.namespace in (_ANY, definition.network.name.namespace)
 
     def __str__(self) -> str:
         place = self.manifest.place(Fault(self.path, ""))
@@ -71,7 +74,8 @@ def keep_named(results: Sequence[Result], others: Sequence[Manifest]) -> list[Re
     for index, result in enumerate(results):
         if index not in definitions:
             uses += (use for body in result.objects for use in _uses(result.manifest, body))
-            if result.concerns_multus and not result.errors and result.manifest.body not in result.objects:
+            was_replaced = result.manifest.body not in result.objects
+            if result.concerns_multus and not result.errors and was_replaced:
                 converted[index] = list(_uses(result.manifest, result.manifest.body))
 
     # Each round keeps the definitions that are named, and then restores the workloads that use them. Those name
@@ -85,9 +89,10 @@ def keep_named(results: Sequence[Result], others: Sequence[Manifest]) -> list[Re
                 kept.append(definitions.pop(index))
 
         uses = []
-        for index, own in list(converted.items()):
-            if names := sorted({use.network.name for use in own if any(map(use.means, kept))}):
-                final[index] = _unchanged(results[index], f"keeps its annotation, because {names[0]} stays")
+        for index, its_uses in list(converted.items()):
+            names = {use.network.name for use in its_uses if any(map(use.means, kept))}
+            if names:
+                final[index] = _unchanged(results[index], f"keeps its annotation, because {min(names)} stays")
                 uses += converted.pop(index)
     return final
 
@@ -97,6 +102,7 @@ def _unchanged(result: Result, reason: str, notes: Sequence[Fault] = ()) -> Resu
 
 
 def _uses(manifest: Manifest, body: JsonObject) -> Iterator[_Use]:
+    """Yield the places in ``body`` that name a network: annotations, and the fields of programs that are known."""
     for mention in mentions.find(body):
         yield from (_Use(name, manifest, mention.path) for name in _networks(mention))
     for path, part in nested_objects(body):
@@ -105,7 +111,8 @@ def _uses(manifest: Manifest, body: JsonObject) -> Iterator[_Use]:
             if isinstance(value, str | list) and (is_longhorn_setting or _NAMING_FIELD.search(f"{path}{key}")):
                 yield from (_Use(name, manifest, f"{path}{key}") for name in _words(str(value)))
     # A second version of a definition, as in an overlay, is printed as it is.
-    if body.get("kind") == DEFINITION and (name := text_at(body, "metadata", "name")):
+    name = text_at(body, "metadata", "name")
+    if body.get("kind") == DEFINITION and name:
         yield _Use(NetworkName(text_at(body, "metadata", "namespace"), name), manifest, "metadata.name")
 
 

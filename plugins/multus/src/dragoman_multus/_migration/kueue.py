@@ -3,6 +3,7 @@
 Kueue admits a pod with a claim only if its configuration maps the claim's classes to resources that have a quota. This
 module finds Kueue and the queued workloads, in files or in a cluster, and words what must change before they move.
 
+The input is the conversion's ``Result`` for each object, with the translated network or the generated claim templates.
 A *mapping* is one entry of ``deviceClassMappings`` in that configuration. The advice is one ``Row`` of the report.
 A *NUMA token* is an extended resource that a converted pod may get to keep its CPUs near its VFs.
 """
@@ -265,12 +266,14 @@ def _first_configuration(bodies: Iterable[JsonObject]) -> JsonObject | None:
 def _configuration(body: JsonObject) -> JsonObject | None:
     """Return Kueue's configuration if the object is one, or is a ConfigMap with one."""
     candidates = [body]
-    if isinstance(text := object_at(body, "data").get(_CONFIG_KEY), str):
+    text = object_at(body, "data").get(_CONFIG_KEY)
+    if isinstance(text, str):
         with suppress(documents.DocumentError):
             candidates += [part for part in documents.parse(text.encode(errors="replace")) if isinstance(part, dict)]
-    return next(
-        (config for config in candidates if str(config.get("apiVersion")).startswith(f"config.{_GROUP}/")), None
-    )
+    for candidate in candidates:
+        if str(candidate.get("apiVersion")).startswith(f"config.{_GROUP}/"):
+            return candidate
+    return None
 
 
 def _existing_mappings(config: JsonObject | None) -> list[JsonObject] | None:

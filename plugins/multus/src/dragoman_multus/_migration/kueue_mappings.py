@@ -21,6 +21,7 @@ MAX_MAPPINGS, MAX_CLASSES, MAX_LENGTH = 16, 8, 63
 VF_COUNT_RESOURCE: Final = "dragoman.dev/vf-count"
 
 _LINKS: Final = "dragoman.dev/links"
+"""The resource name for the classes of networks that have no usable extended resource."""
 _RESOURCE: Final = re.compile(r"[a-z0-9][a-z0-9.-]{0,180}/[A-Za-z0-9][A-Za-z0-9_.-]{0,59}(?<![_.-])")
 """A resource name that is short enough to stay valid with a suffix such as ``-2``."""
 
@@ -48,11 +49,12 @@ class Mappings:
             resource = network.link.resource_name
             mappings._add(class_name(network.name), resource if _RESOURCE.fullmatch(resource) else _LINKS)
             if network.node_label:
+                # A network with a node selector has a second class, whose placeholder device chooses the node.
                 mappings._add(tag_class_name(network.name), _LINKS)
         return mappings
 
     def add_vf_count(self) -> None:
-        """Map the counting device to a name of its own, so that it uses up no quota for VFs or links."""
+        """Map the class by which a claim counts a node's VFs. Its own name keeps it from using up other quotas."""
         self._add(vf_count.NAME, VF_COUNT_RESOURCE)
 
     def _add(self, device_class: str, resource: str) -> None:
@@ -68,7 +70,10 @@ class Mappings:
             self.too_many.append(device_class)
 
     def _with_room(self, resource: str) -> JsonObject | None:
-        """Return an entry for the resource that can take another class, adding a numbered one if there is room."""
+        """Return an entry for the resource that can take another class, or None if Kueue's limits allow none.
+
+        When ``fast`` is full, the next entries are named ``fast-2``, ``fast-3`` and so on.
+        """
         by_name = {entry["name"]: entry for entry in self.entries}
         for number in itertools.count(1):
             name = resource if number == 1 else f"{resource}-{number}"

@@ -74,7 +74,8 @@ def _paths(body: JsonObject, file: Path | None) -> Iterator[str]:
 
 def _resolved(path: str, file: Path) -> Path | None:
     for root in file.parents:
-        if os.path.lexists(target := _absolute(root / path.lstrip("/"))):
+        target = _absolute(root / path.lstrip("/"))
+        if os.path.lexists(target):
             return target
     return None
 

@@ -1,4 +1,8 @@
-"""Works out the chart values, mainly ``multus.rules``, that networks need before the controller accepts them."""
+"""Works out the chart values that Multus networks need before the controller accepts them, for a migration report.
+
+Mainly that is ``multus.rules``. A namespace's *rule* lists the parents, VLANs and privileges that its definitions may
+use, and in ``usable_by`` the other namespaces that may use those definitions.
+"""
 
 from __future__ import annotations
 
@@ -50,5 +54,6 @@ def _missing(network: Network, users: Set[str]) -> Iterator[tuple[str, Iterable[
     owner = network.name.namespace
     rule = _DEFAULTS.rule(owner) or NamespaceRule()
     yield from missing_entries(network, rule).items()
-    if ALL not in rule.usable_by and (others := users - {owner}):
-        yield "usable_by", sorted(others)
+    other_users = users - {owner}
+    if other_users and ALL not in rule.usable_by:
+        yield "usable_by", sorted(other_users)

@@ -25,8 +25,7 @@ NAME: Final = re.compile(r"\bmult(?:i|us)-?network-?policy\b")
 _FALSE: Final = frozenset({"0", "f", "F", "false", "False", "FALSE"})
 """The spellings of false that Go's flag parser accepts."""
 # The nftables daemon also takes its flags with one dash.
-_FLAG: Final = re.compile(r"--?([a-z0-9-]+)(?:=(.*))?", re.DOTALL)
-"""A flag, with its name as group 1 and the value after "=", if there is one, as group 2."""
+_FLAG: Final = re.compile(r"--?(?P<name>[a-z0-9-]+)(?:=(?P<value>.*))?", re.DOTALL)
 _RUNTIME_FLAG: Final = re.compile(r"--?container-runtime-endpoint(=|$)")
 _SCRIPT_OPTION: Final = re.compile(r"-[a-z]{0,3}c[a-z]{0,3}")
 """A shell's option ``-c``, alone or in a group such as ``-ec``. The script follows it."""
@@ -105,8 +104,10 @@ def daemons(body: JsonObject) -> list[Daemon]:
 def _runs_daemon(container: JsonObject) -> bool:
     words = _words(container)
     names = (text_at(container, "name"), text_at(container, "image"), *map(posixpath.basename, words[:1]))
+    if any(map(NAME.search, names)):
+        return True
     # A mirrored image may have any name, but both daemons need the runtime's socket.
-    return any(map(NAME.search, names)) or (any(map(_RUNTIME_FLAG.match, words)) and bool(_flags(words)))
+    return any(map(_RUNTIME_FLAG.match, words)) and bool(_flags(words))
 
 
 def _daemon(container: JsonObject, pod: JsonObject) -> Daemon:
@@ -114,8 +115,9 @@ def _daemon(container: JsonObject, pod: JsonObject) -> Daemon:
     flags = _flags(words)
 
     files: dict[str, list[Flag]] = {}
-    for flag in filter(flags.__contains__, _FILE_FLAGS):
-        files.setdefault(flags[flag], []).append(flag)
+    for flag in _FILE_FLAGS:
+        if flag in flags:
+            files.setdefault(flags[flag], []).append(flag)
     rule_files = [RuleFile(path, named, list(_sources(path, container, pod))) for path, named in files.items()]
 
     unread = list(_unresolved_variables(words))
@@ -144,7 +146,7 @@ def _start_scripts(words: Sequence[str]) -> Sequence[str]:
 def _needs_value(word: str) -> bool:
     """Return whether a word is a flag whose value is the next word."""
     match = _FLAG.fullmatch(word)
-    return match is not None and match[2] is None and match[1] not in SWITCHES
+    return match is not None and match["value"] is None and match["name"] not in SWITCHES
 
 
 def _flags(words: Sequence[str]) -> dict[Flag, str]:
@@ -152,9 +154,9 @@ def _flags(words: Sequence[str]) -> dict[Flag, str]:
     values = {}
     for word, following in pairwise([*words, ""]):
         match = _FLAG.fullmatch(word)
-        if match and match[1] in tuple(Flag):
-            flag = Flag(match[1])
-            values[flag] = _flag_value(flag, match[2], following)
+        if match and match["name"] in tuple(Flag):
+            flag = Flag(match["name"])
+            values[flag] = _flag_value(flag, match["value"], following)
     return {flag: value for flag, value in values.items() if value}
 
 
@@ -172,26 +174,37 @@ def _words(container: JsonObject) -> list[str]:
     variables = {
         text_at(entry, "name"): text_at(entry, "value") for entry in objects_at(container, "env") if "value" in entry
     }
-    words = (word for key in ("command", "args") for word in list_at(container, key) if isinstance(word, str))
-    filled = [_VARIABLE.sub(lambda match: variables.get(match[0].strip("$(){}"), match[0]), word) for word in words]
-    return list(_with_scripts(filled, 0))
+
+    def value_of(variable: re.Match[str]) -> str:
+        return variables.get(variable[0].strip("$(){}"), variable[0])
+
+    words = [*list_at(container, "command"), *list_at(container, "args")]
+    filled = [_VARIABLE.sub(value_of, word) for word in words if isinstance(word, str)]
+    return list(_with_scripts(filled, depth=0))
 
 
 def _with_scripts(words: Sequence[str], depth: int) -> Iterator[str]:
-    """Split the script after a shell's ``-c``, and the values that a script assigns to variables."""
+    """Yield the words, with each embedded script replaced by its own words.
+
+    A script is the first word after a shell's ``-c`` that is no option. Within a script (``depth`` above 0), the value
+    of an assignment such as ``ARGS="--a --b"`` is split too.
+    """
     expects_script = False
     for word in words:
-        is_script = expects_script and not word.startswith("-")
         script = None
-        if is_script:
+        if expects_script and not word.startswith("-"):
             script = word
-        elif depth > 0 and (assignment := _ASSIGNMENT.fullmatch(word)):
-            script = assignment[1]
+            expects_script = False
+        elif _SCRIPT_OPTION.fullmatch(word):
+            expects_script = True
+        elif depth > 0:
+            assignment = _ASSIGNMENT.fullmatch(word)
+            script = assignment[1] if assignment else None
+
         if script is not None and depth < _MAX_NESTING:
             yield from _with_scripts(_shell_words(script), depth + 1)
         else:
             yield word
-        expects_script = not is_script and (expects_script or bool(_SCRIPT_OPTION.fullmatch(word)))
 
 
 def _shell_words(script: str) -> list[str]:
@@ -206,7 +219,9 @@ def _sources(path: str, container: JsonObject, pod: JsonObject) -> Iterator[Conf
     path = posixpath.normpath(posixpath.join(text_at(container, "workingDir"), path))
     mounts = {posixpath.normpath(text_at(entry, "mountPath")): entry for entry in objects_at(container, "volumeMounts")}
     # The mount with the longest matching path is the one that holds the file.
-    if not (folder := max((point for point in mounts if f"{path}/".startswith(f"{point}/")), key=len, default="")):
+    enclosing = [point for point in mounts if f"{path}/".startswith(f"{point}/")]
+    folder = max(enclosing, key=len, default="")
+    if not folder:
         return
 
     # Find the file's path within the volume. That is the ConfigMap's key, unless ``items`` maps keys to other paths.

@@ -1,6 +1,8 @@
 """Runs ``dragoman multus convert`` and formats its output: converted files, a cluster's report, or its new quotas.
 
-The parameter ``form`` is the option ``-o``: "json", "yaml", or None for the default.
+The parameter ``form`` is the option ``-o``: "json", "yaml", or None for the default. ``convert`` returns a ``Result``
+for each input object. A cluster's report consists of ``Row`` records: one for each object that concerns Multus, and one
+for each other program that the move to Dragoman affects.
 """
 
 from __future__ import annotations
@@ -42,6 +44,7 @@ def of_files(files: Sequence[Path], options: Options, form: str | None) -> Outpu
     originals = inputs.objects
     with manifests.within_limits("the input"):
         converted = convert(originals, options)
+        # Undo the conversion of definitions that something in the input still names.
         results = kept.keep_named(converted, [*inputs.others, *inputs.unread])
         # Several inputs can generate the same object, which is printed once.
         objects = list({json.dumps(body): body for result in results for body in result.objects}.values())
@@ -51,14 +54,16 @@ def of_files(files: Sequence[Path], options: Options, form: str | None) -> Outpu
 
     relevant = [result for result in results if result.concerns_multus]
     if not relevant and not other_notes:
-        seen = {kind for original in originals if isinstance(kind := original.body.get("kind"), str)}
+        kinds = (original.body.get("kind") for original in originals)
+        seen = {kind for kind in kinds if isinstance(kind, str)}
         raise manifests.none_of(files, (*KINDS, "device plugin ConfigMap", "annotated workload"), seen)
 
     messages = [line for result in relevant for line in _messages(result)]
     messages += (_message("Note", manifest, note) for manifest, note in other_notes)
     if kueue_row:
         messages += [*(printable(f"Note: Kueue: {note}") for note in kueue_row.notes), *kueue.section(kueue_row)]
-    if failed := sum(bool(result.errors) for result in relevant):
+    failed = len([result for result in relevant if result.errors])
+    if failed:
         if any(_is_rendered_later(manifest.body) for manifest in originals):
             messages.append(f"Note: names and namespaces may depend on Kustomize or Helm; {RENDER_FIRST}")
             messages.append("Note: annotations in chart values need no conversion; --report shows what can move")
@@ -105,7 +110,9 @@ def of_quotas(cluster: Cluster, form: str | None, namespace: str | None) -> Outp
     """Return the replacement quotas that a cluster lacks, for ``kubectl apply``. Raises ``DragomanError``."""
     survey = cluster_objects.Survey(cluster)
     quotas = [quota for row in programs.quotas(survey, namespace) for quota in row.replacements]
-    messages = _denials(survey) or ([] if quotas else ["No quota needs a replacement."])
+    messages = _denials(survey)
+    if not messages and not quotas:
+        messages = ["No quota needs a replacement."]
     return Output(text=_manifests(quotas, form), messages=messages, complete=not survey.denied)
 
 
@@ -140,7 +147,9 @@ def _paragraphs(rows: Sequence[Row]) -> Iterator[str]:
         groups.setdefault((heading, *row.errors, *row.notes), []).append(f"{row.kind} {name}")
 
     width = max(min(shutil.get_terminal_size().columns, _MAX_WIDTH), _MIN_WIDTH)
-    wrapper = textwrap.TextWrapper(width, "  - ", "    ", break_long_words=False, break_on_hyphens=False)
+    wrapper = textwrap.TextWrapper(
+        width, initial_indent="  - ", subsequent_indent="    ", break_long_words=False, break_on_hyphens=False
+    )
     for (heading, *advice), titles in groups.items():
         texts = (f"Found: {', '.join(titles)}", *advice)
         yield "\n".join([heading, *(wrapper.fill(printable(text)) for text in texts)])
@@ -148,5 +157,8 @@ def _paragraphs(rows: Sequence[Row]) -> Iterator[str]:
 
 def _quota_section(rows: Sequence[Row], namespace: str | None) -> list[str]:
     quotas = [quota for row in rows for quota in row.replacements]
-    command = f"dragoman multus convert --quotas{f' -n {namespace}' if namespace else ''} | kubectl apply -f -"
-    return [f"# The replacement quotas. To apply them:\n# {command}\n{_manifests(quotas, None)}"] if quotas else []
+    if not quotas:
+        return []
+    scope = f" -n {namespace}" if namespace else ""
+    command = f"dragoman multus convert --quotas{scope} | kubectl apply -f -"
+    return [f"# The replacement quotas. To apply them:\n# {command}\n{_manifests(quotas, form=None)}"]

@@ -67,17 +67,22 @@ def find(
     """Yield the notes about each pod of an object. ``is_replaced`` returns whether Dragoman takes over a resource."""
     namespace = str(object_at(body, "metadata").get("namespace") or namespace)
     for template in pod_templates(body):
+        if template.prefix is None:  # The object lacks the pod template that its kind should have.
+            continue
         spec = _inherited(body) | object_at(template.body, "spec")
-        if template.prefix is not None and (pod := _read(template.body | {"spec": spec}, namespace, networks)):
-            notes = list(_limits_without_network(pod, is_replaced))
-            if pod.networks:
-                notes += (note for check in _CHECKS for note in check(pod))
-                notes += other_drivers.warnings(spec, namespace, pod.networks)
-            yield from (replace(note, location=template.path(note.path)) for note in notes)
+        pod = _read(template.body | {"spec": spec}, namespace, networks)
+        if pod is None:
+            continue
 
-            for index, attachment in enumerate(pod.attachments):
-                if message := doubled.shared_mac(template, attachment, networks.get(attachment.network)):
-                    yield located(ConfigWarning(f"networks[{index}]", message), template.prefix)
+        notes = list(_limits_without_network(pod, is_replaced))
+        if pod.networks:
+            notes += (note for check in _CHECKS for note in check(pod))
+            notes += other_drivers.warnings(spec, namespace, pod.networks)
+        yield from (replace(note, location=template.path(note.path)) for note in notes)
+
+        for index, attachment in enumerate(pod.attachments):
+            if message := doubled.shared_mac(template, attachment, networks.get(attachment.network)):
+                yield located(ConfigWarning(f"networks[{index}]", message), template.prefix)
 
 
 def _inherited(body: JsonObject) -> JsonObject:
@@ -142,7 +147,8 @@ def _changed_effect(sysctl: Sysctl, networks: Sequence[Network]) -> str:
     if sysctl.is_of_extra_link:
         return f"the pod starts only if the primary CNI creates {sysctl.link}; else set it with a tuning plugin"
     for network in networks:
-        if network.parameters.get("podSysctls", {}).get(name, sysctl.value).split() != sysctl.value.split():
+        tuned = network.parameters.get("podSysctls", {})
+        if name in tuned and tuned[name].split() != sysctl.value.split():
             return f"the tuning plugin of {network.name} now overrides it"
     # net.*.conf.default.* applies to the links that are added afterwards.
     if sysctl.link == "default":
@@ -172,13 +178,16 @@ def _device_variables(pod: _Pod) -> Iterator[Fault]:
 
     The kubelet can expand a device plugin's variables, but not those of a claim, which the runtime sets later.
     """
+    if not pod.resources:
+        return
+
     for resource in pod.resources:
         holders = [limits for _, limits in pod.parts(r"containers\[\d+\]\.resources\.limits") if resource in limits]
         if len(holders) > 1:
             message = f"the PCIDEVICE variables of each container list all of the pod's {resource}, not only its own"
             yield Fault("spec.containers", f"{message}; choose by interface in the network-status annotation")
 
-    for path, container in pod.parts(r"(containers|initContainers)\[\d+\]") if pod.resources else ():
+    for path, container in pod.parts(r"(containers|initContainers)\[\d+\]"):
         for key in ("command", "args"):
             for name in dict.fromkeys(_DEVICE_VARIABLE.findall(str(container.get(key)))):
                 message = f"the kubelet does not expand $({name}) for a claim; let a shell expand ${name} instead"

@@ -1,4 +1,7 @@
-"""Converts a MultiNetworkPolicy. It stays as it is, apart from an unserved ``apiVersion``, and gets a note."""
+"""Converts a MultiNetworkPolicy for ``dragoman multus convert``.
+
+Dragoman enforces such policies as they are. So a policy only gets a note, and the ``apiVersion`` that is served.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,10 @@ def has_other_version(body: JsonObject) -> bool:
 
 
 def convert(converted: Sequence[NetworkName], body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
-    """Return the policy. Each class reports its definition's name, so its rules hold as they are."""
+    """Return the policy, and record notes. ``converted`` are those of its definitions that become DeviceClasses.
+
+    Each such class still reports its definition's name, so the policy keeps applying to it.
+    """
     version = body.get("apiVersion")
     if version == _SWITCHED_OFF:
         findings.notes.append(Fault("apiVersion", f"became {_SERVED}, because {version} is not served"))

@@ -44,10 +44,11 @@ def of_cluster(survey: Survey, namespace: str | None) -> Iterator[Row]:
     for body in (*survey.list("Deployment"), *survey.list("DaemonSet")):
         config_maps = partial(survey.optional, "ConfigMap", body["metadata"].get("namespace"))
         if notes := _workload_notes(body, config_maps):
+            # The general advice stands on the policies' rows. Without policies, it goes here.
             rows.append(Row.of(body, _PROGRAM, notes=notes if policies else (*general, *notes)))
     yield from rows
 
-    crd = survey.optional(CRD, None, _CRD_NAME)
+    crd = survey.optional(CRD, namespace=None, name=_CRD_NAME)
     if crd is Absent.DENIED and rows:
         yield Row(CRD, None, _CRD_NAME, _PROGRAM, notes=(program_advice.CRD_UNREAD, program_advice.CRD_REMEDY))
     elif not isinstance(crd, Absent) and _prunes(crd):
@@ -85,7 +86,8 @@ def of_files(manifests: Sequence[Manifest], namespace: str) -> Iterator[tuple[Ma
 
 
 def _name(body: JsonObject) -> str:
-    return name if isinstance(name := object_at(body, "metadata").get("name"), str) else ""
+    name = object_at(body, "metadata").get("name")
+    return name if isinstance(name, str) else ""
 
 
 def _workload_notes(body: JsonObject, config_maps: _ConfigMaps) -> list[str]:
@@ -101,7 +103,8 @@ def _daemon_notes(daemon: Daemon, config_maps: _ConfigMaps) -> Iterator[str]:
         yield program_advice.DEFAULT_NETWORK_PLUGINS
 
     for file in daemon.rule_files:
-        yield f"{', '.join(f'--{flag}' for flag in file.flags)}: {file.path} {_content(file, config_maps)}."
+        flags = ", ".join(f"--{flag}" for flag in file.flags)
+        yield f"{flags}: {file.path} {_content(file, config_maps)}."
     if daemon.rule_files:
         yield program_advice.CUSTOM_RULES
     if daemon.rule_files or daemon.flags.keys() & {Flag.SOURCE_PREFIX, Flag.DESTINATION_PREFIX}:
@@ -117,10 +120,11 @@ def _content(file: RuleFile, config_maps: _ConfigMaps) -> str:
         body = config_maps(name)
         if isinstance(body, Absent):
             reasons.append(f"ConfigMap {name} {body.value}")
-        elif isinstance(text := object_at(body, "data").get(key), str):
+            continue
+        text = object_at(body, "data").get(key)
+        if isinstance(text, str):
             return f"is the key {key} of ConfigMap {name}, with {_rules(text)}"
-        else:
-            reasons.append(f"ConfigMap {name} has no text under {key}")
+        reasons.append(f"ConfigMap {name} has no text under {key}")
     return f"was not read, because {' and '.join(reasons) or 'no ConfigMap is mounted there'}"
 
 

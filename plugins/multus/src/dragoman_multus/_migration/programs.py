@@ -88,7 +88,10 @@ def _longhorn_rows(survey: Survey, namespace: str | None) -> Iterator[Row]:
 
 
 def quotas(survey: Survey, namespace: str | None) -> Iterator[Row]:
-    """Yield the quotas that limit the resource of a network, with the replacements that they lack."""
+    """Yield a row for each quota that limits the extended resource of a network.
+
+    A moved pod has a claim in place of that limit, so such a quota may need a *replacement* that counts the claims.
+    """
     if not (networks := quota_check.by_resource(network for _, network in _networks(survey))):
         return
 
@@ -99,12 +102,12 @@ def quotas(survey: Survey, namespace: str | None) -> Iterator[Row]:
 
     for body, quota in stored:
         errors, notes, replacements = [], [], []
-        # The cases, in order: Kubernetes charges the new claims to this very quota; a replacement quota is missing;
-        # another quota already replaces this one.
         for lost in quota_check.lost_limits(quota, by_namespace[quota.namespace], networks):
             classes = set(map(class_name, networks[lost.resource]))
-            if not quota.has_scopes and classes <= _charged_classes(survey, lost.resource):
+            still_counts = not quota.has_scopes and classes <= _charged_classes(survey, lost.resource)
+            if still_counts:
                 notes.append(program_advice.QUOTA_COUNTS.format(resource=lost.resource))
+                # Of several classes of one resource in a claim, Kubernetes charges only one.
                 if lost.replacement and len(classes) > 1:
                     notes += (program_advice.QUOTA_COUNTS_ONE, *lost.caveats)
                     replacements.append(lost.replacement)
@@ -113,6 +116,7 @@ def quotas(survey: Survey, namespace: str | None) -> Iterator[Row]:
                 replacements.append(lost.replacement)
                 notes += lost.caveats
             else:
+                # A replacement exists already. Only the first caveat, which holds for every replacement, is shown.
                 notes += (program_advice.QUOTA_REPLACED.format(resource=lost.resource), lost.caveats[0])
 
         if errors or notes:
@@ -151,15 +155,13 @@ def _knows_only_multus(policy: JsonObject) -> bool:
 
 def _for_new_pods(configuration: JsonObject) -> Sequence[JsonObject]:
     """Return the webhooks of a configuration that see the creation of pods."""
+    webhooks = configuration.get("webhooks") or ()
+    return [webhook for webhook in webhooks if any(map(_matches_pod_creation, webhook.get("rules") or ()))]
+
+
+def _matches_pod_creation(rule: JsonObject) -> bool:
     wanted = {"operations": {"CREATE", "*"}, "apiGroups": {"", "*"}, "resources": {"pods", "*", "*/*"}}
-    return [
-        webhook
-        for webhook in configuration.get("webhooks") or ()
-        if any(
-            all(values.intersection(rule.get(key) or ()) for key, values in wanted.items())
-            for rule in webhook.get("rules") or ()
-        )
-    ]
+    return all(values.intersection(rule.get(key) or ()) for key, values in wanted.items())
 
 
 def _whereabouts(survey: Survey) -> Iterator[Row]:
@@ -169,6 +171,7 @@ def _whereabouts(survey: Survey) -> Iterator[Row]:
     If there is no such network, the first that uses whereabouts gets a row with the general advice.
     """
     definitions = [(body, network.ipam) for body, network in _networks(survey) if network.ipam.plugin == "whereabouts"]
+    # ``space`` is whereabouts' ``network_name``. Only subnets of the same space can collide.
     subnets = {(ipam.space, span.subnet) for _, ipam in definitions for span in ipam.ranges}
 
     # Two subnets overlap only if one contains the other.
@@ -188,4 +191,7 @@ def _whereabouts(survey: Survey) -> Iterator[Row]:
                 rows.append(Row.of(body, "whereabouts", errors=program_advice.WHEREABOUTS_UNCHECKED))
             else:
                 rows.append(Row.of(body, "whereabouts", notes=program_advice.WHEREABOUTS_SPLIT))
-    yield from rows or (Row.of(body, "whereabouts", notes=program_advice.WHEREABOUTS) for body, _ in definitions[:1])
+    if not rows and definitions:
+        first, _ = definitions[0]
+        rows.append(Row.of(first, "whereabouts", notes=program_advice.WHEREABOUTS))
+    yield from rows

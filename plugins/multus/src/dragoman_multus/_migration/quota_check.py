@@ -1,4 +1,8 @@
-"""Finds the quotas that stop counting once pods have claims in place of limits, and builds their replacements."""
+"""Finds the quotas that stop counting once pods have claims in place of limits, and builds their replacements.
+
+Under Multus, a ResourceQuota counts the pods' limits for an extended resource such as ``intel.com/fast``. Its
+*replacement* is a further quota that counts the devices of each network's DeviceClass.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +46,8 @@ def lost_limits(
             continue
 
         body = replacement(quota, resource, names)
-        # The administrator may have divided the amount among the networks of an earlier replacement.
+        # A replacement of the same name may exist already. Keep its amounts, which the administrator may have divided
+        # among the networks.
         if earlier := siblings.get(body["metadata"]["name"]):
             body["spec"]["hard"] |= earlier.hard
         needed = body if unreplaced(siblings.values(), names) else None

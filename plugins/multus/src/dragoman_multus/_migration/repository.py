@@ -31,7 +31,8 @@ class Repository:
 
 def read(paths: Sequence[Path], *, quiet: bool) -> Repository:
     """Read files and folders. Unless ``quiet``, report what is skipped on standard error. Raises ``Unreadable``."""
-    repository, skipped = Repository(), []
+    repository = Repository()
+    all_contents = []
     for file in manifests.files(paths):
         # A damaged file with these kinds is an error, because converted output that lacks its objects must not be
         # applied. The report (``quiet``) only counts such a file.
@@ -42,7 +43,7 @@ def read(paths: Sequence[Path], *, quiet: bool) -> Repository:
         repository.files.update((manifest.source, file.path) for manifest in (*contents.objects, *contents.others))
         if contents.error:
             repository.unread.append(Manifest(file.name, {_TEXT: file.text}))
-        skipped.append(contents)
+        all_contents.append(contents)
 
     for file in manifests.files(filter(Path.is_dir, paths), _TEMPLATE_SUFFIXES):
         if any(mentions.find(file.text)):
@@ -50,7 +51,7 @@ def read(paths: Sequence[Path], *, quiet: bool) -> Repository:
             repository.unread.append(Manifest(file.name, {_TEXT: file.text}))
 
     if not quiet:
-        manifests.note_skipped(skipped)
+        manifests.note_skipped(all_contents)
     return repository
 
 

@@ -15,6 +15,7 @@ def of_definition(network: Network, driver: str) -> Iterator[Fault]:
     if network.link.plugin not in sriov_networks.PLUGINS.values():
         return
 
+    # Without a resource, the definition names one VF by ``deviceID``, so Dragoman does not create the VFs.
     if not network.link.resource_name:
         yield Fault("deviceID", HOST_SETS_PF_UP)
     if network.parameters.get("linkState") == "enable":
