@@ -15,14 +15,20 @@ from dragoman_hookspecs import Connect
 from dragoman_hookspecs.values import DURATION
 from dragoman_kit.commands import options
 
+_MIN_TIMEOUT, _MAX_TIMEOUT = 60, 3600
+"""In seconds."""
+
 
 def _timeout(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> float | None:
-    if value is not None and (DURATION.error(value) or not 60 <= DURATION.parse(value) <= 3600):
+    if value is None:
+        return None
+    if DURATION.error(value) or not _MIN_TIMEOUT <= DURATION.parse(value) <= _MAX_TIMEOUT:
         raise click.BadParameter(f"must be a duration from 1m to 1h, such as 90s or 10m, not {value!r}")
-    return None if value is None else float(DURATION.parse(value))
+    return float(DURATION.parse(value))
 
 
 def _network(_ctx: click.Context, _parameter: click.Parameter, words: Sequence[str]) -> str:
+    """Return the network as one word. As with kubectl, its kind may be a word of its own: ``deviceclass fast``."""
     if len(words) > 2 or (len(words) == 2 and kind_named(words[0]) is None):
         raise click.BadParameter(f"name one network, as NAME, NAMESPACE/NAME or KIND/NAME, not {' '.join(words)!r}")
     return "/".join(words)

@@ -58,6 +58,7 @@ def _sections(config: str) -> list[JsonObject]:
     """Return the objects of a CNI configuration at any depth. CNI plugins ignore the case of keys."""
     sections: list[JsonObject] = []
 
+    # The parser calls this for each JSON object.
     def collect(pairs: list[tuple[str, Any]]) -> None:
         sections.append({key.lower(): value for key, value in pairs})
 

@@ -38,7 +38,10 @@ class Observation:
     """The directions that it covers, each as a sender and a receiver. A round trip has two."""
     is_bad: bool
     severity: float
-    """Higher is worse: the lost share of ``sent``, the largest size negated, or else 0 or 1."""
+    """Higher is worse. For loss, it is the lost share of ``sent``. For sizes, it is minus the largest size that passed.
+
+    For the other symptoms, it is 1 if the observation is bad, and otherwise 0.
+    """
     protocol: str = ""
     """The protocol that was tried, for the symptom ``FILTERED``."""
     sent: int = 0
@@ -59,7 +62,9 @@ class Conflict:
         """Whether a path's packets or their answers may have gone to the wrong host."""
         if path.family != family_of(self.address):
             return False
-        return self.node in path.ends if self.node else self.address == path.target.address or bool(path.target.via)
+        if self.node:
+            return self.node in path.ends
+        return self.address == path.target.address or bool(path.target.via)  # to the gateway, or through a router
 
 
 def conflicts(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[Conflict]:
@@ -73,7 +78,7 @@ def conflicts(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[Conf
     for address, paths_to_address in by_address.items():
         macs = _gateway_macs(address, paths_to_address, nodes)
         if len(macs) > 1 and not all(mac.startswith(_VIRTUAL_ROUTERS) for mac in macs):
-            yield Conflict(address, None, tuple(sorted(macs)))
+            yield Conflict(address, node=None, macs=tuple(sorted(macs)))
 
 
 def _expected_macs(nodes: Mapping[str, Node], direct: Sequence[Path]) -> set[str]:
@@ -111,6 +116,7 @@ def _gateway_macs(address: str, paths: Sequence[Path], nodes: Mapping[str, Node]
 
 
 def _seen_by_agent(node: Node, address: str) -> tuple[str, ...]:
+    """Return the other MACs that answered when the node's agent asked the network who has this address."""
     return node.holders.get(address, ()) if node.holders else ()
 
 
@@ -119,15 +125,15 @@ def observe(symptom: State, paths: Sequence[Path]) -> list[Observation]:
     if symptom is State.NO_BROADCAST:
         return list(_broadcasts(paths))
 
-    observer = {State.UNREACHABLE: _silence, State.FILTERED: _protocols, State.SMALL: _sizes, State.LOSSY: _losses}
+    observers = {State.UNREACHABLE: _silence, State.FILTERED: _protocols, State.SMALL: _sizes, State.LOSSY: _losses}
     pairs = grouped(paths, lambda path: (frozenset(path.ends), path.family))
     # A router that does not answer is reported on its own, so the paths through it would add nothing.
-    dead = {path.key for path in paths if path.result.neighbour is False}
+    unanswered = {(path.source, path.target.address) for path in paths if path.result.neighbour is False}
     observations: list[Observation] = []
     for pair in pairs.values():
-        is_behind_dead_router = any((path.source, path.target.via) in dead for path in pair)
+        is_behind_dead_router = any((path.source, path.target.via) in unanswered for path in pair)
         if not is_behind_dead_router:
-            observations += observer[symptom](pair)
+            observations += observers[symptom](pair)
     return observations
 
 
@@ -140,16 +146,21 @@ def _broadcasts(paths: Sequence[Path]) -> Iterator[Observation]:
     direct = [path for path in paths if not path.target.via and path.result.resolves is not None]
     answering = {path.target.address for path in direct if path.result.resolves}
     for from_node in grouped(direct, lambda path: (path.source, path.family)).values():
-        sends_none = any(path.lacks_broadcast for path in from_node) and not any(
-            path.result.resolves for path in from_node
-        )
+        # ``lacks_broadcast`` means that packets reach a peer, although the broadcast request for its MAC failed.
+        some_are_lost = any(path.lacks_broadcast for path in from_node)
+        all_are_lost = some_are_lost and not any(path.result.resolves for path in from_node)
         for path in from_node:
             # A peer sends requests of its own, from which the probe learns its MAC. A gateway does not, so it looks
             # dead to a node whose broadcasts are all lost.
-            misses_gateway = sends_none and not path.destination and path.target.address in answering
-            is_bad = path.lacks_broadcast or misses_gateway
+            is_live_gateway = not path.destination and path.target.address in answering
+            is_bad = path.lacks_broadcast or (all_are_lost and is_live_gateway)
             if is_bad or path.result.resolves:
-                yield Observation(path=path, legs=(path.ends,), is_bad=is_bad, severity=is_bad)
+                yield _yes_or_no(path, is_bad=is_bad)
+
+
+def _yes_or_no(path: Path, *, is_bad: bool, protocol: str = "") -> Observation:
+    """Return the observation of a symptom that has no degrees."""
+    return Observation(path=path, legs=(path.ends,), is_bad=is_bad, severity=1 if is_bad else 0, protocol=protocol)
 
 
 def _is_silent(pair: Sequence[Path]) -> bool:
@@ -158,19 +169,23 @@ def _is_silent(pair: Sequence[Path]) -> bool:
 
 
 def _silence(pair: Sequence[Path]) -> Iterator[Observation]:
+    """Yield whether each path's next hop is unreachable. If nothing passes at all, both directions are bad."""
     is_silent = _is_silent(pair)
     for path in pair:
-        if is_silent or path.result.neighbour is not None:
-            is_bad = is_silent or not path.result.neighbour
-            yield Observation(path=path, legs=(path.ends,), is_bad=is_bad, severity=is_bad)
+        if is_silent:
+            yield _yes_or_no(path, is_bad=True)
+        elif path.result.neighbour is not None:
+            yield _yes_or_no(path, is_bad=not path.result.neighbour)
 
 
 def _protocols(pair: Sequence[Path]) -> Iterator[Observation]:
-    for path in () if _is_silent(pair) else pair:
+    """Yield whether each protocol fails between two probes. Only a reachable peer can show a filter."""
+    if _is_silent(pair):
+        return
+    for path in pair:
         if path.destination and path.result.neighbour is not False:
             for protocol in (*path.result.passed, *path.result.failed):
-                is_bad = protocol in path.result.failed
-                yield Observation(path=path, legs=(path.ends,), is_bad=is_bad, severity=is_bad, protocol=protocol)
+                yield _yes_or_no(path, is_bad=protocol in path.result.failed, protocol=protocol)
 
 
 def _sizes(pair: Sequence[Path]) -> Iterator[Observation]:
@@ -185,7 +200,8 @@ def _losses(pair: Sequence[Path]) -> Iterator[Observation]:
         if not (count := path.count):
             continue
 
-        there, back = path.ends, (path.ends[1], path.source)
+        sender, receiver = path.ends
+        there, back = (sender, receiver), (receiver, sender)
         round_trip = Observation(
             path=path, legs=(there, back), is_bad=path.is_lossy, severity=count.loss, sent=count.sent
         )

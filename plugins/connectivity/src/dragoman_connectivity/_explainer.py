@@ -1,4 +1,7 @@
-"""Adds a line to ``dragoman explain`` for a pod with a link: no packet was sent, and which command sends some."""
+"""Adds a line to ``dragoman explain`` for a running pod with a link.
+
+The line says that ``explain`` has sent no packet, and suggests ``dragoman connectivity``, which does send some.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,7 @@ from dragoman_kit.claims import reported_devices
 
 
 def suggest_test(request: ExplainSubject) -> Iterator[Fact]:
-    """Yield the command that tests the pod's first network, unless it would refuse to run."""
+    """Yield the command that tests the pod's first network. It is left out in ``dragoman sandbox``, where it fails."""
     if request.subject["kind"] != "Pod" or request.stuck:
         return
 
@@ -19,6 +22,7 @@ def suggest_test(request: ExplainSubject) -> Iterator[Fact]:
     if device and request.is_sandbox:
         yield Fact(text="no packet was sent")
     elif device:
+        # ``report_as`` is the network's name. The class of a Multus definition is named after it.
         is_definition = device.device_class == class_name(device.report_as)
         network = device.report_as if is_definition else f"deviceclass/{device.device_class}"
         yield Fact(text=f"no packet was sent; 'dragoman connectivity {network}' tests switches, gateway and MTU")

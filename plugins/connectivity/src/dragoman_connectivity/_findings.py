@@ -50,6 +50,7 @@ def describe(
 ) -> Iterator[NetworkFinding]:
     """Yield the findings. Switch ports that have the same fault are reported together in one finding."""
     for first, *others in grouped(faults, _likeness).values():
+        # Merge the alike faults into the first: their nodes, and the observations that they explain.
         near, explains = set(first.place.near or ()), dict(first.explains)
         for other in others:
             near.update(other.place.near or ())
@@ -61,7 +62,7 @@ def describe(
 def _likeness(fault: Fault) -> object:
     """Return a key that is equal for faults which differ only in their node's port."""
     if fault.place.site is not Site.PORT:
-        return fault
+        return fault  # A fault is equal only to itself.
     return fault.symptom, replace(fault.place, near=None), fault.largest, percent(fault.loss), *fault.protocols
 
 
@@ -94,14 +95,17 @@ class _Description:
                 return [self._small_mtu()]
             case State.FILTERED:
                 return self._filter_or_policy(denied_by)
-            case _:
+            case _:  # UNREACHABLE
                 return map(self._with_cilium, self._silence())
 
     def _finding(self, cause: FaultKind, message: str, advice: str) -> NetworkFinding:
         """Return a finding about this fault, with the groups of nodes that it concerns, the largest group first."""
-        groups = [self._near, self._far] if self._site is Site.GROUP else [self._near]
-        if self._site in (Site.PAIR, *_AT_GATEWAY):
+        if self._site is Site.GROUP:
+            groups = [self._near, self._far]
+        elif self._site in (Site.PAIR, *_AT_GATEWAY):
             groups = [nodes_of(self._paths)]
+        else:
+            groups = [self._near]
         return NetworkFinding(
             cause=cause,
             message=message,
@@ -150,12 +154,14 @@ class _Description:
         return replace(self._finding(FaultKind.LOSS, message, advice), loss=loss)
 
     def _lost_broadcasts(self) -> NetworkFinding:
-        (sender, receiver), *others = {path.ends for path in self._paths}
+        failing = {path.ends for path in self._paths}
         # If only one path fails and no other shows that broadcasts work, either port may be at fault. Name the pair.
-        has_witness = any(path.result.resolves and {*path.ends} != {sender, receiver} for path in self._tested)
-        if not others and not has_witness:
-            self._site, self._direction = Site.PAIR, Direction.FROM
-            self._near, self._far = (sender,), (receiver,)
+        if len(failing) == 1:
+            ((sender, receiver),) = failing
+            has_witness = any(path.result.resolves and set(path.ends) != {sender, receiver} for path in self._tested)
+            if not has_witness:
+                self._site, self._direction = Site.PAIR, Direction.FROM
+                self._near, self._far = (sender,), (receiver,)
 
         frames = "multicasts" if families(self._paths) == ("IPv6",) else "broadcasts"
         message = f"{frames} {self._where()} are lost, so {_discovery(self._paths)} can work in only one direction"
@@ -199,11 +205,12 @@ class _Description:
         A probe learns the MAC of a peer whose ARP request arrives, even if its own answer is then lost. So if only the
         probes behind the port have learnt MACs, packets reach them and those from them are lost, and vice versa.
         """
-        # For each probe that has learnt a MAC, whether it is behind the port.
-        learners_are_near = {path.source in self._near for path in self._paths if path.destination and path.result.macs}
-        if len(learners_are_near) != 1:
+        learners = {path.source for path in self._paths if path.destination and path.result.macs}
+        near_has_learnt = any(name in self._near for name in learners)
+        far_has_learnt = any(name not in self._near for name in learners)
+        if near_has_learnt == far_has_learnt:
             return Direction.BOTH
-        return Direction.FROM if True in learners_are_near else Direction.TO
+        return Direction.FROM if near_has_learnt else Direction.TO
 
     def _silence(self) -> Iterator[NetworkFinding]:
         """Yield the findings for a place through which not even ARP or neighbour discovery passes."""
@@ -249,7 +256,7 @@ class _Description:
         """Yield a finding for the flows (IP family and protocol) that a policy denies, and one for the other flows."""
         flows = grouped(self._fault.explains, lambda observation: (observation.path.family, observation.protocol))
         denied: dict[tuple[str, str], set[str]] = {}
-        # The start of the advice for the flows that no policy denies. ``_filter`` continues it with " for ...".
+        # The start of the advice for the flows that no policy denies, such as "... Look" + " for an ACL on the switch".
         verdict = "No network policy denies it. Look"
         try:
             for flow, observations in flows.items():
@@ -277,7 +284,8 @@ class _Description:
 
     def _filter(self, flows: Sequence[tuple[str, str]], verdict: str) -> NetworkFinding:
         """Return the finding for flows that no policy explains. ``verdict`` is the start of its advice."""
-        paths, traffic = self._paths, f"{self._flows(flows)} {self._where()}"
+        paths = self._paths
+        traffic = f"{self._flows(flows)} {self._where()}"
         suspects = "an ACL on the switch, a security group, or a firewall on the nodes"
         sidecars = listed(sidecar for name in nodes_of(paths) for sidecar in self._nodes[name].sidecars)
         if sidecars and self._fault.protocols == [TCP]:
@@ -296,7 +304,8 @@ class _Description:
         message = f"a filter drops {traffic}, although {listed(passing)} can pass"
         if not passing:
             # The peer is behind a router, or the link has no ARP, so nothing shows that there is a way to it.
-            message, suspects = f"nothing answers {traffic}", f"a missing route to the pods' addresses, {suspects}"
+            message = f"nothing answers {traffic}"
+            suspects = f"a missing route to the pods' addresses, {suspects}"
         return self._finding(FaultKind.FILTER, message, f"{verdict} for {suspects}.")
 
     def _flows(self, flows: Collection[tuple[str, str]]) -> str:

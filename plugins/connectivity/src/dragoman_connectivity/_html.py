@@ -109,8 +109,9 @@ def _groups(report: Report) -> list[list[str]]:
         if node.link:
             names_by_membership[tuple(memberships[node.name])].append(node.name)
 
-    if sum(map(len, names_by_membership.values())) <= _FEW:
-        return [[node.name for node in report.nodes if node.link]]
+    tested = [node.name for node in report.nodes if node.link]  # Only a node whose test pod ran has a link.
+    if len(tested) <= _FEW:
+        return [tested]
     return sorted(names_by_membership.values(), key=len)
 
 
@@ -126,10 +127,11 @@ def _summary(groups: Sequence[Sequence[str]], paths: Sequence[Path]) -> Element:
         row = _tag("tr", _tag("th", members, scope="row"))
         for column in columns:
             states = _states(cells.get((title, column), ()))
-            counts = (
-                _tag("b", f"{_STATES[state][0]} {states[state]}", class_=state) for state in _STATES if states[state]
-            )
-            row.append(_tag("td", *counts))
+            cell = _tag("td")
+            for state, (mark, _meaning) in _STATES.items():
+                if states[state]:
+                    cell.append(_tag("b", f"{mark} {states[state]}", class_=state))
+            row.append(cell)
         rows.append(row)
 
     sizes = {title: _tag("small", counted(len(group), "node")) for title, group in zip(titles, groups, strict=True)}
@@ -149,9 +151,11 @@ def _matrix(names: Sequence[str], paths: Sequence[Path]) -> Element:
     # In each row, ``filled`` counts the columns so far. The untested columns between two cells become one wide gap.
     rows = []
     for name in names:
-        row, filled = _tag("tr", _tag("th", name, scope="row")), 0
+        row = _tag("tr", _tag("th", name, scope="row"))
+        filled = 0
         for index in sorted(tested[name]):
-            row.extend([*_gap(index - filled), _cell(cells[name, columns[index]], is_dense=len(names) > _FEW)])
+            row.extend(list(_gap(index - filled)))
+            row.append(_cell(cells[name, columns[index]], is_dense=len(names) > _FEW))
             filled = index + 1
         row.extend(list(_gap(len(columns) - filled)))
         rows.append(row)

@@ -38,6 +38,8 @@ ARP needs the larger share, because it is tried only once a second.
 """
 _MIN_DELIVERY_FOR_BROADCAST: Final = 0.5
 """The same for the test of broadcasts. It is higher, because there the peer's own requests cannot help."""
+_MIN_SHARE_OF_LOSSY_COUNTS: Final = 0.8
+"""More than this share of the counts across a lossy place must show loss. At a low rate, a few lose none by chance."""
 _DIRECTED: Final = (State.NO_BROADCAST, State.FILTERED, State.LOSSY)
 """The symptoms whose fault may affect only one direction."""
 
@@ -93,11 +95,13 @@ def _is_side_effect(symptom: State, observation: Observation, faults: Sequence[F
     if symptom is State.NO_BROADCAST:
         return _delivery_rate(observation, faults) < _MIN_DELIVERY_FOR_BROADCAST
 
-    # A peer that has forgotten the sender's MAC needs a broadcast of its own before it can answer.
-    requests = _round_trip(observation) if observation.path.destination else observation
-    without_broadcasts = [fault.place for fault in faults if fault.symptom is State.NO_BROADCAST]
-    if symptom is State.UNREACHABLE and any(place.crossings(requests) for place in without_broadcasts):
-        return True
+    if symptom is State.UNREACHABLE:
+        # Lost broadcasts explain a missing answer to ARP. For a peer, that holds in both directions: a peer that has
+        # forgotten the sender's MAC needs a broadcast of its own before it can answer.
+        requests = _round_trip(observation) if observation.path.destination else observation
+        without_broadcasts = [fault.place for fault in faults if fault.symptom is State.NO_BROADCAST]
+        if any(place.crossings(requests) for place in without_broadcasts):
+            return True
 
     needed = _MIN_DELIVERY_FOR_PROTOCOL if observation.path.result.passed else _MIN_DELIVERY_FOR_ARP
     return _delivery_rate(observation, faults) < needed
@@ -130,7 +134,10 @@ def _candidates(symptom: State, observations: Sequence[Observation]) -> Iterator
         nearby = observations
         if place.near:
             nearby = [observation for end in sorted(place.near) for observation in by_end[end]]
-        crossing = {observation: times for observation in nearby if (times := place.crossings(observation))}
+        crossing = {}
+        for observation in nearby:
+            if times := place.crossings(observation):
+                crossing[observation] = times
         if not crossing:
             continue
 
@@ -159,9 +166,10 @@ def _fit_to_observations(fault: Fault) -> Fault:
 def _fit_loss(fault: Fault) -> Fault:
     """Return the fault with its loss rate, or explaining nothing if too few counts across the place show loss."""
     counts = list(fault.explains)
-    # Most counts across a lossy place must show loss. Not all, because at a low rate a few lose nothing by chance.
-    is_plausible = sum(count.severity > 0 for count in counts) > 0.8 * len(counts)
-    return _with_rate(fault, counts, []) if is_plausible else replace(fault, explains={})
+    with_loss = [count for count in counts if count.severity > 0]
+    if len(with_loss) > _MIN_SHARE_OF_LOSSY_COUNTS * len(counts):
+        return _with_rate(fault, counts, others=[])
+    return replace(fault, explains={})
 
 
 def _fit_mtu(fault: Fault) -> Fault:
@@ -180,8 +188,11 @@ def _smallest(candidates: Sequence[Fault], bad: Sequence[Observation]) -> list[F
 
     The search is breadth first: a set that fails on an observation grows by each candidate that explains that one.
     """
+    if not bad:
+        return []
+
     # Each set of faults that is not enough yet, with one observation that it fails on. It starts as the empty set.
-    failed: list[tuple[list[Fault], Observation]] = [([], observation) for observation in bad[:1]]
+    failed: list[tuple[list[Fault], Observation]] = [([], bad[0])]
     for _ in range(_EXHAUSTIVE):
         grown: list[list[Fault]] = []
         for faults, misfit in failed:
@@ -190,10 +201,12 @@ def _smallest(candidates: Sequence[Fault], bad: Sequence[Observation]) -> list[F
         failed = []
         # Try the most plausible sets first. A set must explain every bad observation, and its loss rates must fit.
         for faults in sorted(grown, key=lambda faults: sum(fault.place.cost for fault in faults)):
-            if wrong := next(_unexplained(bad, faults), None) or _worst_count(_with_rates(faults)):
-                failed.append((faults, wrong))
-            else:
+            wrong = next(_unexplained(bad, faults), None)
+            if wrong is None:
+                wrong = _worst_count(_with_rates(faults))
+            if wrong is None:
                 return _with_rates(faults)
+            failed.append((faults, wrong))
     return []
 
 
@@ -207,9 +220,13 @@ def _greedy(candidates: Sequence[Fault], bad: Sequence[Observation]) -> list[Fau
     unexplained = set(bad)
     for site in (Site.EVERYWHERE, Site.GATEWAY, Site.PORT, Site.GROUP, Site.WAY_TO_GATEWAY):
         useful = [fault for fault in candidates if fault.place.site is site]
-        while useful := [fault for fault in useful if not unexplained.isdisjoint(fault.explains)]:
-            chosen.append(max(useful, key=lambda fault: len(unexplained.intersection(fault.explains))))
-            unexplained.difference_update(chosen[-1].explains)
+        while True:
+            useful = [fault for fault in useful if not unexplained.isdisjoint(fault.explains)]
+            if not useful:
+                break
+            best = max(useful, key=lambda fault: len(unexplained.intersection(fault.explains)))
+            chosen.append(best)
+            unexplained.difference_update(best.explains)
     return chosen + _smallest(candidates, list(_unexplained(bad, chosen)))
 
 
@@ -244,7 +261,8 @@ def _with_rates(faults: Sequence[Fault]) -> list[Fault]:
     while pending:
         fault = pending.pop()
         counts = list(fault.explains)
-        estimated.append(_with_rate(fault, list(_unexplained(counts, pending)) or counts, estimated))
+        exclusive_counts = list(_unexplained(counts, pending))  # those that cross none of the remaining faults
+        estimated.append(_with_rate(fault, exclusive_counts or counts, others=estimated))
     return estimated
 
 
@@ -255,7 +273,10 @@ def _with_rate(fault: Fault, counts: Sequence[Observation], others: Sequence[Fau
     samples = [count for count in counts if fault.explains[count] == times]
     arrived = sum(count.sent * (1 - count.severity) for count in samples)
     expected = sum(count.sent * _survival(count, others) for count in samples)
-    return replace(fault, loss=1 - (arrived / expected) ** (1 / times) if arrived < expected else 0)
+    if arrived >= expected:
+        return replace(fault, loss=0)
+    passing_per_crossing = (arrived / expected) ** (1 / times)
+    return replace(fault, loss=1 - passing_per_crossing)
 
 
 def _survival(observation: Observation, faults: Sequence[Fault]) -> float:
@@ -266,10 +287,13 @@ def _survival(observation: Observation, faults: Sequence[Fault]) -> float:
 def _worst_count(faults: Sequence[Fault]) -> Observation | None:
     """Return None if all counts fit the loss rates, and otherwise the count with the most loss beyond them."""
     # ``excess`` is by how many standard deviations each count's loss lies above what the faults predict.
-    excess, fits = {}, True
+    excess = {}
+    all_fit = True
     counts = [observation for fault in faults for observation in fault.explains if observation.sent]
     for count in counts:
         expected = 1 - _survival(count, faults)
         excess[count] = deviation(count.severity, expected, count.sent)
-        fits &= abs(excess[count]) < _DEVIATIONS or math.isclose(count.severity, expected, rel_tol=_RATE_TOLERANCE)
-    return None if fits else max(excess, key=excess.__getitem__)
+        is_within_chance = abs(excess[count]) < _DEVIATIONS
+        if not (is_within_chance or math.isclose(count.severity, expected, rel_tol=_RATE_TOLERANCE)):
+            all_fit = False
+    return None if all_fit else max(excess, key=lambda count: excess[count])

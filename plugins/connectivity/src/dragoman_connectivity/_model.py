@@ -21,6 +21,9 @@ LOSS_THRESHOLD: Final = 0.01
 """The share of lost round trips from which a path is faulty."""
 _MIN_LOST: Final = 5
 """Fewer lost packets prove nothing, however few were sent."""
+_NEARLY_ALL: Final = 0.9
+_CHANCE_DEVIATIONS: Final = 3.5
+"""Two measurements of loss that differ by more standard deviations than this do not differ by chance."""
 _Item = TypeVar("_Item")
 _Key = TypeVar("_Key", bound=Hashable)
 
@@ -110,8 +113,9 @@ class Path:
         if fast and slow:
             # The sample size for comparing the shares of two counts.
             packets = 1 / (1 / fast.sent + 1 / slow.sent)
-            # Assume a limit if no slow ping is lost, nearly all fast ones are, or the two differ by more than chance.
-            if not slow.lost or fast.loss > 0.9 or abs(deviation(fast.loss, slow.loss, packets)) > 3.5:
+            differ = abs(deviation(fast.loss, slow.loss, packets)) > _CHANCE_DEVIATIONS
+            is_rate_limited = slow.lost == 0 or fast.loss > _NEARLY_ALL or differ
+            if is_rate_limited:
                 return None
         return fast if fast and fast.sent else None
 
@@ -130,7 +134,8 @@ class Path:
     @property
     def lacks_size(self) -> bool:
         """Whether datagrams pass, but the search for the largest did not finish."""
-        return self.result.largest is None and not {ICMP, UDP}.isdisjoint(self.result.passed)
+        passes_datagrams = ICMP in self.result.passed or UDP in self.result.passed
+        return passes_datagrams and self.result.largest is None
 
     @property
     def lacks_broadcast(self) -> bool:
@@ -152,7 +157,9 @@ class Path:
             State.FILTERED: bool(self.destination and self.result.failed),
             State.LOSSY: self.is_lossy,
         }
-        return [state for state in shown if shown[state]] or [State.OK if self.result.neighbour else State.UNKNOWN]
+        if symptoms := [state for state, is_shown in shown.items() if is_shown]:
+            return symptoms
+        return [State.OK if self.result.neighbour else State.UNKNOWN]
 
     @property
     def works(self) -> bool:

@@ -103,7 +103,8 @@ def find(cluster: Cluster, text: str, namespace: str, driver: str) -> Network:
 def _of_definition(cluster: Cluster, definition: _definition.Definition, driver: str) -> Network:
     device_class = Resource(cluster, DEVICE_CLASSES).get(_definition.class_name(definition.name))
     unserved = f"Dragoman does not serve the definition {definition.name}"
-    if not device_class and not str(definition.status):
+    has_status = bool(str(definition.status))
+    if not device_class and not has_status:
         raise NoStatus(f"{unserved}: add its namespace to the chart's multus.namespaces, and run the controller")
     if not device_class or definition.is_refused:
         raise DragomanError(f"{unserved}: {definition.status}")
@@ -150,7 +151,8 @@ def _unknown(name: str, resources: Sequence[Resource]) -> DragomanError:
 
     # Classes named "multus." are generated from definitions, so they are not suggested.
     similar = similar_names(name, [other for other in names if not other.startswith("multus.")], cutoff=0.6)
-    if resources[0].namespace:
+    has_searched_definitions = bool(resources[0].namespace)  # They come first, and classes have no namespace.
+    if has_searched_definitions:
         with contextlib.suppress(MissingRight):
             namesakes = Resource(resources[0].cluster, NETWORK_DEFINITIONS).list(fields={"metadata.name": name})
             similar = [f"{body['metadata']['namespace']}/{name}" for body in namesakes] or similar
@@ -158,7 +160,9 @@ def _unknown(name: str, resources: Sequence[Resource]) -> DragomanError:
 
 
 def _refuse_untestable(name: str, parameters: JsonObject) -> None:
-    fixed = [*(parameters.get("addresses") or ()), *filter(None, [parameters.get("mac")])]
+    fixed = list(parameters.get("addresses") or ())
+    if mac := parameters.get("mac"):
+        fixed.append(mac)
     if fixed:
         raise DragomanError(
             f"{name} gives every pod {listed(fixed)}, so probes would disturb each other and your pods; {_USE_A_RANGE}"

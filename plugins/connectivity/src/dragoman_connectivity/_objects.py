@@ -95,14 +95,14 @@ class Objects:
             "apiVersion": "batch/v1",
             "kind": "Job",
             # Without the finalizer, deleting a Job through the API orphans what it owns.
-            "metadata": self._metadata(self.run, None) | {"finalizers": ["foregroundDeletion"]},
+            "metadata": self._metadata(self.run, job=None) | {"finalizers": ["foregroundDeletion"]},
             "spec": {
                 # With a parallelism of 0, the Job starts no pod and never completes.
                 "parallelism": 0,
                 "completions": 1,
                 "activeDeadlineSeconds": math.ceil(self.seconds),
                 "ttlSecondsAfterFinished": 0,
-                "template": {"spec": self._pod_spec({})},
+                "template": {"spec": self._pod_spec(claims={})},
             },
         }
 
@@ -127,9 +127,9 @@ class Objects:
 
         if self.network.is_definition:
             metadata["annotations"] |= {"k8s.v1.cni.cncf.io/networks": self.network.name}
-            spec = self._pod_spec({})
+            spec = self._pod_spec(claims={})
         else:
-            spec = self._pod_spec({"claims": [{"name": "net"}]})
+            spec = self._pod_spec(claims={"claims": [{"name": "net"}]})
             spec["resourceClaims"] = [{"name": "net", "resourceClaimTemplateName": self.run}]
 
         # Not nodeName: only the scheduler allocates claims.

@@ -48,7 +48,8 @@ def offers(cluster: Cluster, network: Network, driver: str, only: Collection[str
     by_node = {}
     for body in Resource(cluster, NODES).list():
         name, labels = body["metadata"]["name"], body["metadata"].get("labels") or {}
-        if name in devices and (network.node_label is None or network.node_label in labels.items()):
+        has_label = network.node_label is None or network.node_label in labels.items()
+        if name in devices and has_label:
             by_node[name] = _offer(body, devices[name], network, driver)
 
     if not by_node:
@@ -94,7 +95,8 @@ def _offer(node: JsonObject, devices: Mapping[str, Device], network: Network, dr
         mtu = _number(device, "parentMtu")
         if 0 < mtu < network.mtu:
             small_parents.append((parent(device), mtu))
-    # A device in use keeps its old attributes, so devices can disagree about the MTU. The test pod then finds out.
+    # A device in use keeps its old attributes, so devices can disagree about the MTU. Then the test pod is started
+    # anyway, and finds out.
     problem = "the MTU of its parent is too small" if len(small_parents) == len(devices) else ""
     return Offer(devices=devices, problem=problem, small_parent=min(small_parents, default=None))
 

@@ -66,10 +66,12 @@ def conclusion(report: Report) -> str:
         return f"{report.network} shows no fault on {where}, but not everything was tested."
 
     gateways = listed(path.target.address for path in report.paths if not path.destination)
+    and_gateways = f" and the gateway {gateways}" if gateways else ""
+    families = listed(sorted(path.family for path in report.paths))
+    mtu = min(path.target.mtu for path in report.paths if path.destination)
     return (
-        f"{report.network} works: {len(tested)} nodes reach each other{gateways and ' and the gateway '}{gateways} "
-        f"over {listed(sorted(path.family for path in report.paths))}, "
-        f"with packets of {min(path.target.mtu for path in report.paths if path.destination)} bytes."
+        f"{report.network} works: {len(tested)} nodes reach each other{and_gateways} "
+        f"over {families}, with packets of {mtu} bytes."
     )
 
 
@@ -170,7 +172,7 @@ def _finding(finding: NetworkFinding) -> JsonObject:
         "policies": list(finding.policies),
         "place": finding.place,
         "direction": finding.direction,
-        "loss": finding.loss and round(finding.loss, 4),
+        "loss": None if finding.loss is None else round(finding.loss, 4),
         "macs": {address: list(macs) for address, macs in finding.macs.items()},
     }
 
@@ -183,7 +185,7 @@ def _node(node: Node) -> JsonObject:
         "vlan": node.vlan or None,
         "addresses": list(node.link.addresses) if node.link else [],
         "mtu": node.link.mtu if node.link else None,
-        "mac": node.link.mac or None if node.link else None,
+        "mac": node.link.mac if node.link and node.link.mac else None,
         "conflictsChecked": node.holders is not None,
         "carrier": node.link.carrier if node.link else None,
         "carrierLosses": node.carrier_losses,

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import enum
 import itertools
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
@@ -67,18 +67,24 @@ class Place:
 
     @property
     def cost(self) -> int:
-        """How special the place is. The cheaper of two explanations is the more plausible.
-
-        The site's cost counts double. A limit to one direction or one IP family adds 1, and sparing gateways adds 3.
-        """
-        return 2 * self.site + (self.direction is not Direction.BOTH) + bool(self.family) + 3 * self.spares_gateways
+        """How special the place is. The cheaper of two explanations is the more plausible."""
+        cost = 2 * self.site
+        if self.direction is not Direction.BOTH:
+            cost += 1
+        if self.family:
+            cost += 1
+        if self.spares_gateways:
+            cost += 3
+        return cost
 
     def crossings(self, observation: Observation) -> int:
         """Return how many of an observation's legs lead through here."""
         path = observation.path
-        if self.family not in (None, path.family) or (self.spares_gateways and not path.destination):
+        if self.family not in (None, path.family):
             return 0
-        return sum(self._is_on(*leg) for leg in observation.legs)
+        if self.spares_gateways and not path.destination:
+            return 0
+        return sum(1 for sender, receiver in observation.legs if self._is_on(sender, receiver))
 
     def _is_on(self, sender: str, receiver: str) -> bool:
         if self.direction is not Direction.TO and self._leaves(sender, receiver):
@@ -144,23 +150,33 @@ def _gateways(bad: Sequence[Path]) -> Iterator[Place]:
 
 
 def _sides(observations: Sequence[Observation]) -> Iterator[frozenset[str]]:
-    """Yield sets of nodes that reach each other better than they reach the rest, as those of one switch may."""
+    """Yield sets of nodes that reach each other better than they reach the rest, as those of one switch may.
+
+    For each IP family and protocol, the pairs of nodes that are no worse than some threshold connect the nodes into
+    *parts*. A part, or a union of parts, is one side of a possible fault, and all other nodes are the other side.
+    """
     between_nodes = [observation for observation in observations if observation.path.destination]
     nodes = frozenset(name for observation in between_nodes for name in observation.path.ends)
-    for of_flow in grouped(between_nodes, lambda observation: (observation.path.family, observation.protocol)).values():
+    flows = grouped(between_nodes, lambda observation: (observation.path.family, observation.protocol))
+    for of_flow in flows.values():
         pairs = grouped(of_flow, lambda observation: (min(observation.path.ends), max(observation.path.ends)))
         worst = {pair: max(observation.severity for observation in of_pair) for pair, of_pair in pairs.items()}
 
-        # Sort the gaps between successive severities, the widest first, and try each gap's lower end as a threshold.
-        # The pairs of nodes that are no worse than the threshold connect the nodes into parts.
-        steps = sorted(itertools.pairwise(sorted(set(worst.values()))), key=lambda step: step[0] - step[1])
-        for level, _ in steps[:_LEVELS]:
-            parts = _plan.groups(nodes, (pair for pair, severity in worst.items() if severity <= level))
+        for threshold in _thresholds(worst.values()):
+            good_pairs = (pair for pair, severity in worst.items() if severity <= threshold)
+            parts = _plan.groups(nodes, good_pairs)  # the connected components
             joined = {name for part in parts if len(part) > 1 for name in part}
             for side in _unions(parts):
                 # Both sides need nodes that reach each other. Otherwise one side is only a set of nodes with bad ports.
                 if joined & side and joined - side:
                     yield from sorted((side, nodes - side), key=len)
+
+
+def _thresholds(severities: Iterable[float]) -> list[float]:
+    """Return the severities that best separate good from bad: those just below the widest gaps, the widest first."""
+    gaps = list(itertools.pairwise(sorted(set(severities))))
+    gaps.sort(key=lambda gap: gap[1] - gap[0], reverse=True)
+    return [below for below, _above in gaps[:_LEVELS]]
 
 
 def _unions(parts: Sequence[Sequence[str]]) -> Iterator[frozenset[str]]:

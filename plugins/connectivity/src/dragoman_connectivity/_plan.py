@@ -30,12 +30,12 @@ def first_round(nodes: Mapping[str, Node], gateways: Collection[str]) -> list[Pa
     order = sorted(nodes, key=lambda name: (_subnets(nodes[name]), natural(name)))
 
     to_gateways: list[Path] = []
-    counting = collections.Counter[str]()
+    testers = collections.Counter[str]()  # how many nodes test each gateway so far
     for node in nodes.values():
         for gateway, mtu in _gateway_mtus(node, gateways).items():
             # A router answers pings with its CPU, so to spare it only the first few nodes measure loss to it.
-            counting[gateway] += 1
-            packets = PINGS if node.can_count and counting[gateway] <= PEERS else 0
+            testers[gateway] += 1
+            packets = PINGS if node.can_count and testers[gateway] <= PEERS else 0
             target = Target(address=gateway, mtu=mtu, protocols=(ICMP,), packets=packets)
             to_gateways.append(Path(source=node.name, destination=None, target=target))
     return [*_between(nodes, _ring(order)), *to_gateways]
@@ -65,9 +65,12 @@ def next_round(nodes: Mapping[str, Node], paths: Sequence[Path]) -> list[Path]:
 
 def groups(names: Iterable[str], pairs: Iterable[tuple[str, str]]) -> list[tuple[str, ...]]:
     """Return the connected components, the largest first. Pairs with other names are left out."""
+    # The members of a group all refer to the same list. A pair merges the smaller of two lists into the larger.
     group_of = {name: [name] for name in names}
     for first, second in pairs:
-        if first in group_of and second in group_of and group_of[first] is not group_of[second]:
+        if first not in group_of or second not in group_of:
+            continue
+        if group_of[first] is not group_of[second]:
             small, large = sorted((group_of[first], group_of[second]), key=len)
             large += small
             group_of.update(dict.fromkeys(small, large))

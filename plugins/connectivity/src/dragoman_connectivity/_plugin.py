@@ -23,7 +23,7 @@ class ConnectivityCommands:
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
-        """Register the next step for a pod that runs."""
+        """Have ``explain`` suggest the command for a pod that runs."""
         from dragoman_connectivity._explainer import suggest_test  # noqa: PLC0415 - not in the agent
 
         request.add(suggest_test)

@@ -65,11 +65,7 @@ def failure(pod: JsonObject | None) -> str:
 
 def delay(pod: JsonObject, events: Iterable[JsonObject]) -> str:
     """Return what the pod waits for. Dragoman's events say more than the kubelet's, and those more than the status."""
-    pod_events = events_of(pod, events)
-    # The most useful event goes last. Kubernetes' own reasons begin with "Failed".
-    pod_events.sort(
-        key=lambda event: (not event.get("reason", "").startswith("Failed"), event.get("lastTimestamp") or "")
-    )
+    pod_events = sorted(events_of(pod, events), key=_usefulness)
     waiting = _state(pod).get("waiting") or {}
     messages = [
         *(event.get("message") for event in reversed(pod_events)),
@@ -78,12 +74,19 @@ def delay(pod: JsonObject, events: Iterable[JsonObject]) -> str:
         waiting.get("reason"),
     ]
 
-    reason = next(filter(None, messages), "it is still pending").partition(" preemption: ")[0]
+    reason = next(filter(None, messages), "it is still pending")
+    reason = reason.partition(" preemption: ")[0]  # The scheduler appends why preemption does not help.
     if "cannot allocate all claims" in reason:
         return "no device of the network is free; 'dragoman pools --holders' shows who has them"
     # The scheduler also counts the other nodes, which the probe's affinity excludes.
     reason = _OTHER_NODES.sub("", reason)
     return " ".join(reason.split()).rstrip(".,")
+
+
+def _usefulness(event: JsonObject) -> tuple[bool, str]:
+    """The sort key that puts Dragoman's events after Kubernetes' own, and newer ones after older ones."""
+    is_of_kubernetes = event.get("reason", "").startswith("Failed")
+    return not is_of_kubernetes, event.get("lastTimestamp") or ""
 
 
 def _state(pod: JsonObject) -> JsonObject:

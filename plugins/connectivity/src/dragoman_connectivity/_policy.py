@@ -24,6 +24,8 @@ class _End(msgspec.Struct):
 
 
 class _Side(msgspec.Struct, rename="camel"):
+    """The verdict of the sender's egress policies, or of the receiver's ingress policies."""
+
     allowed: bool
     isolated_by: list[str]
 
@@ -54,6 +56,7 @@ class PolicyCheck:
     def __call__(self, path: Path, protocol: str) -> list[str]:
         """Return the policies that deny a protocol on a path. Raises ``DragomanError``."""
         rows = self._rows(path.ends, ICMP if protocol == ICMP else f"{PORT}/{protocol}")
+        # There is a row for each address of the receiver, or one without an address.
         path_rows = [row for row in rows if row.to.address in (path.target.address, None)]
         denying = [(row, side) for row in path_rows for side in (row.egress, row.ingress) if not side.allowed]
         if not all(row.enforced for row, _ in denying):

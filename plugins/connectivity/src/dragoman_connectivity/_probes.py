@@ -94,11 +94,11 @@ class Probes:
         # and if the server fills one in, leave ours out from now on.
         without_user = replace(self._objects, user=None)
         with contextlib.suppress(ApiRefused):
-            if _pod_status.has_user(self._pods.create(without_user.pod(0, node, None), dry_run=True)):
+            if _pod_status.has_user(self._pods.create(without_user.pod(0, node, job=None), dry_run=True)):
                 self._objects = without_user
 
         self._resource(JOBS).create(self._objects.job(), dry_run=True)
-        pod = self._pods.create(self._objects.pod(0, node, None), dry_run=True)
+        pod = self._pods.create(self._objects.pod(0, node, job=None), dry_run=True)
         # For a Multus definition, Dragoman's webhook adds the claim. If it has not, it does not serve this namespace.
         if not pod["spec"].get("resourceClaims"):
             raise DragomanError(
@@ -114,7 +114,8 @@ class Probes:
         numbers = {node: number for number, node in enumerate(nodes, start=1)}
         self.pods = self._on_each(nodes, lambda node: self._pods.create(self._objects.pod(numbers[node], node, job)))
 
-        began = events_read = time.monotonic()
+        began = time.monotonic()
+        events_read = began
         with status_line() as show:
             while True:
                 self._refresh()
@@ -128,11 +129,11 @@ class Probes:
                         say(line)
                 show(f"{len(self.pods) - len(waiting)} of {len(nodes)} probes run")
 
-                # Allow the scheduler a tenth of a second more for each node.
+                if not waiting or time.monotonic() > deadline:
+                    break
+                # Give up early if the scheduler refuses all remaining probes. Allow it a tenth of a second per node.
                 is_late = time.monotonic() > began + _UNSCHEDULABLE_SECONDS + len(nodes) / 10
-                # This is also true if no probe is waiting any more, which is the usual end of the loop.
-                only_unschedulable = all(is_late and _pod_status.is_unschedulable(self.pods[node]) for node in waiting)
-                if time.monotonic() > deadline or only_unschedulable:
+                if is_late and all(_pod_status.is_unschedulable(self.pods[node]) for node in waiting):
                     break
                 self._pause()
         self._give_up(waiting)
@@ -141,6 +142,7 @@ class Probes:
         """Have these nodes carry out their orders, and return the replies of those that did."""
         self._round += 1
         alive = [node for node in orders if node in self.pods]
+        # ``_on_each`` returns only the nodes for which the request has succeeded.
         waiting = list(self._on_each(alive, lambda node: self._order(node, orders[node])))
 
         deadline = min(deadline, time.monotonic() + _REPLY_SECONDS)
@@ -166,7 +168,8 @@ class Probes:
 
     def agent_reports(self) -> dict[str, AgentReport]:
         """Return the report of each node whose agent has written one."""
-        events, reports = self._events(reason="AddressesProbed"), {}
+        events = self._events(reason="AddressesProbed")
+        reports = {}
         for node, pod in self.pods.items():
             for event in _pod_status.events_of(pod, events):
                 with contextlib.suppress(KeyError, msgspec.DecodeError):

@@ -40,7 +40,7 @@ class Rounds:
     @property
     def paths(self) -> list[Path]:
         """The paths between the remaining nodes, in the order in which they were planned."""
-        alive = {None, *self.nodes}
+        alive = {None, *self.nodes}  # A path to a gateway has the destination None.
         return [path for path in self._paths.values() if path.source in alive and path.destination in alive]
 
     def follow_up(self) -> list[Path]:
@@ -62,8 +62,8 @@ class Rounds:
         for name, reply in replies.items():
             results += zip(by_source.get(name, ()), reply.results, strict=True)
 
-        # The peer's kernel answers ICMP and TCP, but its process answers UDP. That process may have paused after it
-        # sent its reply, so ask all probes once more how long they were paused.
+        # The peer's kernel answers ICMP and TCP, but its process answers UDP, which fails while that is paused. The
+        # pause may have come after the peer's own reply in this round, so ask all probes once more for their pauses.
         if any(UDP in result.failed for _, result in results):
             self._ask_all({})
         paused = {name for name in self.nodes if self._paused[name] - paused_before[name] > _LONG_PAUSE}
@@ -94,7 +94,7 @@ def _is_void(path: Path, result: Result, paused: Collection[str]) -> bool:
 def _combined(path: Path, new: Result) -> Result:
     """Merge a new result into a path's. Counts add up, so that a good round does not hide loss that comes and goes."""
     old = path.result
-    # On a lossy path, what has passed once can fail by chance.
+    # On a lossy path, a protocol that has passed once can fail by chance, so keep the better result there.
     best = old if path.is_lossy and len(old.passed) > len(new.passed) else new
     if old.resolves:
         best = structs.replace(best, resolves=True)

@@ -74,10 +74,11 @@ def run(options: Options, connect: Connect) -> Report | None:
         if all(offer.problem for offer in offers.values()):
             nodes = [Node(name=name, problem=offer.problem) for name, offer in offers.items()]
             report = Report(network=network.name, namespace=namespace, nodes=nodes, paths=(), findings=())
-        elif probed := _probe(cluster, network, offers, replace(options, namespace=namespace)):
-            report = probed
         else:
-            return None
+            probed = _probe(cluster, network, offers, replace(options, namespace=namespace))
+            if probed is None:
+                return None  # a dry run
+            report = probed
 
         # Put first the findings on why some nodes could not be tested.
         untested = {node.name: offers[node.name] for node in report.nodes if node.problem}

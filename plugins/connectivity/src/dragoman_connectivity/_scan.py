@@ -73,8 +73,10 @@ class Scan:
 def free_addresses(pool: Pool, held: Collection[str], limit: int) -> list[str]:
     """Return the lowest free addresses, from each range in turn."""
     taken = {*held, *pool.reserved, *(span.gateway for span in pool.ranges)}
+    # The first address of each range, then the second of each, and so on. A range that has run out gives None.
     in_turn = itertools.chain.from_iterable(itertools.zip_longest(*map(_addresses, pool.ranges)))
-    return list(itertools.islice((address for address in in_turn if address and address not in taken), limit))
+    free = (address for address in in_turn if address and address not in taken)
+    return list(itertools.islice(free, limit))
 
 
 def _addresses(span: Range) -> Iterator[str]:

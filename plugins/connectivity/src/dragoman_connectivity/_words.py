@@ -12,7 +12,9 @@ def listed(names: Iterable[object], limit: int = 4) -> str:
     words = list(dict.fromkeys(map(str, names)))
     if len(words) > limit:
         return some(words, limit - 1)
-    return " and ".join(filter(None, [", ".join(words[:-1]), *words[-1:]]))
+    if len(words) <= 1:
+        return "".join(words)
+    return " and ".join(filter(None, [", ".join(words[:-1]), words[-1]]))
 
 
 def percent(share: float) -> str:

@@ -36,6 +36,8 @@ _BATCH, _BATCH_SECONDS = 25, 0.02
 _SLOW_PINGS, _SLOW_SECONDS = 40, 8
 """If a gateway loses pings, this many are sent again over this time, to tell loss from a rate limit."""
 _TIMED_PACKETS: Final = 5
+_OPEN_CONNECTS: Final = 10
+"""How many of the latest attempts to connect stay open."""
 
 
 async def check(netlink: Netlink, link: Link, target: Target, seconds: float) -> Result:
@@ -52,7 +54,8 @@ async def check(netlink: Netlink, link: Link, target: Target, seconds: float) ->
         if not answering:
             return result
 
-        # Prefer UDP, but time ICMP if it passes: the peer's kernel answers that, so the peer's probe adds no delay.
+        # Measure with UDP if it passes. For the round-trip time, prefer ICMP: the peer's kernel answers that, so the
+        # peer's probe adds no delay.
         client, timed = answering[0], answering[-1]
         interval = _PEER_INTERVAL if UDP in target.protocols else _GATEWAY_INTERVAL
         result = replace(result, round_trip_ms=await _round_trip_ms(timed, interval))
@@ -65,7 +68,7 @@ async def check(netlink: Netlink, link: Link, target: Target, seconds: float) ->
             return result
         if UDP in result.passed:
             return replace(result, count=await _count_echoes(client, target.packets, seconds))
-        count = await _count_pings(client, target.packets, 1)
+        count = await _count_pings(client, target.packets, seconds=1)
         if count.lost and UDP not in target.protocols:
             result = replace(result, slow_count=await _count_pings(client, _SLOW_PINGS, _SLOW_SECONDS))
         return replace(result, count=count)
@@ -121,10 +124,9 @@ async def _connects(link: Link, target: Target, interval: float) -> bool:
             pending[-1].connect_ex((target.address, PORT))
             await asyncio.sleep(interval)
             for client in pending:
-                with contextlib.suppress(OSError):
+                with contextlib.suppress(OSError):  # It raises until the socket is connected.
                     return bool(client.getpeername())
-            # Keep only the latest attempts open.
-            if len(pending) > 10:
+            if len(pending) > _OPEN_CONNECTS:
                 pending.pop(0).close()
     return False
 
@@ -135,7 +137,8 @@ async def _round_trip_ms(client: Client, interval: float) -> float:
     for _ in range(_TIMED_PACKETS):
         await client.exchange(interval, tries=5)
     times = list(client.round_trips.values())
-    return round(1000 * statistics.median(times[before:] or [min(times)]), 3)
+    samples = times[before:] or [min(times)]
+    return round(1000 * statistics.median(samples), 3)
 
 
 async def _largest(client: Client, mtu: int, interval: float) -> int:
@@ -146,7 +149,8 @@ async def _largest(client: Client, mtu: int, interval: float) -> int:
         # How many small packets came back although the large one before them did not.
         overtaken = 0
         while client.largest < size and overtaken < _CONTROLS:
-            overtaken += await client.exchange(interval, _TRIES, behind=size)
+            if await client.exchange(interval, _TRIES, behind=size):
+                overtaken += 1
         if client.largest < size:
             too_large = size
         size = (client.largest + too_large) // 2
@@ -179,8 +183,9 @@ async def _count_echoes(client: Client, packets: int, seconds: float) -> Count:
                     received += (total - total_before) % WRAP
 
     answered = len(client.round_trips.keys() & sent)
-    # A network may duplicate or reorder packets.
-    return Count(sent=len(sent), received=min(max(received, answered), len(sent)), answered=answered)
+    # A network may duplicate or reorder packets, so keep the peer's count between what was answered and what was sent.
+    received = min(max(received, answered), len(sent))
+    return Count(sent=len(sent), received=received, answered=answered)
 
 
 async def _count_pings(client: Client, packets: int, seconds: float) -> Count:

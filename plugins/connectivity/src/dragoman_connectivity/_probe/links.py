@@ -57,7 +57,9 @@ def _require(netlink: Netlink, name: str) -> LinkInfo:
 def _one_of_each_family(addresses: Sequence[Entry]) -> list[Entry]:
     """Return the first address of each IP family. A network that assigns none is tested with link-local IPv6."""
     assigned = [entry for entry in addresses if ipaddress.ip_address(entry["address"]) not in _LINK_LOCAL]
-    first = {entry["family"]: entry for entry in reversed(assigned or addresses)}
+    first: dict[int, Entry] = {}
+    for entry in assigned or addresses:
+        first.setdefault(entry["family"], entry)
     return [first[family] for family in sorted(first)]
 
 

@@ -25,7 +25,9 @@ def open_socket(link: Link, address: str, protocol: str, port: int = 0) -> socke
     """
     is_v6 = ":" in address
     kind = socket.SOCK_STREAM if protocol == TCP else socket.SOCK_DGRAM
-    number = (socket.IPPROTO_ICMPV6 if is_v6 else socket.IPPROTO_ICMP) if protocol == ICMP else 0
+    number = 0  # the default protocol of the socket's kind
+    if protocol == ICMP:
+        number = socket.IPPROTO_ICMPV6 if is_v6 else socket.IPPROTO_ICMP
     sock = socket.socket(socket.AF_INET6 if is_v6 else socket.AF_INET, kind | socket.SOCK_NONBLOCK, number)
     sock.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, link.name.encode())
 
