@@ -12,9 +12,10 @@ def listed(names: Iterable[object], limit: int = 4) -> str:
     words = list(dict.fromkeys(map(str, names)))
     if len(words) > limit:
         return some(words, limit - 1)
-    if len(words) <= 1:
-        return "".join(words)
-    return " and ".join(filter(None, [", ".join(words[:-1]), words[-1]]))
+    if not words:
+        return ""
+    *others, last = words
+    return " and ".join(part for part in (", ".join(others), last) if part)
 
 
 def percent(share: float) -> str:

@@ -3,8 +3,8 @@
 What fails under Multus too is an error. What only Dragoman refuses is a warning, because Multus may keep serving it.
 
 A ``Fault`` is an error unless it is a ``ConfigWarning``. A pod template is ``partial`` if the object's kind is unknown
-and only the shape suggests a pod. Its ``prefix`` is its path in the document, or None if the object lacks a template
-where its kind should have one. It ``surges`` if an update starts a new pod before it stops the old one.
+and only the shape suggests a pod. Its ``prefix`` is its path in the document, or None for a bare pod spec, which
+can have no annotations. It ``surges`` if an update starts a new pod before it stops the old one.
 
 A *mention* is any place in a document that asks for networks, such as a chart's values. Its ``program`` is set if
 another program, such as KubeVirt, writes the annotation from it. An *attachment* is one entry of that annotation.

@@ -3,8 +3,8 @@
 ``claim_spec`` builds the spec. This module adds what depends on the cluster: the definitions, the namespace's quotas
 and the counting of VFs, by which the scheduler quickly rejects a node with too few.
 
-``Networks.find`` returns a definition's ``Outcome``: its translated network and notes. ``Unavailable`` is raised, here
-and there, with the reason why the pod must wait.
+``Networks.find`` returns a definition's ``Outcome``: its translated network and notes. The exception ``Unavailable``
+has the reason why the pod must wait.
 """
 
 from __future__ import annotations

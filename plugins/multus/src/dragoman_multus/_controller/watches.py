@@ -261,7 +261,7 @@ def _owner(_key: str, body: JsonObject) -> list[NetworkName]:
 def _claim(body: JsonObject, driver: str) -> Claim | None:
     """Read a ResourceClaim. Return None if it asks for no generated class."""
     metadata = body["metadata"]
-    choices = []
+    choices: list[JsonObject] = []
     for request in (body["spec"].get("devices") or {}).get("requests") or ():
         choices += request.get("firstAvailable") or [request.get("exactly") or {}]
     networks = frozenset(filter(None, (network_of(choice.get("deviceClassName", "")) for choice in choices)))

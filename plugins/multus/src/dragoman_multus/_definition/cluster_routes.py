@@ -40,9 +40,8 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
     # nv-ipam, whose pools may have any routes.
     may_take_services = bool(annotated or network.ipam.pools)
     has_routes = bool(network.ipam.plugin) and not network.is_vfio
-    is_precaution = keeps and may_take_services and has_routes
-    if is_precaution and _has_source_routed_default(network, parameters):
-        is_precaution = False
+    wants_precaution = keeps and may_take_services and has_routes
+    is_precaution = wants_precaution and not _has_source_routed_default(network, parameters)
     if not (takes_default(network, parameters) or is_precaution):
         return network
 

@@ -15,7 +15,7 @@ from dragoman_kit.hardware import vfio
 
 
 def parameter_faults(parameters: JsonObject, *, complete: bool = False) -> Sequence[Fault]:
-    """Return the errors in the parameters that all device managers share. A manager's own are not checked here.
+    """Return the errors in the parameters that all device managers share, and in those of vfio and a bridge gateway.
 
     ``complete`` means that a pod's annotation is applied already, so nothing adds addresses later.
     """

@@ -113,8 +113,8 @@ def _tainted_vfs(rules: Iterable[JsonObject], nodes: dict[str, _Node], driver: s
         if selector.get("driver", driver) != driver or not _repels(object_at(rule, "spec", "taint")):
             continue
         # A DRA pool is named after its node.
-        pools = [name for name in nodes if name == selector.get("pool", name)]
-        if matching := [name for name in pools if selector.get("device") in nodes[name].vfs]:
+        selected = [selector["pool"]] if "pool" in selector else list(nodes)
+        if matching := [name for name in selected if name in nodes and selector.get("device") in nodes[name].vfs]:
             names.append(rule["metadata"]["name"])
             tainted.update(matching)
     if names:

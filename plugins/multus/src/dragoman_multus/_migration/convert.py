@@ -178,8 +178,9 @@ class _Converter:
         """Return whether claims replace an extended resource, because it was converted or a network uses it."""
         if "/" not in resource:
             return False
-        is_used = any(network.link.resource_name == resource for network in self._networks.values())
-        return self._is_defined(resource) or is_used
+        if self._is_defined(resource):
+            return True
+        return any(network.link.resource_name == resource for network in self._networks.values())
 
     def _is_defined(self, resource: str) -> bool:
         """Return whether a converted node policy or ConfigMap defines the resource, with or without its prefix."""

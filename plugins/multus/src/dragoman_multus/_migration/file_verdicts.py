@@ -81,13 +81,6 @@ class Verdict:
             return False
         return None if self.doubts else True
 
-    def add_problems(self, messages: Iterable[str], *, has_variable: bool) -> None:
-        """Add errors. They are only doubts if they may go away once a template's variable is filled in."""
-        if has_variable:
-            self.doubts += messages
-        else:
-            self.errors += messages
-
 
 class Assessment:
     """Judges a whole repository when it is created. ``verdicts`` has the results, definitions first."""
@@ -172,7 +165,7 @@ class Assessment:
         name = NetworkName(UNSET if unrendered(namespace) else namespace, text_at(body, "metadata", "name"))
         verdict = Verdict(result.manifest, name.namespace, notes=[*result.notes], defines=name, network=result.network)
         has_variable = bool(unrendered(f"{namespace} {name.name} {body.get('spec')}"))
-        verdict.add_problems(map(str, result.errors), has_variable=has_variable)
+        _add_errors(verdict, result.errors, has_variable=has_variable)
         self.definitions[name].append(verdict)
         return verdict
 
@@ -211,7 +204,7 @@ class Assessment:
             try:
                 self._attachments(parse_annotation(mention.value, verdict.namespace), mention, verdict)
             except InvalidConfig as error:
-                verdict.add_problems(map(str, error.faults), has_variable=bool(unrendered(mention.value)))
+                _add_errors(verdict, error.faults, has_variable=bool(unrendered(mention.value)))
         if mention.program == "KubeVirt":
             verdict.notes.append(Fault("", _KUBEVIRT))
 
@@ -251,6 +244,14 @@ class Assessment:
     def _namesakes(self, name: NetworkName) -> Iterator[NetworkName]:
         """Yield the definitions of the same name that may be meant, because one of the two namespaces is unknown."""
         return (own for own in self.definitions if own.name == name.name and UNSET in (own.namespace, name.namespace))
+
+
+def _add_errors(verdict: Verdict, errors: Iterable[Fault], *, has_variable: bool) -> None:
+    """Add errors to a verdict. They are only doubts if they may go away once a template's variable is filled in."""
+    if has_variable:
+        verdict.doubts += map(str, errors)
+    else:
+        verdict.errors += map(str, errors)
 
 
 def _in_namespace(manifest: Manifest, namespace: str) -> Manifest:

@@ -4,7 +4,7 @@ Kueue admits a pod with a claim only if its configuration maps the claim's class
 module finds Kueue and the queued workloads, in files or in a cluster, and words what must change before they move.
 
 The input is the conversion's ``Result`` for each object, with the translated network or the generated claim templates.
-A *mapping* is one entry of ``deviceClassMappings`` in that configuration. The advice is one ``Row`` of the report.
+A *mapping* is one entry of ``deviceClassMappings`` in Kueue's configuration. The advice is one ``Row`` of the report.
 A *NUMA token* is an extended resource that a converted pod may get to keep its CPUs near its VFs.
 """
 

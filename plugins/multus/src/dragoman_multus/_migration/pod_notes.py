@@ -67,7 +67,7 @@ def find(
     """Yield the notes about each pod of an object. ``is_replaced`` returns whether Dragoman takes over a resource."""
     namespace = str(object_at(body, "metadata").get("namespace") or namespace)
     for template in pod_templates(body):
-        if template.prefix is None:  # The object lacks the pod template that its kind should have.
+        if template.prefix is None:  # A bare pod spec has no metadata, and so no annotation.
             continue
         spec = _inherited(body) | object_at(template.body, "spec")
         pod = _read(template.body | {"spec": spec}, namespace, networks)

@@ -69,7 +69,7 @@ def template_name(networks: str, sysctls: str = "") -> str:
     # The policy must compute the same name in CEL, which has no hash function. So this is a hash of plain arithmetic:
     # each character and its position give one number, which is scrambled, and the results are added up.
     text = networks + sysctls
-    # The constants are arbitrary, but keep every intermediate result within CEL's 64-bit integers.
+    # The moduli keep every intermediate result within CEL's 64-bit integers.
     total = 0
     for position, char in enumerate(text):
         code = _ALPHABET.find(char) + 2  # 1 for a character outside the alphabet

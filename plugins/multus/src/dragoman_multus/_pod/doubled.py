@@ -1,4 +1,4 @@
-"""Warnings of ``dragoman config check`` about a workload on a Multus network whose link would exist twice.
+"""Warnings about the manifest of a workload on a Multus network whose link would exist twice.
 
 In the first case, two of its pods have the same fixed MAC. They are either replicas, or the workload *surges*: its
 rolling update starts a new pod before it stops the old one. In the second case (``OtherDrivers``), a pod gets a device
