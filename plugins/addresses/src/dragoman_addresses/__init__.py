@@ -4,8 +4,8 @@
 - ``cni`` serves ``addressFrom: {cni: NAME}`` by running a CNI IPAM plugin.
 - ``controller`` keeps the pools' status, frees the addresses of dead nodes, and reports duplicates.
 
-This module has their descriptors. Every ``dragoman`` command imports it, so the implementations are imported only when
-they are created.
+This module has their *descriptors*, the records that tell Dragoman each part's settings and how to create it. Every
+``dragoman`` command imports this module, so the implementations are imported only when they are created.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Machine-readable facts that accompany a problem's message, such as its reason and the links that it concerns.
 
 They travel from a plugin or a check to the agent's status and the NodeReport, so that commands such as
-``dragoman explain`` need not parse the message.
+``dragoman explain`` need not parse the message. A *cause* is the ``Problem`` with which a plugin reports such facts.
 """
 
 from __future__ import annotations
@@ -50,7 +50,7 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 
 def note_on_cut(cause: Problem) -> str:
-    """Return what to append to the cause's message if its ``Facts`` lack names, or ""."""
+    """Return a remark for the cause's message if ``Facts.of`` has had to shorten one of its lists, or ""."""
     lists = (
         (cause.links, _MAX_NAMES, "links"),
         (cause.entries, _MAX_NAMES, "entries"),
@@ -74,12 +74,15 @@ class Explanation(NamedTuple):
 
 
 def current_cause(device: Device) -> Problem | None:
-    """Return the cause behind ``unhealthy``, unless a subclass of its manager has since replaced that text."""
+    """Return the cause of an unhealthy device, if it still matches the text ``device.unhealthy``.
+
+    A subclass of a manager may replace that text and leave the cause, which is then out of date.
+    """
     return device.cause if device.cause and device.cause.message == device.unhealthy else None
 
 
 def text_only_warnings(listing: Inventory) -> tuple[str, ...]:
-    """Return the warnings that have no cause."""
+    """Return the warnings in a manager's list of devices that are only text, without a cause."""
     explained = {cause.message for cause in listing.causes}
     return tuple(warning for warning in listing.warnings if warning not in explained)
 

@@ -1,4 +1,8 @@
-"""What the checks of settings know about the plugins of this installation."""
+"""What the checks of settings know about the plugins of this installation.
+
+A plugin's *descriptor* declares its settings class and its *settings key*. The plugin's *section* of the settings is
+under that key, in ``deviceManagerConfigs`` for a manager and in ``pluginConfigs`` for any other plugin.
+"""
 
 from __future__ import annotations
 

@@ -125,15 +125,14 @@ class WithheldEntries(Record, frozen=True, kw_only=True):
 
 
 class DeviceCauses(Record, frozen=True, kw_only=True):
-    """The fields of a NodeReport's status that ``explain`` and controllers read. ``links`` is None if unknown.
-
-    ``notes`` say what did not fit, and are added to the report's own.
-    """
+    """The fields of a NodeReport's status that ``explain`` and controllers read to learn why devices are missing."""
 
     links: tuple[str, ...] | None = None
+    """The names of the host's links, or None if they are unknown."""
     unhealthy: tuple[UnhealthyDevices, ...] = ()
     withheld: tuple[WithheldEntries, ...] = ()
     notes: tuple[str, ...] = ()
+    """What was left out of these lists for lack of room. They are added to the report's own notes."""
 
 
 class ReportSpec(Record, frozen=True, kw_only=True):

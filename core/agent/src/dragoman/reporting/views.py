@@ -125,7 +125,11 @@ class NodeOverview(Overview, frozen=True, kw_only=True):
 
 
 class ClusterOverview(Overview, frozen=True, kw_only=True):
-    """``nodes`` have devices. ``unreported_nodes`` are those among them whose problems the API server does not have."""
+    """The answer to ``dragoman status`` for a cluster.
+
+    ``nodes`` counts the nodes that have devices. ``unreported_nodes`` are those among them whose problems are unknown,
+    because they have neither a NodeReport nor a NodeConfig.
+    """
 
     driver: str
     nodes: int
@@ -180,7 +184,10 @@ class VerifiedRow(Record, frozen=True, kw_only=True):
 
 
 class VerifyResult(Record, frozen=True, kw_only=True):
-    """``rows`` with differences come first. ``unread``: why a source could not be read."""
+    """The answer to ``dragoman allocations --verify``.
+
+    The ``rows`` with differences come first. ``unread`` says why a source could not be read.
+    """
 
     rows: tuple[VerifiedRow, ...]
     unread: dict[str, str]

@@ -1,7 +1,8 @@
 """Frees the AddressBlocks of nodes that count as shut down, once no claim or pod holds their addresses.
 
-An AddressBlock is a small part of a pool that one node has claimed. ``_shutdown`` decides which nodes count as shut
-down.
+An AddressBlock is a small part of a pool that one node has claimed. A node is *dead* here if it is out of service and
+not ready, or if its Node object is gone (``_shutdown`` decides that). The first kind loses its unused blocks at once,
+and the second after a grace period.
 
 A node whose Node object is gone may still run its pods, and Kubernetes deletes their objects and claims within a
 minute. So a block's grace period begins only once no claim holds its addresses. The period is measured in memory: a
@@ -9,6 +10,9 @@ controller that is down frees nothing, and one that restarts waits longer.
 
 The caches only say where to look. The node's pods, their claims and pools, and the Node are read again before a block
 is deleted.
+
+The controller sees a claim's addresses, its ``usages``, in the claim's status. If the status does not show them all,
+the claim lists its node as ``unreported``, and may have any address of its pools.
 """
 
 from __future__ import annotations
@@ -43,8 +47,8 @@ _ALL = "the blocks of dead nodes"
 class DeadNodes:
     """The part of the controller that deletes the unused blocks of deleted and shut-down nodes.
 
-    It also keeps the blocks' labels and owner references up to date. ``grace`` is how long a deleted node keeps an
-    unused block. It and ``clock`` are in seconds.
+    It also labels the blocks of a node that is shut down, so that other nodes know that it pays to wait for them.
+    ``grace`` is how long a deleted node keeps an unused block. ``grace`` and ``clock`` are in seconds.
     """
 
     def __init__(
@@ -217,7 +221,7 @@ def _not_held(
     if not (unheld and unreported_pools):
         return unheld
     elsewhere = _only_in_other_pools(unreported_pools, read_pools())
-    return [block for block in unheld if not IpSet([block.network]) - elsewhere]
+    return [block for block in unheld if not (IpSet([block.network]) - elsewhere)]
 
 
 def _only_in_other_pools(names: Collection[str], stored_pools: Iterable[StoredPool]) -> IpSet:

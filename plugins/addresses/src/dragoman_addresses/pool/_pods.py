@@ -1,6 +1,8 @@
-"""Reads pods from the API server, to learn who owns a device's pod, and whether a reservation's holder still runs.
+"""Reads pods from the API server, for the addresses that are kept beyond a pod's life in an AddressReservation.
 
-A read that decides a release or a migration uses ``find_pod``, which never answers from memory.
+``StartingPods`` shows who owns a device's pod, such as a StatefulSet, and remembers the answer briefly. ``has_pod``
+shows whether a reservation's *holder*, the pod that has its addresses, still exists. A read that decides a release or a
+migration uses ``find_pod``, which never answers from memory.
 """
 
 from __future__ import annotations
@@ -22,8 +24,8 @@ _PREPARE_SECONDS = 45.0
 
 def find_pod(cluster: Cluster, namespace: str, name: str) -> JsonObject | None:
     """Return a pod that has not ended. Raises ``DragomanError``."""
-    if rules.dns_subdomain(name):
-        return None  # No pod can have that name.
+    if rules.dns_subdomain(name):  # It returns what is wrong with the name, so no pod can have this one.
+        return None
 
     try:
         # While its cache of pods fills, an API server refuses lists with 429, but answers a get.

@@ -51,7 +51,10 @@ def dump(value: Any, *, without: Container[str] = ()) -> bytes:
 
 
 def load(type_: type[T], document: bytes | JsonObject, **kept: Any) -> T:
-    """Decode a document, parsed or not. The fields in ``kept`` are taken as they are. Raises ``Malformed``."""
+    """Decode a document, parsed or not. Raises ``Malformed``.
+
+    ``kept`` are the fields that are stored outside the document. Their values are taken as they are.
+    """
     try:
         parsed = msgspec.json.decode(document) if isinstance(document, bytes) else document
         return cast("T", _from_json(type_, parsed, **kept))
@@ -89,7 +92,7 @@ def _from_json(type_: Any, document: Any, **kept: Any) -> Any:
     values = msgspec.structs.asdict(msgspec.convert(document, struct))
     fields = {name: item for name, item in values.items() if item is not msgspec.UNSET and name not in kept}
     decoded = {name: form.decode(fields[name]) for name, form in forms.items() if name in fields}
-    return type_(**fields | kept | decoded)
+    return type_(**(fields | kept | decoded))
 
 
 def _attribute_to_json(value: AttributeValue) -> Any:

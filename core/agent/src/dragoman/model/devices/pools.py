@@ -82,6 +82,7 @@ def matches(pool_filter: PoolFilter | None, device: Device, manager: str) -> boo
     """Return whether the filter takes the device of the manager of that type."""
     if pool_filter is None:
         return False
+    # A device's ``filter_values`` are what its manager answers to each field of a filter, by the field's JSON key.
     answers: Mapping[str, FilterValue] = {**device.filter_values, "deviceManagers": manager}
     return all(_matches_field(key, answers.get(key, Match.NEVER), wanted) for key, wanted in _asked(pool_filter))
 
