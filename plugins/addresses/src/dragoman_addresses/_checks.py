@@ -1,4 +1,11 @@
-"""Checks AddressPools for ``dragoman config check``, by the rules of the nodes and the controller."""
+"""Checks AddressPools for ``dragoman config check``, by the rules of the nodes and the controller.
+
+That command reads manifests from files. This module gives it three things:
+
+- the errors and warnings of each pool;
+- a *preview* of the addresses that a pool assigns, against which the command checks the routes of classes and claims;
+- the *references* from classes and claims to pools, and from pools to namespaces, in which it looks for misspelt names.
+"""
 
 from __future__ import annotations
 
@@ -57,8 +64,9 @@ class _GivenPools:
 
     def preview(self, name: str, namespace: str) -> list[AssignedAddresses]:
         """Return what a claim could get from each version of a pool: the first address of each of its ranges."""
+        # Which addresses a partly known pool assigns is open, so it has no preview.
         versions = [] if name in self._partly_known else self._versions[name]
-        if namespace and len(versions) == 1:
+        if namespace and len(versions) == 1:  # With several versions, it is open which of them the claim meets.
             versions[0].check_namespace(namespace)
         return [pool.configuration(subnet.bounds.start for subnet in pool.subnets) for pool in versions]
 
@@ -90,16 +98,19 @@ def _pool_references(body: JsonObject) -> Iterator[Reference]:
 def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:
     """Return each pool's errors and warnings. Of several versions of a pool, the last is compared with the others."""
     faults: list[list[Fault]] = []
-    valid: dict[str, tuple[int, StoredPool]] = {}
-    # By name, ``valid`` has the position in ``objects`` and the parsed form of the last valid version.
-    for body in objects:
+    # The last valid version of each pool, and its position in ``objects``, by name.
+    valid: dict[str, StoredPool] = {}
+    positions: dict[str, int] = {}
+    for position, body in enumerate(objects):
         pool = _as_stored(body)
-        faults.append(_errors(body, pool))
-        if not faults[-1]:
-            valid[pool["metadata"]["name"]] = len(faults) - 1, StoredPool.of(pool)
+        errors = _errors(body, pool)
+        faults.append(errors)
+        if not errors:
+            valid[pool["metadata"]["name"]] = StoredPool.of(pool)
+            positions[pool["metadata"]["name"]] = position
 
-    for name, result in compare_pools(stored for _, stored in valid.values()).items():
-        index = valid[name][0]
+    for name, result in compare_pools(valid.values()).items():
+        index = positions[name]
         if isinstance(result, RefusedPool):
             advice = "If these pools are for different clusters, run the check once for each cluster"
             faults[index].append(Fault("spec.ranges", f"{result.message}. {advice}"))
@@ -122,11 +133,14 @@ def _as_stored(body: JsonObject) -> JsonObject:
 def _errors(body: JsonObject, pool: JsonObject) -> list[Fault]:
     """Return the errors of one manifest. ``pool`` is its form from ``_as_stored``."""
     faults = [Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in body if key not in _OBJECT_KEYS]
-    if not (name := pool["metadata"]["name"]):
+    name = pool["metadata"]["name"]
+    if not name:
         faults.append(Fault("metadata.name", "is required, and must be a string"))
-    # After a generateName, the x stands for the suffix that the API server adds.
-    elif message := pool_name_error(name if body["metadata"].get("name") else f"{name}x"):
-        faults.append(Fault("metadata.name", message))
+    else:
+        # After a generateName, the x stands for the suffix that the API server adds.
+        full_name = name if body["metadata"].get("name") else f"{name}x"
+        if message := pool_name_error(full_name):
+            faults.append(Fault("metadata.name", message))
 
     if too_long := list(_too_long(pool["spec"], "spec")):
         return faults + too_long
@@ -162,7 +176,8 @@ def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
             yield ConfigWarning(path, "has no address left for pods; exclude less, or widen it")
         # Warn of a gateway that is the network or the broadcast address. A /31 has neither (RFC 3021). IPv6 is left
         # out, because there the first address is the routers' anycast address.
-        if subnet.gateway and ipset.family(network.start) == 4 and len(network) > 2:
+        has_broadcast_address = ipset.family(network.start) == 4 and len(network) > 2
+        if subnet.gateway and has_broadcast_address:
             reserved = {network[0]: "network", network[-1]: "broadcast"}
             if what := reserved.get(ipset.number(subnet.gateway, pool.network)):
                 yield ConfigWarning(f"{path}.gateway", f"{subnet.gateway} is the {what} address; use the router's")

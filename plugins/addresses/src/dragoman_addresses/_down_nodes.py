@@ -2,6 +2,9 @@
 
 That can be the pod's *stable* address, which a reservation keeps for it across restarts; an address that the pod
 requests; or any address of a pool that is full.
+
+A ``request`` is the question to answer. Its ``subject`` is the waiting pod, ``claims`` are that pod's claims, and
+``objects`` lists the objects of the cluster or of a dump. A *block* is a small part of a pool that a node has claimed.
 """
 
 from __future__ import annotations
@@ -40,7 +43,10 @@ def held_by(node: NodeState, what: str) -> Cause:
 
 
 def awaited_node(request: ExplainSubject, parameters: JsonObject, down: DownNode) -> Cause | None:
-    """Return the cause if a device waits for a pool's address that a down node has. Raises like ``ipset.number``."""
+    """Return the cause if a device with these parameters waits for a pool's address that a down node has.
+
+    Raises ``ValueError`` if the parameters request an invalid address.
+    """
     name = text_at(parameters, "addressFrom", "pool")
     for body in request.objects.list(ADDRESS_POOLS) or ():
         if body["metadata"]["name"] != name:
@@ -52,7 +58,7 @@ def awaited_node(request: ExplainSubject, parameters: JsonObject, down: DownNode
 
 
 def _holders(request: ExplainSubject, parameters: JsonObject, body: JsonObject) -> Iterator[tuple[str, str]]:
-    """Yield the nodes that have what the device needs from this AddressPool, each with a name for that."""
+    """Yield each node that has what the device needs from this AddressPool, with a phrase for what it has."""
     pool = StoredPool.of(body).pool
     if not isinstance(pool, Pool):
         return
@@ -82,7 +88,8 @@ def _is_exhausted(status: JsonObject) -> bool:
 def _reservations(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Iterator[Reservation]:
     """Yield the reservations in this pool that belong to the explained pod."""
     ipam_claim = text_at(parameters, "ipamClaim", "name")
-    if not (ipam_claim or pool.stable or machine_instance(request.subject)):
+    may_have_reservation = bool(ipam_claim or pool.stable or machine_instance(request.subject))
+    if not may_have_reservation:
         return
     for reservation in map(Reservation, request.objects.list(ADDRESS_RESERVATIONS) or ()):
         is_candidate = (

@@ -39,7 +39,7 @@ from dragoman_kit.wording import similar_names
 
 def explain_duplicates(request: ExplainSubject) -> Iterator[Cause]:
     """Yield the duplicates that the controller would report, among the claims that the user may list."""
-    if request.stuck:
+    if request.stuck:  # A stuck pod does not have its addresses yet, see ``explain_holders``.
         return
     own = _own(request)
     if not own:
@@ -90,7 +90,8 @@ def _awaits_pool(request: ExplainSubject, parameters: JsonObject) -> bool:
     """Return whether a scheduled pod has no address yet from the pool that these parameters name."""
     pool = text_at(parameters, "addressFrom", "pool")
     assigned = {usage.pool for claim in request.claims for usage in usages(claim)}
-    return bool(pool and text_at(request.subject, "spec", "nodeName")) and pool not in assigned
+    is_scheduled = bool(text_at(request.subject, "spec", "nodeName"))
+    return bool(pool) and is_scheduled and pool not in assigned
 
 
 def explain_pool_names(request: ExplainSubject) -> Iterator[Cause]:
@@ -118,19 +119,30 @@ def explain_pool_names(request: ExplainSubject) -> Iterator[Cause]:
 
 def explain_status(request: ExplainStatus) -> Sequence[Problem]:
     """Return the duplicates among pods, also if the controller is down or of a release that finds fewer."""
-    claims = () if request.is_local else request.objects.list(RESOURCE_CLAIMS) or ()
+    claims = _cluster_claims(request)
     conflicts = Conflicts((usage for claim in claims for usage in usages(claim)), nodes={})
-    duplicates = (duplicate for duplicate in conflicts.duplicates() if request.node in ("", duplicate.usage.node))
+    duplicates = (duplicate for duplicate in conflicts.duplicates() if _asks_about(request, duplicate.usage.node))
     return problems(duplicates, down_nodes(request.objects))
 
 
 def explain_waiting(request: ExplainStatus) -> Iterator[Problem]:
     """Yield the pods that wait for the addresses of a node that is down."""
     down = down_nodes(request.objects)
-    for claim in () if request.is_local else request.objects.list(RESOURCE_CLAIMS) or ():
-        for node in unreported_nodes(claim):
-            if request.node in ("", node):
+    for claim in _cluster_claims(request):
+        for node in unreported_nodes(claim):  # The claim uses a pool, but its status shows no addresses yet.
+            if _asks_about(request, node):
                 yield from _waiting_pods(request, claim, down)
+
+
+def _cluster_claims(request: ExplainStatus) -> Sequence[JsonObject]:
+    """Return all claims, or none if the command runs beside an agent, whose memory limit it may share."""
+    if request.is_local:
+        return ()
+    return request.objects.list(RESOURCE_CLAIMS) or ()
+
+
+def _asks_about(request: ExplainStatus, node: str) -> bool:
+    return not request.node or request.node == node
 
 
 def _waiting_pods(request: ExplainStatus, claim: JsonObject, down: DownNode) -> Iterator[Problem]:
@@ -189,7 +201,8 @@ def _holders_of_requested(request: ExplainSubject, parameters: JsonObject) -> It
     wanted = set(map(ipset.number, parameters["requestedAddresses"])) - assigned
     network = _network_of(request.objects, pool)
     for usage in _readable(request, request.objects):
-        is_same_network = usage.pool == pool or (usage.pool and ipset.network_name(usage.address) == network)
+        is_from_pool_on_network = bool(usage.pool) and ipset.network_name(usage.address) == network
+        is_same_network = usage.pool == pool or is_from_pool_on_network
         if is_same_network and ipset.on_network(usage.address, "") in wanted:
             yield usage
 

@@ -29,9 +29,12 @@ from dragoman_kit.documents import to_yaml
 def _kept(body: JsonObject) -> list[Usage]:
     """Return the stable addresses of an AddressReservation object, which it keeps for a pod across restarts."""
     reservation = Reservation(body)
-    owner, node = reservation.owner, next((holder.node for holder in reservation.holders), "")
+    owner = reservation.owner
+    node = next((holder.node for holder in reservation.holders), "")
     # Only a StatefulSet's pod has an ordinal. Any other owner is shown in the claim's column.
-    pod, claim = ("", owner.name) if owner.ordinal is None else (owner.instance, "")
+    is_pod = owner.ordinal is not None
+    pod = owner.instance if is_pod else ""
+    claim = "" if is_pod else owner.name
     pool, namespace = reservation.pool, reservation.namespace
     return [
         Usage(address=address, source="pool", pool=pool, namespace=namespace, node=node, pod=pod, claim=claim)
@@ -113,7 +116,10 @@ class Report:
 
 def report(query: Query, connect: Connect) -> Report:
     """Read the objects and list the addresses in ascending order. Raises ``DragomanError``."""
-    objects, incomplete = (_read_files(query.files), "") if query.files else _read_cluster(query, connect)
+    if query.files:
+        objects, incomplete = _read_files(query.files), ""
+    else:
+        objects, incomplete = _read_cluster(query, connect)
     pools = {name: pool for name, pool in read_pools(objects["AddressPool"]).items() if isinstance(pool, Pool)}
     held = _held(objects["ResourceClaim"], pools)
     kept = _kept_without_holder(objects["AddressReservation"], held)
@@ -184,7 +190,8 @@ def _note(query: Query, pools: Iterable[Pool]) -> str:
 
     # The user has asked for a single address, so say what it is to each pool.
     address = query.address.start
-    what = f"no claim{f' in namespace {query.namespace}' if query.namespace else ''} has {ipset.label(address)}"
+    where = f" in namespace {query.namespace}" if query.namespace else ""
+    what = f"no claim{where} has {ipset.label(address)}"
     roles = {name: _role(pool, ipset.on_network(address, pool.network)) for name, pool in sorted(by_name.items())}
     return "; ".join([what, *(f"it {role} AddressPool {name}" for name, role in roles.items() if role)])
 
@@ -199,14 +206,16 @@ def _role(pool: Pool, address: int) -> str:
 
 
 def _read_cluster(query: Query, connect: Connect) -> tuple[dict[str, Sequence[JsonObject]], str]:
-    """Return the objects, and a note for a tenant, who may list only the claims of a namespace."""
+    """Return the objects by kind, and a note that names the kinds which the user may not list, if there are any."""
     with manifests.or_files(lambda: connect(query.kubeconfig, query.context, query.request_timeout)) as cluster:
         reader = CompactReader(cluster)
         objects = {"ResourceClaim": reader.require(kinds.RESOURCE_CLAIMS, query.namespace or "")}
         for kind in (kinds.ADDRESS_POOLS, ADDRESS_RESERVATIONS, kinds.NODES):
             objects[kind.kind] = reader.list(kind) or ()
     denied = ", ".join(kind.plural for kind in reader.denied)
-    return objects, denied and f"you may not list {denied}, so addresses and duplicates may be missing"
+    if not denied:
+        return objects, ""
+    return objects, f"you may not list {denied}, so addresses and duplicates may be missing"
 
 
 def _read_files(files: Sequence[Path]) -> dict[str, Sequence[JsonObject]]:

@@ -1,6 +1,8 @@
 """Finds the AddressPools that overlap an older one and are therefore refused, without comparing all pairs.
 
 The pools are first grouped by the spans of their ranges. Only within a group are their usable addresses compared.
+A range's *span* reaches from its first usable address to its last. Addresses are integers, and an ``IpSet`` is a set of
+them as sorted intervals.
 """
 
 from __future__ import annotations
@@ -62,7 +64,8 @@ def _groups(pools: Sequence[Footprint]) -> Iterable[list[Footprint]]:
     for start, stop, index in sorted(spans):
         if start < reach:
             parents[root(index)] = root(farthest)
-        reach, farthest = max((reach, farthest), (stop, index))
+        if stop >= reach:
+            reach, farthest = stop, index
 
     groups = defaultdict(list)
     for index, pool in enumerate(pools):
@@ -80,6 +83,7 @@ def _refusals(group: tuple[Footprint, ...]) -> Mapping[str, str]:
             refusals[pool.name] = why
             continue
 
+        # The pool is accepted. It becomes the owner of those of its addresses that no older pool has.
         for usable in pool.ranges:
             around = _around(usable, pieces)
             older = pieces[around]

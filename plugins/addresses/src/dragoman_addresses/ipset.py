@@ -1,11 +1,11 @@
 """Sets of IP addresses as sorted intervals, so that an IPv6 /64 costs no more than a /24.
 
-An address is an integer, its *number*. IPv4 addresses are numbered above all IPv6 addresses, and the bits above both
-spell the name of the address's network. So all families and networks fit in one set, and equal numbers mean a conflict.
+An address is an integer, its *number*. Bits 0 to 127 hold the IP address, bit 129 marks IPv4, and the bits from 130 up
+hold the bytes of the name of the address's network. So all families and networks fit in one set, and equal numbers mean
+a conflict. A subnet is a ``range`` of numbers.
 
 A *network* here is an AddressPool's ``spec.network``: the name of a layer 2 network, which lets separate networks use
 the same IP addresses. The default network has the empty name, so ``on_network(address, "")`` is the bare IP address.
-A parameter ``network`` of the type ``range``, however, is a subnet.
 """
 
 from __future__ import annotations
@@ -69,7 +69,8 @@ def family(address: int) -> int:
 
 def ip(address: int) -> ipaddress.IPv4Address | ipaddress.IPv6Address:
     """Return the IP address with that number, without its network."""
-    return (ipaddress.IPv4Address if address & _IPV4 else ipaddress.IPv6Address)(address % _IPV4)
+    address_type = ipaddress.IPv4Address if address & _IPV4 else ipaddress.IPv6Address
+    return address_type(address % _IPV4)
 
 
 def label(address: int) -> str:
@@ -77,14 +78,16 @@ def label(address: int) -> str:
     return f"{ip(address)}{_suffix(address)}"
 
 
-def prefix_length(network: range) -> int:
+def prefix_length(subnet: range) -> int:
     """Return the prefix length of a subnet."""
-    return (32 if network.start & _IPV4 else 128) - (network.stop - network.start - 1).bit_length()
+    address_bits = 32 if subnet.start & _IPV4 else 128
+    host_bits = (subnet.stop - subnet.start - 1).bit_length()
+    return address_bits - host_bits
 
 
-def cidr(network: range) -> str:
+def cidr(subnet: range) -> str:
     """Format a subnet; the inverse of ``parse``."""
-    return f"{ip(network.start)}/{prefix_length(network)}{_suffix(network.start)}"
+    return f"{ip(subnet.start)}/{prefix_length(subnet)}{_suffix(subnet.start)}"
 
 
 def _suffix(address: int) -> str:
@@ -92,7 +95,7 @@ def _suffix(address: int) -> str:
 
 
 def enclosing(address: int, size: int) -> range:
-    """Return the network of ``size`` addresses (a power of two) that contains the address."""
+    """Return the subnet of ``size`` addresses (a power of two) that contains the address."""
     start = address - address % size
     return range(start, start + size)
 
@@ -129,7 +132,7 @@ class IpSet:
         return isinstance(other, IpSet) and self.intervals == other.intervals
 
     def __hash__(self) -> int:
-        return hash((self.span, self.size))
+        return hash((self.span, self.size))  # Unlike a hash of all intervals, this costs the same for any set.
 
     def __bool__(self) -> bool:
         return bool(self.intervals)
@@ -144,10 +147,10 @@ class IpSet:
         """Return the intersection. Its cost grows with the part of ``other`` that this set spans."""
         return IpSet(piece for interval in other._touching(self.span) for piece in self.within(interval).intervals)
 
-    def within(self, network: range) -> IpSet:
-        """Return the addresses that are also in ``network``."""
-        touching = self._touching(network)
-        return IpSet(range(max(part.start, network.start), min(part.stop, network.stop)) for part in touching)
+    def within(self, outer: range) -> IpSet:
+        """Return the addresses that are also in ``outer``."""
+        touching = self._touching(outer)
+        return IpSet(range(max(part.start, outer.start), min(part.stop, outer.stop)) for part in touching)
 
     def nth(self, index: int) -> int:
         """Return the address at a position, counted from 0. Raises ``IndexError``."""
@@ -158,16 +161,17 @@ class IpSet:
         raise IndexError(index)
 
     def networks(self, size: int) -> Iterator[range]:
-        """Yield every network of ``size`` addresses (a power of two) that lies completely in the set."""
+        """Yield every subnet of ``size`` addresses (a power of two) that lies completely in the set."""
         for interval in self.intervals:
-            # Begin at the interval's start, rounded up to a multiple of ``size``.
-            for start in range(interval.start + -interval.start % size, interval.stop - size + 1, size):
+            first = interval.start + -interval.start % size  # rounded up to a multiple of ``size``
+            for start in range(first, interval.stop - size + 1, size):
                 yield range(start, start + size)
 
     def _touching(self, outer: range) -> tuple[range, ...]:
         """Return the intervals that share an address with ``outer``."""
         first = bisect.bisect_right(self.intervals, outer.start, key=STOP)
-        return self.intervals[first : bisect.bisect_left(self.intervals, outer.stop, first, key=START)]
+        stop = bisect.bisect_left(self.intervals, outer.stop, lo=first, key=START)
+        return self.intervals[first:stop]
 
     def _gaps(self, outer: range) -> Iterator[range]:
         """Yield the parts of ``outer`` that are not in the set. Some may be empty."""

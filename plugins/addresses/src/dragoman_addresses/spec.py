@@ -40,7 +40,8 @@ def _exclusion(text: str) -> str:
     """Return an entry of ``exclude`` in its canonical form. Raises ``ValueError``."""
     if "/" in text:
         return _without_host_bits(text)
-    ipset.parse(text := text.replace(" ", ""))
+    text = text.replace(" ", "")
+    ipset.parse(text)  # only to check it
     return text
 
 
@@ -80,7 +81,8 @@ class _RangeSpec:
         """Return the addresses from ``start`` to ``end``, numbered on a network."""
         subnet = ipset.parse(self.cidr, network)
         start = ipset.number(self.start, network) if self.start else subnet.start
-        return range(start, ipset.number(self.end, network) + 1 if self.end else subnet.stop)
+        stop = ipset.number(self.end, network) + 1 if self.end else subnet.stop
+        return range(start, stop)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -222,7 +224,8 @@ class Pool:
         for address in addresses:
             subnet = next(candidate for candidate in self.subnets if address in candidate.bounds)
             texts.append(f"{ipset.ip(address)}/{ipset.prefix_length(subnet.network)}")
-            gateways += [subnet.gateway] if subnet.gateway else []
+            if subnet.gateway:
+                gateways.append(subnet.gateway)
             routes += [_in_subnet(route, subnet) for route in self.routes if _applies(route, subnet, self.subnets)]
 
         # The ledger and the claim's status keep this, whatever becomes of the pool.
@@ -268,7 +271,8 @@ class StoredPool:
 
         # Timestamps count whole seconds. Within one second, a pool that was already accepted is the older one.
         accepted = bool((body.get("status") or {}).get("size"))
-        return cls(body["metadata"]["name"], (body["metadata"].get("creationTimestamp", ""), not accepted), pool)
+        age = (body["metadata"].get("creationTimestamp", ""), not accepted)
+        return cls(body["metadata"]["name"], age, pool)
 
 
 def read_pools(objects: Iterable[JsonObject]) -> dict[str, Pool | RefusedPool]:
@@ -287,8 +291,9 @@ def compare_pools(stored: Iterable[StoredPool]) -> dict[str, Pool | RefusedPool]
     overlap_messages = overlaps([_footprint(pool) for pool in valid.values()])
     refused = {name: RefusedPool("Overlap", message) for name, message in overlap_messages.items()}
 
-    gateways = IpSet.of(gateway for name, pool in valid.items() if name not in refused for gateway in pool.gateways)
-    return pools | {name: refused.get(name) or pool.without(gateways) for name, pool in valid.items()}
+    accepted = {name: pool for name, pool in valid.items() if name not in refused}
+    gateways = IpSet.of(gateway for pool in accepted.values() for gateway in pool.gateways)
+    return pools | refused | {name: pool.without(gateways) for name, pool in accepted.items()}
 
 
 def read_pool(body: JsonObject) -> Pool:
@@ -306,7 +311,8 @@ def read_pool(body: JsonObject) -> Pool:
     if "otherGateways" in status and status.get("observedGeneration") == body["metadata"].get("generation", 0):
         pool = replace(pool, other_gateways=_numbers(status["otherGateways"] or (), pool.network))
     # The status has the network that the controller last saw. A size shows that it has accepted the pool at all.
-    renamed = bool(status.get("size")) and status.get("network", "") != (body["spec"].get("network") or "")
+    was_accepted = bool(status.get("size"))
+    renamed = was_accepted and status.get("network", "") != (body["spec"].get("network") or "")
 
     annotations = body["metadata"].get("annotations")
     origin = str(annotations.get("dragoman.dev/origin", "")) if isinstance(annotations, dict) else ""
@@ -357,11 +363,15 @@ def _pool(name: str, spec_json: str) -> Pool:
 
 
 def _footprint(pool: Pool) -> Footprint:
+    """Return what the search for overlaps needs to know of a pool."""
     return Footprint(pool.name, tuple(subnet.usable for subnet in pool.subnets if subnet.usable), pool.allow_overlap)
 
 
 def _of_family(route: Route, subnet: Subnet) -> bool:
-    return route.destination == "default" or (":" in route.destination) == (subnet.family == 6)
+    if route.destination == "default":  # It stands for both families.
+        return True
+    route_family = 6 if ":" in route.destination else 4
+    return route_family == subnet.family
 
 
 def _why_unused(route: Route, subnets: Iterable[Subnet]) -> str:
@@ -376,9 +386,12 @@ def _applies(route: Route, subnet: Subnet, subnets: Iterable[Subnet]) -> bool:
         return False
     if route.gateway:
         return _on_link(route.gateway, subnet.network)
-    # A route without a gateway applies, except for a default route in a subnet without a gateway if another subnet of
-    # that IP family has one.
-    return route.network.prefixlen > 0 or subnet.gateway is not None or is_on_link_default(route, subnets)
+
+    is_default_route = route.network.prefixlen == 0
+    if not is_default_route or subnet.gateway is not None:
+        return True
+    # Neither this default route nor the subnet has a gateway. It applies only if no subnet of the family has one.
+    return is_on_link_default(route, subnets)
 
 
 def is_on_link_default(route: Route, subnets: Iterable[Subnet]) -> bool:
@@ -398,7 +411,7 @@ def _in_subnet(route: Route, subnet: Subnet) -> Route:
 def _on_link(gateway: str, network: range) -> bool:
     """Return whether a gateway is in the subnet, or is link-local for an IPv6 subnet."""
     address = ipset.number(gateway, ipset.network_name(network.start))
-    both_ipv6 = ipset.family(address) == ipset.family(network.start) == 6
+    both_ipv6 = ipset.family(address) == 6 and ipset.family(network.start) == 6
     return address in network or (both_ipv6 and ipset.ip(address).is_link_local)
 
 
@@ -407,7 +420,9 @@ def _subnet(entry: _RangeSpec, network: str, gateways: Iterable[int]) -> Subnet:
     reserved = [*(ipset.parse(text, network) for text in entry.exclude), *IpSet.of(gateways).intervals]
     # Network and broadcast address, or the subnet-router anycast address. A /31 or /127 has none (RFC 3021, 6164).
     if subnet.stop - subnet.start > 2:
-        reserved += [subnet[:1], subnet[-1:]] if ipset.family(subnet.start) == 4 else [subnet[:1]]
+        reserved.append(subnet[:1])
+        if ipset.family(subnet.start) == 4:
+            reserved.append(subnet[-1:])
     return Subnet(network=subnet, bounds=bounds, gateway=entry.gateway, usable=IpSet([bounds]) - IpSet(reserved))
 
 

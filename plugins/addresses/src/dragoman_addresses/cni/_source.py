@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from dragoman_hookspecs import JsonObject, rules
 
 _POOL_TYPES = ("ippool", "cidrpool")
+_MAX_POOLS = 2
+"""The most pools that nv-ipam takes, such as one for each IP family."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,9 +42,8 @@ def source_error(text: str) -> str | None:
     """Return why no node can serve this source, or None."""
     source = Source.of(text)
     # The checks of ``rules`` return an error message, or None for a valid name.
-    is_valid = (
-        source.pool_type in _POOL_TYPES and len(source.pools) <= 2 and not any(map(rules.dns_subdomain, source.pools))
-    )
-    if source.pools and not is_valid:
+    has_valid_names = not any(map(rules.dns_subdomain, source.pools))
+    is_valid_choice = source.pool_type in _POOL_TYPES and len(source.pools) <= _MAX_POOLS and has_valid_names
+    if source.pools and not is_valid_choice:
         return f"{text!r} must be NETWORK, or NETWORK/ippool/POOL or NETWORK/cidrpool/POOL with one or two pools"
     return rules.dns_label(source.network)

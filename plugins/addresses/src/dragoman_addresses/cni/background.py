@@ -34,7 +34,7 @@ class BackgroundAdd(threading.Thread):
         delay = _FIRST_RETRY
         while True:
             try:
-                self.result = self._journal.add(self._invocation, self._netns, self._cancelled)
+                self.result = self._journal.run_add(self._invocation, self._netns, self._cancelled)
             except (DeviceError, OSError) as error:
                 self.problem = f"{error}; it is tried again"
             if self.result is not None or self._cancelled.wait(delay):

@@ -1,7 +1,8 @@
 """Runs a CNI IPAM plugin's ADD and DEL, and keeps a journal so that every ADD is undone wherever the agent dies.
 
-A *lease* is the assignment of addresses to one device of a claim. The journal has one file for each lease. It is
-written before ADD, and removed after DEL.
+A *lease* is the assignment of addresses to one device of a claim. Its ID is the CNI container ID. The journal has one
+file for each lease, with the ``Invocation``: all that the plugin is called with. The file is written before ADD, and
+removed after DEL.
 """
 
 from __future__ import annotations
@@ -34,10 +35,12 @@ class Journal:
         """Record an invocation durably. Only root can read it: a configuration may hold credentials."""
         files.write_atomic(self._path(invocation.container_id), json.dumps(asdict(invocation)).encode(), mode=0o600)
 
-    def add(self, invocation: Invocation, netns: str, cancelled: threading.Event | None = None) -> AssignedAddresses:
+    def run_add(
+        self, invocation: Invocation, netns: str, cancelled: threading.Event | None = None
+    ) -> AssignedAddresses:
         """Run ADD and return its result. An earlier ADD of the same lease is undone first."""
         with contextlib.suppress(DeviceError):  # if the plugin is still broken, ADD reports it
-            self.delete(invocation.container_id)
+            self.run_del(invocation.container_id)
 
         self.record(invocation)
         with self._locked(invocation) as lock:
@@ -47,10 +50,10 @@ class Journal:
             assigned = parse_result(output)
         except ValueError as error:
             raise DeviceError(f"{invocation} returned an unusable result: {error}") from None
-        self.record(invocation.after(json.loads(output)))
+        self.record(invocation.with_prev_result(json.loads(output)))
         return assigned
 
-    def delete(self, lease: str, netns: str = "") -> None:
+    def run_del(self, lease: str, netns: str = "") -> None:
         """Run DEL if the lease is recorded, then forget it."""
         try:
             invocation = Invocation(**json.loads(self._path(lease).read_bytes()))

@@ -51,8 +51,8 @@ class Invocation:
     def __str__(self) -> str:
         return f"CNI plugin {self.binary} of network {self.config['name']}"
 
-    def after(self, result: JsonObject) -> Invocation:
-        """Return the invocation for the DEL that follows this result of ADD."""
+    def with_prev_result(self, result: JsonObject) -> Invocation:
+        """Return the invocation for DEL, which gets the result of ADD as ``prevResult``."""
         if self.config["cniVersion"].startswith("0.3."):  # DEL has prevResult from 0.4.0
             return self
         return replace(self, config=self.config | {"prevResult": {"cniVersion": self.config["cniVersion"]} | result})
@@ -145,16 +145,28 @@ def _route(entry: JsonObject, gateways: Sequence[str]) -> Route:
     destination = ipaddress.ip_network(str(entry["dst"]), strict=False)
     if entry.get("scope") not in (None, *_SCOPES):
         raise ValueError(f"the route to {destination} has scope {entry['scope']!r}, which is not 0, 253 or 254")
-    scope = _SCOPES.get(entry.get("scope", -1))
+    scope = _SCOPES[entry["scope"]] if entry.get("scope") is not None else None
 
     # A route without a gateway takes that of an address of its family. But not if its scope says that the destination
     # is on the link, because the kernel would then refuse a gateway.
-    implied = [text for text in gateways if (":" in text) == (destination.version == 6) and scope in (None, "global")]
-    metric, table, mtu, advmss = (int(entry.get(key) or 0) or None for key in ("priority", "table", "mtu", "advmss"))
-    gateway = _gateway(entry.get("gw") or next(iter(implied), None))
+    implied_gateway = None
+    if scope in (None, "global"):
+        of_family = (text for text in gateways if ipaddress.ip_address(text).version == destination.version)
+        implied_gateway = next(of_family, None)
+
     return Route(
-        destination=str(destination), gateway=gateway, metric=metric, table=table, scope=scope, mtu=mtu, advmss=advmss
+        destination=str(destination),
+        metric=_number_unless_zero(entry, "priority"),
+        table=_number_unless_zero(entry, "table"),
+        mtu=_number_unless_zero(entry, "mtu"),
+        advmss=_number_unless_zero(entry, "advmss"),
+        gateway=_gateway(entry.get("gw") or implied_gateway),
+        scope=scope,
     )
+
+
+def _number_unless_zero(entry: JsonObject, key: str) -> int | None:
+    return int(entry.get(key) or 0) or None
 
 
 def _reason(output: bytes, errors: bytes, code: int) -> str:

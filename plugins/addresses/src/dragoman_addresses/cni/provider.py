@@ -5,7 +5,9 @@ is in the pod if the plugin needs the link, as ``dhcp`` does. The *journal* stor
 the same configuration even if the settings have changed. From CNI 0.4.0 on, DEL also gets ADD's result as
 ``prevResult``.
 
-A *lease* is the agent's record of the addresses that one device of a claim gets from a provider.
+A *lease* is the agent's record of the addresses that one device of a claim gets from a provider. Its ``source`` is the
+value of ``addressFrom.cni``, which ``Source`` parses. That names a *network*, an entry in this plugin's settings. For
+NVIDIA's IPAM plugin nv-ipam it can also choose among that plugin's *pools*, as in ``NAME/ippool/POOL``.
 """
 
 from __future__ import annotations
@@ -57,9 +59,9 @@ class CniProvider:
 
     @hookimpl
     def stop(self) -> None:
-        """Cancel the ADDs that still wait. The journal has them, so the next provider runs DEL."""
-        for lease in list(self._adding):
-            self._cancel(lease)
+        """Cancel the ADDs that still wait. They are in the journal, so their DEL runs after the next start."""
+        for lease_id in list(self._adding):
+            self._cancel(lease_id)
         if self._guest_warnings:
             self._guest_warnings.close()
             self._guest_warnings = None
@@ -75,10 +77,13 @@ class CniProvider:
             self._try_delete(orphan)
 
         for lease in request.leases:
-            if lease.id not in recorded and lease.assigned and Source.of(lease.source).network in self._networks:
+            if lease.id in recorded or not lease.assigned:
+                continue
+            if Source.of(lease.source).network in self._networks:
                 invocation = self._invocation(lease, **lease.assigned.state)
-                ips = [{"address": address} for address in lease.assigned.addresses]
-                self._journal.record(invocation.after({"ips": ips}) if ips else invocation)
+                if ips := [{"address": address} for address in lease.assigned.addresses]:
+                    invocation = invocation.with_prev_result({"ips": ips})
+                self._journal.record(invocation)
 
     @hookimpl
     def assign_addresses(self, request: AssignAddresses) -> AssignedAddresses:
@@ -87,8 +92,8 @@ class CniProvider:
         network = self._network(lease)
         if network.namespaces and namespace not in network.namespaces:
             raise DeviceError(f"CNI network {network.name} does not allow namespace {namespace}; add it to namespaces")
-        reference = request.allocation.parameters.ipam_claim
-        if reference and reference.name:
+        ipam_claim = request.allocation.parameters.ipam_claim
+        if ipam_claim and ipam_claim.name:
             raise DeviceError(f"CNI network {network.name} cannot keep addresses for an IPAMClaim; use an AddressPool")
         if self._guest_warnings:
             self._guest_warnings.check_later(request)
@@ -98,7 +103,7 @@ class CniProvider:
         # The ledger stores ``state`` with the lease, so that the invocation can be rebuilt later.
         state = {"interface": interface, "args": _args(request)}
         invocation = self._invocation(lease, **state)
-        # ``addressFrom`` may name pools of the IPAM plugin nv-ipam. Only then are requested addresses passed on.
+        # ``requestedAddresses`` is supported only with the pools of nv-ipam, which reads it from ``runtimeConfig``.
         if Source.of(lease.source).pools:
             _check_pools(request, network)
             requested = {"runtimeConfig": {"ips": list(request.allocation.parameters.requested_addresses)}}
@@ -109,8 +114,8 @@ class CniProvider:
             needs_link = invocation.config["ipam"]["type"] == "dhcp"
         if needs_link:
             return AssignedAddresses(needs_link=True, state=state)
-        # The journal records the invocation, and then runs the plugin's ADD.
-        return replace(self._journal.add(invocation, NO_NETNS), state=state)
+        assigned = self._journal.run_add(invocation, NO_NETNS)
+        return replace(assigned, state=state)
 
     @hookimpl
     def attach_addresses(self, request: AttachAddresses) -> AssignedAddresses:
@@ -142,14 +147,14 @@ class CniProvider:
     def detach_addresses(self, request: DetachAddresses) -> None:
         """Run DEL while the link can still reach the server."""
         self._cancel(request.lease.id)
-        self._journal.delete(request.lease.id, request.netns.path if request.netns else "")
+        self._journal.run_del(request.lease.id, request.netns.path if request.netns else "")
 
     @hookimpl
     def release_addresses(self, request: ReleaseAddresses) -> None:
         """Run DEL."""
         lease = request.lease
         if lease.assigned and lease.assigned.addresses:
-            self._journal.delete(lease.id)
+            self._journal.run_del(lease.id)
         else:
             # Whatever broke ADD usually breaks DEL too, and must not keep a pod that never ran from being deleted.
             self._try_delete(lease.id)
@@ -160,25 +165,25 @@ class CniProvider:
         Raises ``AttachPending`` until then, also while ADD is failing. Any other error would take the link down and up
         again, which restarts the switch's spanning tree.
         """
-        lease = invocation.container_id
-        if (add := self._adding.get(lease)) is None:
+        lease_id = invocation.container_id
+        if (add := self._adding.get(lease_id)) is None:
             add = BackgroundAdd(self._journal, invocation, path)
             add.start()
-            self._adding[lease] = add
+            self._adding[lease_id] = add
             add.join(_WAIT_SECONDS)
 
         if add.result is None:
             raise AttachPending(add.problem)
-        self._adding.pop(lease, None)
+        self._adding.pop(lease_id, None)
         return add.result
 
-    def _cancel(self, lease: str) -> None:
-        if add := self._adding.pop(lease, None):
+    def _cancel(self, lease_id: str) -> None:
+        if add := self._adding.pop(lease_id, None):
             add.cancel()
 
-    def _try_delete(self, lease: str) -> None:
+    def _try_delete(self, lease_id: str) -> None:
         try:
-            self._journal.delete(lease)
+            self._journal.run_del(lease_id)
         except DeviceError as error:
             self._logger.warning("%s; it is retried when the agent next starts", error)
 
@@ -193,7 +198,8 @@ class CniProvider:
 
     def _invocation(self, lease: AddressLease, interface: str, args: str) -> Invocation:
         network = self._network(lease)
-        ipam = {"type": network.binary.name, **network.ipam, **Source.of(lease.source).ipam}
+        pool_choice = Source.of(lease.source).ipam  # nv-ipam's keys for the chosen pools, if any
+        ipam = {"type": network.binary.name, **network.ipam, **pool_choice}
         return Invocation(
             binary=str(network.binary),
             config={"cniVersion": network.cni_version, "name": network.name, "type": "dragoman", "ipam": ipam},
@@ -205,7 +211,7 @@ class CniProvider:
 
 
 class _GuestWarnings:
-    """Warns the pods of virtual machines, in the background, that their addresses do not outlast a migration."""
+    """Warns the pods of guests, in the background, that their addresses do not outlast a migration."""
 
     def __init__(self, context: Context, cluster: Cluster) -> None:
         self._context = context

@@ -82,9 +82,12 @@ class Accounting:
     def _pool_changed(self, name: str, old: PoolRecord | None, new: PoolRecord | None) -> None:
         # Ignore the echo of a status that was written here. Each count compares all pools, so recounting after every
         # write would make the cost quadratic.
-        _, status = self._statuses.get(name, (None, None))
-        if not (old and new and old.body.get("spec") == new.body.get("spec") and new.body.get("status", {}) == status):
-            self._count_soon()
+        _, written_status = self._statuses.get(name, (None, None))
+        if old and new:
+            has_same_spec = old.body.get("spec") == new.body.get("spec")
+            if has_same_spec and new.body.get("status", {}) == written_status:
+                return
+        self._count_soon()
 
     def _count(self, _key: str) -> None:
         """Recount what has changed, and enqueue the pools whose status must be written."""
@@ -96,13 +99,14 @@ class Accounting:
             self._forget(name)
 
         # Build a new status for each pool that is refused, was recounted, or whose object has changed.
-        writes, now = 0, format_time(time.time())
+        writes = 0
+        now = format_time(time.time())
         for name, pool in pools.items():
             body = records[name].body
             if isinstance(pool, RefusedPool):
                 self._problems[name] = _refusal(name, pool)
-                status = pool_status(body, pool, (), now)
-            elif name in recounted or body is not self._statuses[name][0]:
+                status = pool_status(body, pool, reserved=(), now=now)
+            elif name in recounted or self._has_new_object(name, body):
                 status = self._sum_up(records[name], self._tallies.by_pool[name], now)
             else:
                 continue
@@ -115,13 +119,23 @@ class Accounting:
         self._pause = BATCH_SECONDS * max(1, writes / _POOLS_PER_BATCH)
         self._report_problems([self._problems[name] for name in pools if name in self._problems])
 
+    def _has_new_object(self, name: str, body: JsonObject) -> bool:
+        counted_body, _ = self._statuses[name]
+        return body is not counted_body
+
     def _sum_up(self, record: PoolRecord, tally: Tally, now: str) -> JsonObject:
-        """Update a pool's metrics, problem and requests to nodes, and return its status."""
-        name, reserved = tally.pool.name, tally.reserved()
-        counts = self._counts[name] = tally.counts()
+        """Return a pool's status from its ``tally`` of addresses, and update its metrics and its problem.
+
+        This also updates the requests to nodes, such as to return their free addresses if the pool is running low.
+        """
+        name = tally.pool.name
+        reserved = tally.reserved()  # the addresses that hosts, or claims with another source, already use
+        counts = tally.counts()
+        self._counts[name] = counts
         self._requests.update(tally, is_low=is_low(counts.values()))
+
         self._problems.pop(name, None)
-        if problem := unlisted(name, reserved):
+        if problem := unlisted(name, reserved):  # The status has no room for all reserved addresses.
             self._problems[name] = problem
         return pool_status(record.body, counts.values(), reserved, now, _other_gateways(tally.pool))
 
@@ -144,7 +158,10 @@ class Accounting:
 
 
 def _other_gateways(pool: Pool) -> Iterator[int]:
-    """Yield the addresses that the comparison with the other pools has excluded."""
+    """Yield the gateways of other pools that lie in this pool's ranges.
+
+    ``compare_pools`` has removed them from ``pool.usable``, but not from the ``usable`` of each subnet.
+    """
     for subnet in pool.subnets:
         for interval in (subnet.usable - pool.usable[subnet.family]).intervals:
             yield from interval

@@ -5,7 +5,7 @@ An AddressBlock is a small part of a pool that one node has claimed. There are t
 - ``WANTED``: the pool is running low, so return this block's free addresses.
 - ``SHARED_POOL``: the pool is now shared with the IPAM plugin whereabouts, so record the addresses in use there.
 
-Either can wrongly seem due while a claim's status lags, so a request waits a moment.
+A request can wrongly seem due while a claim's status lags. So it is written only if it is still due a moment later.
 """
 
 from __future__ import annotations
@@ -49,12 +49,14 @@ class BlockRequests:
         self.queue: WorkQueue[_Request] = WorkQueue(self._annotate, logger, workers=2)
 
     def update(self, tally: Tally, *, is_low: bool) -> None:
-        """Replace the requests of a pool."""
-        name, requests = tally.pool.name, set[_Request]()
+        """Replace the requests of a pool. ``tally`` is its latest count, which has a part for every 256 addresses."""
+        name = tally.pool.name
+        requests = set[_Request]()
         for part in tally.parts.values():
-            requests.update(_Request(name, block, SHARED_POOL, name) for block in part.unshared)
+            # ``unshared`` are the blocks with a used address that whereabouts lacks, ``spare`` those with a free one.
+            requests.update(_Request(name, block, SHARED_POOL, value=name) for block in part.unshared)
             if is_low:
-                requests.update(_Request(name, block, WANTED, "true") for block in part.spare)
+                requests.update(_Request(name, block, WANTED, value="true") for block in part.spare)
 
         self._due[name] = set(filter(self._unmarked_block, requests))
         for request in self._due[name]:
@@ -67,7 +69,9 @@ class BlockRequests:
     def _unmarked_block(self, request: _Request) -> BlockRecord | None:
         """Return a request's block, unless it is gone or already has the annotation."""
         block = self._blocks.get(request.block)
-        return None if block is None or request.annotation in (block.metadata.get("annotations") or ()) else block
+        if block is None or request.annotation in (block.metadata.get("annotations") or ()):
+            return None
+        return block
 
     def _annotate(self, request: _Request) -> None:
         block = self._unmarked_block(request)

@@ -1,12 +1,17 @@
 """Finds addresses that are in use twice on one network, and those that a pool must therefore not assign.
 
-A *usage* is one address of one device. It is *pooled* if the address comes from an AddressPool. A pool may name its
-layer 2 *network*, and a pooled address is an integer that encodes that name too (see ``ipset``). So equal integers mean
-a conflict, and ``on_network(address, "")`` is the bare IP address.
+It also words each such *duplicate*, as an event for the pod and as a problem for ``dragoman status``.
 
-Any other address has only its link, and the same network can have other link names on other nodes. So such an address
-counts against every pool's network, unless the ``Wiring``, which knows where links lead, shows that it is on another.
-Two networks are taken for one *wire*, or physical network, where their pods share a link.
+A ``Usage`` is one address of one device, with the device's node, its pod, and the host link that it is connected to. It
+is *pooled* if the address comes from an AddressPool. A pool may name its layer 2 *network*, and a pooled address is an
+integer that encodes that name too (see ``ipset``). So equal integers mean a conflict, and ``on_network(address, "")``
+is the bare IP address.
+
+Of a static or DHCP address only the link is known, and the links to one network can have other names on other nodes.
+So such an address counts against every pool's network, unless the ``Wiring`` shows that its link leads to another one.
+
+Pools with different network names may still be on one *wire*, or physical network. That is assumed if their pods share
+a link.
 """
 
 from __future__ import annotations
@@ -58,9 +63,12 @@ class Duplicate:
         usage, other = self.usage, self.other
         if isinstance(other, str):
             who = f"node {other}"
+        elif other.namespace == usage.namespace:
+            who = f"pod {other.pod}"
         else:
-            who = f"pod {other.pod}" if other.namespace == usage.namespace else "a pod in another namespace"
-        what = f"address {ipset.ip(usage.address)} of claim {usage.claim} on {usage.link or f'pool {usage.pool}'}"
+            who = "a pod in another namespace"
+        where = usage.link or f"pool {usage.pool}"
+        what = f"address {ipset.ip(usage.address)} of claim {usage.claim} on {where}"
 
         advice = "delete this pod to get another" if usage.pool else "use addressFrom to give each pod its own address"
         if self.spans_networks:
@@ -125,10 +133,10 @@ class Conflicts:
         for subnet in pool.subnets:
             bounds = subnet.bounds
             reserved.update(*self._renamed.within(bounds).intervals)
-            # Look up the subnet's bare IP addresses among the foreign ones, and keep those that may be on this network.
 
-            on_default_network = range(ipset.on_network(bounds.start, ""), ipset.on_network(bounds.stop, ""))
-            for address in itertools.chain.from_iterable(self._foreign.within(on_default_network).intervals):
+            # Look up the subnet's bare IP addresses among the foreign ones, and keep those that may be on this network.
+            bare_bounds = range(ipset.on_network(bounds.start, ""), ipset.on_network(bounds.stop, ""))
+            for address in itertools.chain.from_iterable(self._foreign.within(bare_bounds).intervals):
                 usages = self._unpooled.get(address, ())
                 if address in self._nodes or any(self._wiring.may_be_on(usage, pool.network) for usage in usages):
                     reserved.add(ipset.on_network(address, pool.network))
@@ -136,33 +144,37 @@ class Conflicts:
 
     def duplicates(self) -> Iterator[Duplicate]:
         """Yield each use of an address that someone else has on the same network; one use can come several times."""
-        # An address from a pool may collide with another from a pool, with a node's, or with one from no pool.
+        yield from self._with_pooled()
+        yield from self._among_unpooled()
+        yield from self._across_networks()
+
+    def _with_pooled(self) -> Iterator[Duplicate]:
+        """Yield the collisions of a pooled address with another pooled one, with a node's, or with one from no pool."""
         for address, pooled in self._pooled.items():
             yield from _among(pooled)
             if address in self._nodes:
                 yield from (Duplicate(use, self._nodes[address]) for use in pooled if use.live and use.link)
             for other in self._unpooled.get(ipset.on_network(address, ""), ()):
                 for usage in pooled:
-                    yield from _among([usage, other] if self._may_meet(usage, other) else [])
+                    if self._may_meet(usage, other):
+                        yield from _among([usage, other])
 
-        # Two addresses from no pool collide only on the same link. A local link, such as a bridge, may end at its node,
-        # so there the node is part of the key.
+    def _among_unpooled(self) -> Iterator[Duplicate]:
+        """Yield the collisions of two addresses from no pool. Those count only on the same link."""
         for unpooled in self._unpooled.values():
             by_link: defaultdict[Hashable, list[Usage]] = defaultdict(list)
             for usage in unpooled:
-                by_link[usage.link, usage.link and usage.link.local and usage.node].append(usage)
+                by_link[_link_key(usage)].append(usage)
             for group in by_link.values():
                 yield from _among(group)
 
-        yield from self._across_networks()
-
     def _across_networks(self) -> Iterator[Duplicate]:
         """Yield the addresses that pools of different networks have assigned on one wire."""
-        # Group by bare IP address and link, and for a local link also by node.
+        # Group by bare IP address and link.
         alike: defaultdict[Hashable, list[Usage]] = defaultdict(list)
         for usage in itertools.chain.from_iterable(self._pooled.values()):
             if usage.link:
-                alike[ipset.on_network(usage.address, ""), usage.link, usage.link.local and usage.node].append(usage)
+                alike[ipset.on_network(usage.address, ""), _link_key(usage)].append(usage)
 
         for group in alike.values():
             for first, second in itertools.combinations(group, 2):
@@ -176,6 +188,13 @@ class Conflicts:
         if pooled.link.vlan and other.link.vlan and pooled.link.vlan != other.link.vlan:
             return False
         return self._wiring.may_be_on(other, ipset.network_name(pooled.address))
+
+
+def _link_key(usage: Usage) -> Hashable:
+    """Return what is equal for devices on the same link. A local link, such as a bridge, may end at its node."""
+    if usage.link and usage.link.local:
+        return usage.link, usage.node
+    return usage.link, None
 
 
 def _on_one_wire(first: Usage, second: Usage, wiring: Wiring) -> bool:
@@ -194,6 +213,7 @@ def _among(usages: list[Usage]) -> Iterator[Duplicate]:
     if len(usages) < 2:
         return
 
+    # Only a device that is in a pod now can collide, and a pod does not collide with itself.
     by_pod = {usage.pod_uid: usage for usage in usages if usage.live and usage.pod_uid}
     for usage in by_pod.values():
         for other in by_pod.values():
@@ -207,7 +227,9 @@ def _migrates(usage: Usage, other: Usage) -> bool:
 
     Nodes give the address of a virtual machine to a second pod only as such a target.
     """
-    if text_at(usage.state, SPEC_KEY, "owner", "kind") == MACHINE_INSTANCE:
+    # Both uses have the same AddressReservation of a VirtualMachineInstance, or else the same IPAMClaim.
+    reservation_owner = text_at(usage.state, SPEC_KEY, "owner", "kind")
+    if reservation_owner == MACHINE_INSTANCE:
         return usage.state.get(STATE_KEY) == other.state.get(STATE_KEY)
     same_pool = (usage.namespace, usage.pool) == (other.namespace, other.pool)
     return bool(usage.ipam_claim) and same_pool and usage.ipam_claim == other.ipam_claim
@@ -253,10 +275,10 @@ def problems(duplicates: Iterable[Duplicate], down: DownNode = lambda _: None) -
         by_address[ipset.on_network(duplicate.usage.address, "")].append(duplicate)
 
     reported = [_problem(by_address[address], down) for address in sorted(by_address)]
-    if len(reported) > _PROBLEMS:
-        rest = reported[_PROBLEMS - 1 :]
-        reported[_PROBLEMS - 1 :] = [replace(rest[0], message=f"{len(rest)} more addresses are used twice")]
-    return reported
+    if len(reported) <= _PROBLEMS:
+        return reported
+    shown, rest = reported[: _PROBLEMS - 1], reported[_PROBLEMS - 1 :]
+    return [*shown, replace(rest[0], message=f"{len(rest)} more addresses are used twice")]
 
 
 def _problem(duplicates: Sequence[Duplicate], down: DownNode) -> Problem:

@@ -1,6 +1,7 @@
 """Reports addresses that are used twice on one network: as an event for each pod, a problem, and a metric.
 
 ``_conflicts`` finds them. Only the *segments* that have changed are searched again, each of which is 256 addresses.
+A ``Usage`` is one address of one pod's device.
 """
 
 from __future__ import annotations
@@ -21,8 +22,12 @@ from dragoman_kit.controllers import WorkQueue, warn
 from dragoman_kit.nodes import NodeState
 
 _KEY = "duplicate addresses"
+"""The only key of the search queue."""
 _REPEAT_SECONDS = 300.0
-"""How often an event is repeated. It would expire after an hour, and ``explain`` relies on it in a large cluster."""
+"""How often an event is repeated, because events expire after an hour.
+
+``dragoman explain`` takes the event as its sign to read all claims, which it otherwise avoids.
+"""
 _CONFIRM_SECONDS = 2.0
 """How long a duplicate must last. When an address changes hands, the two claims' statuses arrive in any order."""
 
@@ -51,6 +56,7 @@ class Duplicates:
 
     def collect(self) -> Iterator[Metric]:
         """Yield the gauge that the alert watches."""
+        # Count bare IP addresses. The two uses of one can have different network names, and must count once.
         count = len({ipset.on_network(usage.address, "") for usage in self._confirmed})
         yield GaugeMetricFamily("dragoman_duplicate_addresses", "IP addresses that are used twice on a network.", count)
 
@@ -58,12 +64,14 @@ class Duplicates:
         self._search_queue.add(_KEY, after=BATCH_SECONDS)
 
     def _down_node(self, name: str) -> NodeState | None:
+        """Return a node's state if it is down. The report then says that the duplicate may be left from a failover."""
         node = self._nodes.get(name)
         return node.state if node and node.state.is_down else None
 
     def _search(self, _key: str) -> None:
         """Search the changed segments again, and report the duplicates that have lasted."""
-        changed, now = self._changes.take(), time.monotonic()
+        changed = self._changes.take()
+        now = time.monotonic()
         seen = {usage: duplicate for usage, duplicate in self._seen.items() if segment_of(usage.address) not in changed}
         for key in changed:
             with self._segments.read(key) as segment:

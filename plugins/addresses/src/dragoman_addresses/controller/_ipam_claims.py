@@ -85,14 +85,19 @@ class IpamClaims:
             # Check again later, because the watch has no event for a claim that is deleted before its first list.
             self._queue.add(name, after=_RECHECK_SECONDS)
 
-        # A reservation that was restored from a backup has the UID of the original claim, which no claim has now.
         if claim and claim["metadata"]["uid"] == owner.uid:
             self._write_status(claim, reservation)
-        elif reservation.is_restored and claim is None:
-            return  # It is kept for the retention time, like other reservations without an owner.
-        elif reservation.is_restored and claim and not self._has_successor(reservation, claim):
-            self._write_status(claim, reservation)
-        elif not reservation.holders:
+            return
+
+        # The reservation's own claim is gone. If the reservation was restored, a restored claim is expected to follow.
+        if reservation.is_restored:
+            if claim is None:
+                return  # It is kept for the retention time, like other reservations without an owner.
+            if not self._has_successor(reservation, claim):
+                self._write_status(claim, reservation)
+                return
+
+        if not reservation.holders:  # No pod has the addresses.
             reservation.delete_if_unused(self._cluster)
 
     def _has_successor(self, restored: Reservation, claim: JsonObject) -> bool:
@@ -124,8 +129,7 @@ class IpamClaims:
         subnets = record.stored.pool.subnets if record and isinstance(record.stored.pool, Pool) else ()
         ips = []
         for address in reservation.addresses:
-            network = next(
-                (subnet.network for subnet in subnets if address in subnet.network), ipset.enclosing(address, 1)
-            )
+            single_host = ipset.enclosing(address, size=1)
+            network = next((subnet.network for subnet in subnets if address in subnet.network), single_host)
             ips.append(f"{ipset.ip(address)}/{ipset.prefix_length(network)}")
         return ips

@@ -5,6 +5,9 @@ block for each address, which keeps nodes from assigning that address.
 
 A backup tool drops UIDs and owner references. So a reservation comes back with a holder that is long gone, and its
 block comes back without the reservation. Either would keep the restored pod from its address for ever.
+
+A restored reservation is a *fresh copy* until its first write. That write gives it a label, which it keeps until a pod
+has its addresses again. ``taken_over()`` returns the reservation without that label.
 """
 
 from __future__ import annotations
@@ -55,20 +58,22 @@ class RestoredObjects:
         No node has to confirm this, because the original object could be deleted only after its holders released it.
         """
         running = [holder for holder in reservation.holders if has_pod(self._cluster, reservation.namespace, holder)]
-        tidied = reservation.with_holders(running)
+        tidied = reservation.with_holders(running)  # This also adds the label.
         if running:
             tidied.taken_over().write(self._cluster)
-        elif tidied.labels != reservation.labels or reservation.holders:
+        elif tidied.labels != reservation.labels or reservation.holders:  # Otherwise there is nothing to write.
             self._logger.info("AddressReservation %s was restored for %s", reservation.name, reservation.owner)
             tidied.write(self._cluster)
 
     def _delete_if_ownerless(self, name: str) -> None:
         """Delete a block that belongs to neither a node nor a reservation."""
-        block, reservations = self._watches.blocks.get(name), self._watches.reservations
+        block = self._watches.blocks.get(name)
+        reservations = self._watches.reservations
         if block is None or block.node or block.metadata.get("ownerReferences"):
             return
 
-        # `kubectl delete --cascade=orphan` also removes the reference, while a pod may still have the address.
+        # `kubectl delete --cascade=orphan` also removes the reference, while a pod may still have the address. So keep
+        # the block while the reservation that created it may exist.
         if not reservations.synced or any(_was_created_for(block, kept) for kept in reservations.snapshot().values()):
             self._blocks.add(name, after=_RECHECK_SECONDS)
         else:
@@ -76,5 +81,6 @@ class RestoredObjects:
 
 
 def _was_created_for(block: BlockRecord, reservation: Reservation) -> bool:
+    """Return whether the block's label has the hash of the reservation's UID. A suffix may follow the hash."""
     label: str = (block.metadata.get("labels") or {}).get(HOLDER_LABEL, "")
-    return label.startswith(holder_label("", reservation.uid))
+    return label.startswith(holder_label(driver="", node=reservation.uid))

@@ -3,11 +3,12 @@
 A *segment* is 256 IP addresses, on all networks together. A *network* is the layer 2 network that a pool names, and a
 *block* a part of a pool that a node has claimed. A segment's key is its first IP address, as an integer of ``ipset``.
 
-Counts and duplicates depend only on what is in one segment, and on the ``Wiring``, which knows which links lead to
-which networks. So each part of the controller keeps its results by segment, and recomputes only the segments that its
-``Changes`` name.
+The controller counts the pools' addresses, and searches for duplicates. Each of these parts keeps its results by
+segment, and recomputes only the segments that its ``Changes`` name. A ``Usage`` is one address of one claim's device.
 
-The wiring matters only in a *mixed* segment: one with addresses of several networks, or from no pool.
+A result depends only on what is in the segment, with one exception. A segment is *mixed* if it has addresses of several
+networks, or from no pool. Whether those collide depends on the ``Wiring``, which infers from all claims which links
+lead to which networks. So a claim in one segment can change the result of a mixed segment elsewhere.
 """
 
 from __future__ import annotations
@@ -107,7 +108,8 @@ class Segments:
             }
 
             unpooled_on = {usage.node for usage in usages if not usage.pool}
-            if unpooled_on or len({ipset.network_name(usage.address) for usage in usages}) > 1:
+            networks = {ipset.network_name(usage.address) for usage in usages}
+            if unpooled_on or len(networks) > 1:
                 self._mixed[key] = unpooled_on
             else:
                 self._mixed.pop(key, None)
@@ -119,20 +121,24 @@ class Segments:
             self._claims.update(name, old, new)
             self._by_pool.update(name, old, new)
 
-            # Update the wiring, and then name the mixed segments whose results it may change.
-            concerns_all_nodes, nodes = False, set()
-            # Count the new version in (+1) before the old one out (-1), so that a fact which both show never vanishes.
-            for claim, step in ((new, 1), (old, -1)):
-                for usage in claim.usages if claim else ():
-                    concerns_all_nodes |= self._wiring.count(usage, step)
-                    if usage.pool:
-                        nodes.add(usage.node)
-            self._changed(
-                [key for key, unpooled_on in self._mixed.items() if concerns_all_nodes or unpooled_on & nodes]
-            )
+            # Update the wiring. Add the new version before removing the old one, so that a fact which both versions
+            # show never vanishes in between.
+            added = new.usages if new else ()
+            removed = old.usages if old else ()
+            concerns_all_nodes = False
+            for usage in added:
+                concerns_all_nodes |= self._wiring.count(usage, step=1)
+            for usage in removed:
+                concerns_all_nodes |= self._wiring.count(usage, step=-1)
+
+            # Mark the mixed segments whose results that may change. A pooled address shows where its own node's link
+            # leads, which matters for the addresses from no pool on that node.
+            nodes = {usage.node for usage in (*added, *removed) if usage.pool}
+            affected = [key for key, unpooled_on in self._mixed.items() if concerns_all_nodes or unpooled_on & nodes]
+            self._changed(affected)
 
     def _pool_changed(self, name: str, _old: PoolRecord | None, new: PoolRecord | None) -> None:
-        """Name the segments of a pool's addresses if its network has changed."""
+        """Mark the segments of a pool's addresses as changed if the pool's network has changed."""
         with self._lock:
             before = self._networks.pop(name, None)
             if new and isinstance(new.stored.pool, Pool):

@@ -21,6 +21,7 @@ from dragoman_addresses.pool._reservations import find
 from dragoman_hookspecs import Cluster, api_path
 
 NEVER = math.inf
+"""The release delay of a node that is alive."""
 POD_SECONDS = 3.0
 """The time between two reads of a pod that keeps an address. Those are few, so pods are not worth a watch."""
 
@@ -51,8 +52,10 @@ class Shutdowns:
         """Return whether a node is out of service and not ready, or was so and has been silent since."""
         if node.state.is_shut_down:
             return True
-        # With Ready=False the kubelet may be alive: it renews its Lease, but writes a heartbeat only every 5 minutes.
-        return node.state.ready == "Unknown" and self._last_reports.get(node.name) == _last_report(node)
+        # Only Ready=Unknown shows silence. With Ready=False the kubelet may be alive although it seems silent:
+        # it renews its Lease, but writes a heartbeat only every 5 minutes.
+        is_silent = node.state.ready == "Unknown"
+        return is_silent and self._last_reports.get(node.name) == _last_report(node)
 
     def release_delay(self, node: NodeRecord | None) -> float:
         """Return for how many seconds a node keeps addresses that nothing holds. None stands for a deleted Node."""
@@ -64,14 +67,20 @@ class Shutdowns:
         """Remember a node's last report when it is shut down, and forget it when its kubelet reports again."""
         if node is None:
             self._last_reports.pop(name, None)
-        elif name not in self._last_reports:
+            return
+
+        if name not in self._last_reports:
             if node.state.is_shut_down:
                 self._last_reports[name] = _last_report(node)
-        elif node.state.ready == "True" or self._last_reports[name] != _last_report(node):
-            if node.state.is_out_of_service:
-                self._last_reports[name] = None
-            else:
-                del self._last_reports[name]
+            return
+
+        has_reported_again = node.state.ready == "True" or self._last_reports[name] != _last_report(node)
+        if not has_reported_again:
+            return
+        if node.state.is_out_of_service:
+            self._last_reports[name] = None
+        else:
+            del self._last_reports[name]
 
 
 def _last_report(node: NodeRecord) -> _LastReport:

@@ -46,6 +46,14 @@ class _ReservationRef(NamedTuple):
     uid: str
 
 
+class _Missing(NamedTuple):
+    """Since when the node or the owner of a reservation has been missing."""
+
+    version: str
+    """The reservation's resourceVersion at that time."""
+    since: float
+
+
 class Reservations:
     """The part of the controller that reconciles each reservation.
 
@@ -61,8 +69,8 @@ class Reservations:
         self._reservations = watches.reservations
         self._blocks: defaultdict[str, dict[str, BlockRecord]] = defaultdict(dict)
         """The reservations' blocks, by the name of the reservation and then of the block."""
-        self._missing: dict[str, tuple[str, float]] = {}
-        """By reservation: its version, and since when the node or owner of that version has been missing."""
+        self._missing: dict[str, _Missing] = {}
+        """By the name of the reservation."""
         self._queue = WorkQueue(self._reconcile, context.logger, workers=2)
         self.queues = [self._queue]
         watches.subscribe(self._reservations, lambda name, *_: self._queue.add(name))
@@ -91,31 +99,38 @@ class Reservations:
 
     def _reconcile(self, name: str) -> None:
         """Repair a reservation's blocks, and then check its holders, or its owner if it has no holder."""
-        reservation, blocks = self._reservations.get(name), list(self._blocks.get(name, {}).copy().values())
+        reservation = self._reservations.get(name)
+        blocks = list(self._blocks.get(name, {}).copy().values())
         self._match_blocks(name, reservation, blocks)
         was_missing = self._missing.pop(name, None)
         if reservation is None:
             return
 
         version, spec = reservation.body["metadata"]["resourceVersion"], reservation.body["spec"]
-        if "lease" in spec and not spec.get("nodeName"):  # an administrator has removed the holder's node name
+        if "lease" in spec and not spec.get("nodeName"):
+            # An administrator has freed it by removing the holder's node name. This removes the rest of that holder.
             reservation.with_holders(reservation.holders).write(self._cluster)
             return
 
         # The wait for a missing node or owner starts again whenever the reservation changes.
-        since = was_missing[1] if was_missing and was_missing[0] == version else time.monotonic()
+        since = was_missing.since if was_missing and was_missing.version == version else time.monotonic()
         waited = time.monotonic() - since
-        missing = [self._check_holder(reservation, holder, waited) for holder in reservation.holders]
+
         # ``IpamClaims`` watches the owner of an IPAMClaim's reservation, so that owner needs no polling here.
-        is_watched = reservation.owner.kind == IPAM_CLAIM and not reservation.is_restored
-        if not missing and not is_watched:
-            missing.append(self._check_owner(reservation, waited))
-        if any(missing):
-            self._missing[name] = version, since
+        is_owner_watched = reservation.owner.kind == IPAM_CLAIM and not reservation.is_restored
+        is_missing = False
+        if reservation.holders:
+            for holder in reservation.holders:
+                is_missing |= self._check_holder(reservation, holder, waited)
+        elif not is_owner_watched:
+            is_missing = self._check_owner(reservation, waited)
+        if is_missing:
+            self._missing[name] = _Missing(version, since)
 
     def _match_blocks(self, name: str, cached: Reservation | None, blocks: list[BlockRecord]) -> None:
         """Delete the blocks of a deleted reservation, and recreate those that a reservation has lost."""
-        if not any(_differences(cached, blocks)):
+        orphans, uncovered = _differences(cached, blocks)
+        if not (orphans or uncovered):
             return
 
         # The cache may lag, so read the reservation. A block is created after its reservation, and these blocks were
@@ -134,13 +149,16 @@ class Reservations:
         A restored address may have been assigned again since the backup. Whoever has it now keeps it.
         """
         blocks = reservation.blocks(self._cluster)
-        _, others = blocks.covering(address) if reservation.is_restored else ([], [])
-        for other in others:
-            if other["spec"]["nodeName"]:
-                blocks.ask_for(other)
-        if others:
-            self._queue.add(reservation.name, after=POD_SECONDS)
-        elif blocks.create(ipset.enclosing(address, 1)):
+        if reservation.is_restored:
+            _, others = blocks.covering(address)
+            for other in others:
+                if other["spec"]["nodeName"]:  # A node returns the address on request, unless a pod has it.
+                    blocks.ask_for(other)
+            if others:
+                self._queue.add(reservation.name, after=POD_SECONDS)
+                return
+
+        if blocks.create(ipset.enclosing(address, size=1)):
             self._logger.warning("recreated the AddressBlock of the stable address %s", ipset.label(address))
 
     def _check_holder(self, reservation: Reservation, holder: Holder, waited: float) -> bool:
@@ -167,7 +185,8 @@ class Reservations:
 
         ``waited`` is for how many seconds it has been unwanted. Returns whether it is unwanted now.
         """
-        owner, namespace, retention = reservation.owner, reservation.namespace, self._settings.retention_seconds
+        owner, namespace = reservation.owner, reservation.namespace
+        retention = self._settings.retention_seconds
         if owner.kind == MACHINE_INSTANCE:
             # Such a reservation lasts only as long as a pod of the virtual machine holds it.
             unwanted = True
@@ -176,17 +195,21 @@ class Reservations:
             unwanted = find(self._cluster, ipam_claim_path(namespace, owner.name)) is None
         elif owner.ordinal is None:  # the owner is a ResourceClaim
             unwanted = find_claim(self._cluster, namespace, owner.name) is None
-        elif (stateful_set := self._stateful_set(namespace, owner.name)) is None and reservation.is_restored:
-            # A restore from a backup creates the StatefulSet last, so its absence does not show that it was deleted.
-            unwanted = find_pod(self._cluster, namespace, owner.instance) is None
-        elif stateful_set and owner.ordinal in _ordinals(stateful_set):
-            # The StatefulSet still has this pod. If the pod runs without holding the reservation, it has got another
-            # template or pool by now.
-            pod = find_pod(self._cluster, namespace, owner.instance) or {}
-            unwanted = (pod.get("status") or {}).get("phase") == "Running"
         else:
-            # The StatefulSet was deleted, or scaled down below this pod.
-            unwanted, retention = True, 0
+            stateful_set = self._stateful_set(namespace, owner.name)
+            pod_name = owner.instance
+            if stateful_set is None and reservation.is_restored:
+                # A restore creates the StatefulSet last, so its absence does not show that it was deleted.
+                unwanted = find_pod(self._cluster, namespace, pod_name) is None
+            elif stateful_set and owner.ordinal in _ordinals(stateful_set):
+                # The StatefulSet still has this pod. If the pod runs without holding the reservation, it has got
+                # another template or pool by now.
+                pod = find_pod(self._cluster, namespace, pod_name) or {}
+                unwanted = (pod.get("status") or {}).get("phase") == "Running"
+            else:
+                # The StatefulSet was deleted, or scaled down below this pod.
+                unwanted = True
+                retention = 0
 
         if not unwanted or waited < retention:
             self._queue.add(reservation.name, after=min(max(retention, 1), _OWNER_SECONDS))
@@ -213,7 +236,7 @@ def _owner(block: BlockRecord) -> _ReservationRef | None:
 
 
 def _differences(reservation: Reservation | None, blocks: list[BlockRecord]) -> tuple[list[BlockRecord], set[int]]:
-    """Return the blocks of an earlier reservation of that name, and the addresses without a block."""
+    """Return the blocks that belong to a deleted reservation of that name, and the addresses that have no block."""
     if reservation is None:
         return blocks, set()
     orphans = [block for block in blocks if _owner(block) != (reservation.name, reservation.uid)]

@@ -4,7 +4,8 @@ The address space is divided into *segments* of 256 addresses (see ``_segments``
 each of them, so that a change of one address recounts one segment. A segment's *key* is its first IP address, as an
 integer of ``ipset``.
 
-An address is *unclaimed* if it is neither reserved nor in a *block*, the part of a pool that a node has claimed.
+An address is *reserved* if a host, or a claim with another source of addresses, already uses it. An address is
+*unclaimed* if it is neither reserved nor in a *block*, the part of a pool that a node has claimed.
 
 A pool may share its ranges with the IPAM plugin whereabouts, which lists the addresses in use in IPPool objects.
 """
@@ -77,23 +78,29 @@ class Tallies:
         self.by_pool: dict[str, Tally] = {}
 
     def update(self, pools: Mapping[str, Pool], changed: set[int]) -> set[str]:
-        """Count new and edited pools, and the changed segments of the others. Returns the names of both."""
+        """Count new and edited pools, and the ``changed`` segments of the others. Returns the pools that it counted."""
         # Keep the tallies of the pools that are unchanged. The others start empty.
         known = {name: tally for name, tally in self.by_pool.items() if _counts_alike(tally.pool, pools.get(name))}
         self.by_pool = {name: known.get(name) or Tally(pool) for name, pool in pools.items()}
 
         # A new or edited pool is counted in all occupied segments, and any other only in the changed ones.
         changed_keys = IpSet.of(changed)
-        all_keys = IpSet.of(self._segments.occupied() if len(known) < len(pools) else ())
-        due: defaultdict[int, list[str]] = defaultdict(list)
-        ip_pools_by_pool = {}
+        has_new_pools = len(known) < len(pools)
+        occupied_keys = IpSet.of(self._segments.occupied()) if has_new_pools else IpSet()
+        due: defaultdict[int, list[str]] = defaultdict(list)  # by segment key: the pools to recount there
+        ip_pools_by_pool = {}  # has exactly the pools that are counted
         for name, pool in pools.items():
-            keys = _keys_within(pool, changed_keys if name in known else all_keys)
-            if keys or name not in known:
+            if name in known:
+                keys = _keys_within(pool, changed_keys)
+                if not keys:
+                    continue
                 ip_pools_by_pool[name] = self._ip_pools(pool)
-            if name not in known:
+            else:
+                keys = _keys_within(pool, occupied_keys)
+                ip_pools_by_pool[name] = self._ip_pools(pool)
                 # A segment may be occupied by nothing but the entries of whereabouts.
-                keys |= {segment_of(address) for ip_pool in ip_pools_by_pool[name] or () for address in ip_pool.entries}
+                for ip_pool in ip_pools_by_pool[name] or ():
+                    keys.update(map(segment_of, ip_pool.entries))
             for key in keys:
                 due[key].append(name)
 
@@ -119,6 +126,7 @@ def _counts_alike(old: Pool, new: Pool | None) -> bool:
 def _keys_within(pool: Pool, keys: IpSet) -> set[int]:
     """Return those of the segments' keys whose segments overlap the pool's subnets."""
     inside = IpSet(map(whole_segments, plain_subnets(pool))) & keys
+    # Keys are 256 apart, so each interval is a single key.
     return {interval.start for interval in inside.intervals}
 
 
@@ -126,7 +134,7 @@ def _occupancy(segment: Segment) -> Occupancy:
     return Occupancy(
         used=IpSet.of(usage.address for usage in segment.usages if usage.pool),
         blocks=IpSet(block.network for block in segment.blocks),
-        kept=IpSet(block.network for block in segment.blocks if not block.node),
+        kept=IpSet(block.network for block in segment.blocks if not block.node),  # the blocks of stable addresses
     )
 
 
@@ -136,18 +144,21 @@ def _recount(tally: Tally, key: int, segment: Segment, occupancy: Occupancy, ip_
     span = ipset.enclosing(ipset.on_network(key, pool.network), SEGMENT)
     usable = pool.usable.get(family, IpSet()).within(span)
 
-    # Of the addresses in whereabouts' IPPools, some are its own, and the rest are recorded by our nodes.
+    # ``recorded`` are all addresses in whereabouts' IPPools. It has assigned some itself, and our nodes the rest.
     of_whereabouts, recorded = [], []
     for ip_pool in ip_pools or ():
-        for address in filter(ip_pool.entries.__contains__, range(key, key + SEGMENT)):
-            recorded.append(ipset.on_network(address, pool.network))
-            if ip_pool.is_theirs(address):
-                of_whereabouts.append(recorded[-1])
+        for bare_address in filter(ip_pool.entries.__contains__, range(key, key + SEGMENT)):
+            address = ipset.on_network(bare_address, pool.network)
+            recorded.append(address)
+            if ip_pool.is_theirs(bare_address):
+                of_whereabouts.append(address)
 
     reserved = segment.conflicts.reserved(pool)
     pool_in_segment = replace(pool, usable={family: usable})
-    counts = occupancy.counts(pool_in_segment, IpSet.of(reserved), IpSet.of(of_whereabouts).intervals)[family]
-    if counts.free == counts.unclaimed == counts.size:
+    by_family = occupancy.counts(pool_in_segment, IpSet.of(reserved), foreign=IpSet.of(of_whereabouts).intervals)
+    counts = by_family[family]
+    is_untouched = counts.free == counts.size and counts.unclaimed == counts.size
+    if is_untouched:
         tally.parts.pop(key, None)
         return
 

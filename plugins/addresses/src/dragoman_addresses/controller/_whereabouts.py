@@ -37,7 +37,7 @@ class IpPoolCache:
         self._is_started = False
         self._changed = changed
         self._uncounted: set[str] = set()
-        """The cached IPPools that a refusal of the watch has taken out of the counts. They later count as new."""
+        """The keys of the cached IPPools that are left out of the counts, because the watch has been refused since."""
         self._informer: Informer[IpPool] = Informer(
             cluster,
             IP_POOLS,
@@ -66,6 +66,7 @@ class IpPoolCache:
         self._informer.stop()
 
     def _ip_pool_changed(self, key: str, old: IpPool | None, new: IpPool | None) -> None:
+        # Have the addresses recounted whose entries differ. An IPPool that was left out of the counts is wholly new.
         before = old.entries if old and key not in self._uncounted else {}
         self._uncounted.discard(key)
         after = new.entries if new else {}
@@ -85,10 +86,17 @@ class KeptEntries:
         self._cluster = cluster
         self._context = context
         self._watches = watches
-        # ``KEPT`` takes the place of a node's name in these entries. Exclude no IPPool from the reads: nodes add these
-        # entries, so one can appear in any IPPool.
+        # These entries belong to no node, so ``KEPT`` takes the place of a node's name. Nodes add such entries too, so
+        # one can appear in any IPPool, and the reader must exclude none.
         reader = IpPoolReader(cluster, container_id(context.driver_name, KEPT), max_excluded=0)
-        self._entries = Whereabouts(cluster, KEPT, context.driver_name, time.monotonic, reader, self._update_soon)
+        self._entries = Whereabouts(
+            cluster,
+            node=KEPT,
+            driver=context.driver_name,
+            clock=time.monotonic,
+            reader=reader,
+            changed=self._update_soon,
+        )
         self._queue: WorkQueue[str] = WorkQueue(self._update, context.logger)
         self.queues = (self._queue,)
         watches.on_any_change(self._update_soon, watches.reservations)
@@ -118,7 +126,9 @@ class KeptEntries:
         shared = [pool for pool in pools if isinstance(pool, Pool) and pool.whereabouts]
         using = [pool for pool in shared if any(map(pool.assigns, cached))]
 
-        self._context.report_problems(self._entries.update(using, lambda _: cached, self._stored))
+        # ``update`` adds and removes entries. It removes none of an address that ``confirmed`` returns.
+        problems = self._entries.update(using, used=lambda _network: cached, confirmed=self._stored)
+        self._context.report_problems(problems)
         if using or self._entries.has_entries:
             self._queue.add(_KEY, after=_RECHECK_SECONDS)
 

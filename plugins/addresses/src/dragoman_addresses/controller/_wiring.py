@@ -1,7 +1,9 @@
 """Infers which of the nodes' links lead to which networks, for the search for duplicate addresses.
 
-An address from a pool names its network, and so shows where its link leads. That evidence then tells whether a static
-or DHCP address on some link can be on a pool's network.
+An address from a pool names its layer 2 network, and so shows where its link leads. That evidence then tells whether a
+static or DHCP address on some link can be on a pool's network.
+
+A ``Usage`` is one address of one device, with its node and its ``Link``: the host link and the VLAN, 0 if untagged.
 """
 
 from __future__ import annotations
@@ -31,26 +33,34 @@ class Wiring:
         self._vlans: dict[str, Counter[int]] = {}
         """The VLANs on which a network has been seen."""
         self._partners: dict[str, Counter[str]] = {}
-        """For each network, on how many links it meets each other one."""
+        """On how many links two networks meet. A pair is stored once, under the name that sorts first."""
         for usage in usages:
-            self.count(usage, 1)
+            self.count(usage, step=1)
 
     def count(self, usage: Usage, step: int) -> bool:
-        """Add (1) or remove (-1) an address. Returns whether that can change an answer about another node."""
+        """Add an address (``step`` 1) or remove it (-1). Returns whether that can change an answer about another node.
+
+        That is so if a network has gained or lost a VLAN, or two networks have begun or ceased to share a link.
+        """
         if not (usage.pool and usage.link):
             return False
 
-        network, link = ipset.network_name(usage.address), (usage.node, usage.link)
+        network = ipset.network_name(usage.address)
+        link = (usage.node, usage.link)
         _count(self._on_node, usage.node, network, step)
         changed = _count(self._vlans, network, usage.link.vlan, step)
-        if _count(self._on_link, link, network, step):
+
+        link_has_changed = _count(self._on_link, link, network, step)
+        if link_has_changed:
             for other in set(self._on_link.get(link, ())) - {network}:
-                changed |= _count(self._partners, min(network, other), max(network, other), step)
+                first, second = sorted((network, other))
+                changed |= _count(self._partners, first, second, step)
         return changed
 
     def share_a_link(self, network: str, other: str) -> bool:
         """Return whether some node reaches both networks over one link."""
-        return max(network, other) in self._partners.get(min(network, other), ())
+        first, second = sorted((network, other))
+        return second in self._partners.get(first, ())
 
     def may_be_on(self, usage: Usage, network: str) -> bool:
         """Return False if something shows that an address from no pool is on another network."""
@@ -59,12 +69,18 @@ class Wiring:
         if known := self._on_link.get((usage.node, usage.link)):
             return network in known
 
+        # A tagged link leads elsewhere if the network has been seen only with other tags. An untagged link shows
+        # nothing, because its switch port may be in any VLAN.
         vlans = set(self._vlans.get(network) or {0})
-        if usage.link.vlan and vlans.isdisjoint((0, usage.link.vlan)):
+        is_always_tagged = 0 not in vlans
+        if usage.link.vlan and is_always_tagged and usage.link.vlan not in vlans:
             return False
-        # If this node reaches the network through another link, this link is taken to lead elsewhere. That does not
-        # hold for the default network, whose empty name may stand for many wires.
-        return not (network and network in self._on_node.get(usage.node, ()))
+
+        # The default network has the empty name, which may stand for many physical networks.
+        if not network:
+            return True
+        # If this node reaches the network through another link, this link is taken to lead elsewhere.
+        return network not in self._on_node.get(usage.node, ())
 
 
 def _count(counters: dict[_K, Counter[_V]], key: _K, value: _V, step: int) -> bool:

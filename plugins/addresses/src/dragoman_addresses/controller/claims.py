@@ -2,8 +2,11 @@
 
 The controller and the commands learn from these who has which address, which costs the nodes no extra write.
 
-An agent cuts parts of a status entry's ``data`` if that is too large. So each fact has a second source that is never
-cut, such as the claim's allocation or the entry's ``networkData``.
+An agent reports each device in an entry of ``status.devices``. The entry's ``data``, decoded as ``StatusData``, has the
+device's parameters (``config``), its pod (``attachment``) and the address provider's answer (``addresses``).
+
+The agent cuts parts of that ``data`` if it is too large. So each fact has a second source that is never cut, such as
+the claim's allocation or the entry's ``networkData``.
 """
 
 from __future__ import annotations
@@ -86,17 +89,25 @@ def _of_device(
     claim: JsonObject, entry: JsonObject, data: StatusData, network_of_pool: Callable[[str], str]
 ) -> Iterator[Usage]:
     """Yield the addresses of one entry of a claim's ``status.devices``."""
-    network_data, metadata = entry.get("networkData") or {}, claim["metadata"]
+    network_data = entry.get("networkData") or {}
+    metadata = claim["metadata"]
     config = allocated_config(claim, entry) if data.config is None else data.config
-    attachment, answer = data.attachment, data.addresses
-    assigned, state = (answer.addresses, answer.state) if answer else ((), {})
-
     pool = str((config.get("addressFrom") or {}).get("pool", ""))
+
+    # What the address provider has assigned.
+    answer = data.addresses
+    assigned = answer.addresses if answer else ()
+    state = answer.state if answer else {}
     network = state.get("network", "") if answer else network_of_pool(pool)
+
+    # The pod, and the addresses that the link has there.
+    attachment = data.attachment
     pod, pod_uid = (attachment.pod_name, attachment.pod_uid) if attachment else _first_pod(claim)
-    ips = (attachment.attached.ips if attachment and attachment.attached else ()) or network_data.get("ips") or ()
-    # The uplink is the host link through which the device's traffic leaves. A bridge may end at the node.
-    link = Link(*data.wire(config), data.manager == "bridge") if data.uplink else None
+    attached_ips = attachment.attached.ips if attachment and attachment.attached else ()
+    ips = attached_ips or network_data.get("ips") or ()
+
+    # The uplink is the host link through which the device's traffic leaves. ``wire`` returns its name and the VLAN.
+    link = Link(*data.wire(config), local=data.manager == "bridge") if data.uplink else None
     definition = str((config.get("reportAs") or {}).get("name") or "")
 
     for address, source in _sources(config, assigned, ips).items():
@@ -122,6 +133,7 @@ def _of_device(
 
 def _has_node_tag(claim: JsonObject) -> bool:
     """Return whether the claim has a ``nodeTag`` device, which restricts a Multus definition to some nodes."""
+    # Leave out the device through which a node only publishes its number of VFs.
     entries = (entry for entry in claim["status"]["devices"] if entry.get("device") != VfCount.DEVICE)
     reported = (StatusData.decode(entry.get("data")) for entry in entries)
     return any(data and data.manager == "nodeTag" for data in reported)
@@ -129,10 +141,17 @@ def _has_node_tag(claim: JsonObject) -> bool:
 
 def _sources(config: JsonObject, assigned: Sequence[str], ips: Sequence[str]) -> dict[int, str]:
     """Return the source of each address of a device. ``assigned`` are the provider's, and ``ips`` the link's."""
-    provider = str(next(iter(config.get("addressFrom") or ()), ""))
-    # A further address on the link is from the provider only if ``assigned`` is empty. That happens if the provider's
-    # answer was cut, or if the provider assigns only once the link is in the pod.
-    default_source = "dhcp" if config.get("dhcp") else provider if provider and not assigned else "link"
+    provider = str(next(iter(config.get("addressFrom") or ()), ""))  # its only key, such as "pool" or "cni"
+
+    # Choose the source of the link's addresses that are neither static nor in ``assigned``.
+    if config.get("dhcp"):
+        default_source = "dhcp"
+    elif provider and not assigned:
+        # The provider's answer was cut, or the provider assigns only once the link is in the pod.
+        default_source = provider
+    else:
+        default_source = "link"
+
     sources = {address: default_source for address in map(ipset.number, ips) if not ipset.ip(address).is_link_local}
     sources |= dict.fromkeys(map(ipset.number, config.get("addresses") or ()), "static")
     return sources | dict.fromkeys(map(ipset.number, assigned), provider)
@@ -151,6 +170,7 @@ def allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
 
     of_class, of_claim = select_parameters(devices.get("config") or (), entry["driver"], result["request"])
     merged = merge_parameters([*of_class, *of_claim])
+    # ``dhcp`` may be written as text, such as "false", which would count as true.
     return merged | {"dhcp": values.BOOLEAN.normalise(merged.get("dhcp"))}
 
 
@@ -170,7 +190,10 @@ def _node(claim: JsonObject, entry: JsonObject) -> str:
 
 
 def unreported_nodes(claim: JsonObject) -> frozenset[str]:
-    """Return the node of a claim that uses a pool, unless its status shows the addresses of every device."""
+    """Return the node of a claim that uses an AddressPool, unless its status shows the addresses of every device.
+
+    Such a claim may have addresses that the controller cannot see.
+    """
     status = claim.get("status") or {}
     devices = (status.get("allocation") or {}).get("devices") or {}
     configs = (config.get("opaque") or {} for config in devices.get("config") or ())

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, dataclass
+from typing import NamedTuple
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
@@ -21,6 +22,13 @@ _LOW = 8
 """A pool is low when less than one address in this many is outside all blocks."""
 MAX_RESERVED = 4096
 """The CRD's limit for ``status.reserved``."""
+
+
+class _Condition(NamedTuple):
+    type: str
+    status: bool
+    reason: str
+    message: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,12 +47,14 @@ class Counts:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Occupancy:
-    """The addresses of all networks that claims hold, that blocks cover, and that are kept for stable owners."""
+    """Which addresses are taken, and how."""
 
     used: IpSet
+    """Those that claims hold."""
     blocks: IpSet
+    """Those that are in a block."""
     kept: IpSet
-    """The stable addresses, which reservations keep for pods that may be recreated."""
+    """The stable addresses, which are kept for pods that may be recreated."""
 
     def counts(self, pool: Pool, reserved: IpSet, foreign: Sequence[range] = ()) -> dict[int, Counts]:
         """Count by IP family. ``foreign`` are the addresses that another program has assigned.
@@ -53,8 +63,10 @@ class Occupancy:
         """
         counts = {}
         for family, usable in pool.usable.items():
-            used, skipped = usable & self.used, (usable & reserved).intervals
-            kept, theirs = usable & self.kept, usable & IpSet(foreign)
+            used = usable & self.used
+            skipped = (usable & reserved).intervals
+            kept = usable & self.kept
+            theirs = usable & IpSet(foreign)
             taken = IpSet((*used.intervals, *kept.intervals, *theirs.intervals, *skipped))
             claimed = IpSet((*(usable & self.blocks).intervals, *skipped))
             size = usable.size
@@ -89,44 +101,56 @@ def pool_status(
     """Return the status for the AddressPool ``body``.
 
     ``pool`` is why it is refused, or else its counts for each IP family. A dual-stack pool shows the counts of the
-    family that runs out first.
+    family that runs out first. ``other_gateways`` are the gateways of other pools in its ranges, which nodes must skip.
     """
-    # Each condition is its type, status, reason and message.
+    is_refused = isinstance(pool, RefusedPool)
     if isinstance(pool, RefusedPool):
         counts = Counts()
         # With Ready=False alone, Helm and Flux would wait until their timeout. Stalled tells them that it has failed.
-        conditions = [("Ready", False, pool.reason, pool.message), ("Stalled", True, pool.reason, pool.message)]
+        conditions = [
+            _Condition("Ready", status=False, reason=pool.reason, message=pool.message),
+            _Condition("Stalled", status=True, reason=pool.reason, message=pool.message),
+        ]
     else:
         counts = min(pool, key=lambda family: family.free)
-        low = ("Low", False, "Available", "")
-        if not counts.free:
-            low = ("Low", True, "Exhausted", f"every address is in use; {_MORE_ADDRESSES}")
-        elif is_low(pool):
-            low = ("Low", True, "FewUnclaimed", "most addresses are in blocks, so nodes return free ones at once")
-        conditions = [("Ready", True, "Valid", ""), low]
+        conditions = [_Condition("Ready", status=True, reason="Valid"), _low_condition(pool)]
         if problem := unlisted(body["metadata"]["name"], reserved):
-            conditions.append((problem.reason, True, problem.reason, f"{problem.message}; {problem.advice}"))
+            message = f"{problem.message}; {problem.advice}"
+            conditions.append(_Condition(problem.reason, status=True, reason=problem.reason, message=message))
 
-    network = "" if isinstance(pool, RefusedPool) else body["spec"].get("network")
-    gateways = [str(ipset.ip(address)) for address in other_gateways]
-    before = (body.get("status") or {}).get("conditions") or ()
-    # A condition keeps its time of transition as long as its status stays the same.
-    since = {(condition["type"], condition["status"]): condition["lastTransitionTime"] for condition in before}
-    return {
-        "observedGeneration": body["metadata"].get("generation", 0),
-        **{name: min(count, LARGEST_COUNT) for name, count in asdict(counts).items()},
-        **({"network": network} if network else {}),
-        **({"reserved": [str(ipset.ip(address)) for address in reserved[:MAX_RESERVED]]} if reserved else {}),
+    status: JsonObject = {"observedGeneration": body["metadata"].get("generation", 0)}
+    status |= {name: min(count, LARGEST_COUNT) for name, count in asdict(counts).items()}
+    if not is_refused and body["spec"].get("network"):
+        status["network"] = body["spec"]["network"]
+    if reserved:
+        status["reserved"] = [str(ipset.ip(address)) for address in reserved[:MAX_RESERVED]]
+    if not is_refused:
         # Written even if it is empty, because nodes take it as the sign that the pool was compared with the others.
-        **({} if isinstance(pool, RefusedPool) else {"otherGateways": gateways}),
-        "conditions": [
-            {
-                "type": type_,
-                "status": str(status),
-                "reason": reason,
-                "message": message,
-                "lastTransitionTime": since.get((type_, str(status)), now),
-            }
-            for type_, status, reason, message in conditions
-        ],
-    }
+        status["otherGateways"] = [str(ipset.ip(address)) for address in other_gateways]
+    status["conditions"] = _with_transition_times(conditions, body, now)
+    return status
+
+
+def _low_condition(families: Collection[Counts]) -> _Condition:
+    if any(not counts.free for counts in families):
+        return _Condition("Low", status=True, reason="Exhausted", message=f"every address is in use; {_MORE_ADDRESSES}")
+    if is_low(families):
+        message = "most addresses are in blocks, so nodes return free ones at once"
+        return _Condition("Low", status=True, reason="FewUnclaimed", message=message)
+    return _Condition("Low", status=False, reason="Available")
+
+
+def _with_transition_times(conditions: Iterable[_Condition], body: JsonObject, now: str) -> list[JsonObject]:
+    """Return the conditions as JSON. Each keeps the time that it has in ``body`` while its status stays the same."""
+    before = (body.get("status") or {}).get("conditions") or ()
+    since = {(condition["type"], condition["status"]): condition["lastTransitionTime"] for condition in before}
+    return [
+        {
+            "type": condition.type,
+            "status": str(condition.status),
+            "reason": condition.reason,
+            "message": condition.message,
+            "lastTransitionTime": since.get((condition.type, str(condition.status)), now),
+        }
+        for condition in conditions
+    ]

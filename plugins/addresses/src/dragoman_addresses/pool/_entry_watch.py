@@ -80,12 +80,17 @@ class EntryWatch:
         self._reservations: Informer[int] | None = None
 
     def follow(self, interest: Interest) -> None:
-        """Start the watches, or replace that of the IPPools if it has to exclude other names now."""
+        """Start the watches, or restart one that has failed.
+
+        The watch of IPPools leaves out those of other ranges by name. So it is also replaced when those names change.
+        """
         self._interest = interest
         path = self._reader.path(interest.pools)
-        if self._ip_pools is None or self._ip_pools.paths != (path,) or self._ip_pools.error:
-            if self._ip_pools:
-                self._ip_pools.stop()
+        current = self._ip_pools
+        is_usable = current is not None and current.paths == (path,) and not current.error
+        if not is_usable:
+            if current:
+                current.stop()
             self._ip_pools = self._start(path, self._reader.parse, self._ip_pool_changed)
 
         if self._reservations is None or self._reservations.error:
@@ -94,9 +99,11 @@ class EntryWatch:
     def shows(self, reading: Reading) -> bool:
         """Return whether the watches work, and agree with an earlier pass."""
         ip_pools, reservations = self._ip_pools, self._reservations
-        if ip_pools is None or reservations is None or ip_pools.refusal or ip_pools.error:
+        if ip_pools is None or reservations is None:
             return False
-        # Old versions of whereabouts have no reservations.
+        if ip_pools.refusal or ip_pools.error:
+            return False
+        # A refused watch of reservations is not compared, because old versions of whereabouts do not have that kind.
         if not reservations.refusal and reservations.snapshot().keys() != reading.reservations:
             return False
         return reading.interest.holders(ip_pools.snapshot().values()) == reading.holders

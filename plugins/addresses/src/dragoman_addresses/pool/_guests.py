@@ -3,6 +3,9 @@
 The addresses are kept in an AddressReservation. Both pods have the same VirtualMachineInstance as their owner, so its
 UID names the reservation. A restart creates another instance, with another UID. So the reservation is of no use once no
 pod holds it, and ends then. No object of KubeVirt is read.
+
+This module names that reservation, and warns on the pod if the guest's addresses would not survive a migration. The pod
+that a guest leaves is the *source*, and the new one the *target*.
 """
 
 from __future__ import annotations
@@ -55,7 +58,7 @@ class GuestLink:
         return cls(context, cluster, request, pod, instance) if instance else None
 
     def identity(self) -> Identity:
-        """Return the reservation that the link has in all pods of its instance.
+        """Return what identifies the reservation that the link has in all pods of its instance.
 
         The pool is part of the name, because KubeVirt migrates a guest to move it to another network.
         """
@@ -76,8 +79,9 @@ class GuestLink:
         return bool(reservation and reservation.holders)
 
     def warn_unless_kept(self, assigned: AssignedAddresses) -> None:
-        """Warn if a pool's answer leaves the guest's addresses without a reservation."""
-        if STATE_KEY not in assigned.state:
+        """Warn if the addresses that the pool has assigned are not kept for the guest across a migration."""
+        has_reservation = STATE_KEY in assigned.state
+        if not has_reservation:
             cause = "the AddressReservation CRD is missing or refuses its reservation"
             self.warn(cause, "apply this release's CRDs, then restart the virtual machine")
         elif not assigned.shared and self._arrives_with_addresses():
@@ -119,8 +123,9 @@ class GuestLink:
             # The target may be running by now too.
             is_source = pod["metadata"]["uid"] != self.request.pod_uid and machine_instance(pod) == self.instance
             if is_source and text_at(pod, "status", "phase") == "Running":
+                # A link without a name of its own cannot be looked up, so assume that the source has it.
                 return not self._interface or self._interface in self._interfaces_of(pod)
-        return True
+        return True  # No running source was found, so assume the same.
 
     def _interfaces_of(self, pod: JsonObject) -> set[str]:
         """Return a pod's interface names: from its claims, and from the annotation if Multus serves it."""

@@ -43,7 +43,8 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
     allocation = request.allocation
     namespace = allocation.claim_namespace
     claim = read_claim(cluster, allocation)
-    metadata, device = claim["metadata"], _device(claim, allocation, driver)
+    metadata = claim["metadata"]
+    device = _device(claim, allocation, driver)
 
     # A claim that the user has named is the owner itself. A generated claim gets a new name with each pod, so its
     # addresses last only if the pod belongs to a StatefulSet.
@@ -117,15 +118,19 @@ def stateful_set_member(pod: JsonObject) -> Owner | None:
 
 def _pod_claim_name(pod: JsonObject, claim: JsonObject) -> str:
     """Return the claim's name in the pod; empty for the one that the scheduler creates for extended resources."""
-    entries, metadata = pod["spec"].get("resourceClaims") or (), claim["metadata"]
-    named = (entry["name"] for entry in entries if entry.get("resourceClaimName") == metadata["name"])
-    return str(next(named, (metadata.get("annotations") or {}).get(_POD_CLAIM_NAME, "")))
+    metadata = claim["metadata"]
+    for entry in pod["spec"].get("resourceClaims") or ():
+        if entry.get("resourceClaimName") == metadata["name"]:
+            return str(entry["name"])
+    # The pod does not name a claim that was generated from a template, but Kubernetes annotates such a claim.
+    return str((metadata.get("annotations") or {}).get(_POD_CLAIM_NAME, ""))
 
 
 def _device(claim: JsonObject, allocation: Allocation, driver: str) -> str:
     """Return ``request/position`` for a device. Device names and the chosen subrequest differ between nodes."""
     request = allocation.request.partition("/")[0]
-    results = (((claim.get("status") or {}).get("allocation") or {}).get("devices") or {}).get("results") or ()
+    allocated = (claim.get("status") or {}).get("allocation") or {}
+    results = (allocated.get("devices") or {}).get("results") or ()
     devices = [
         (result["driver"], result["pool"], result["device"], result.get("shareID"))
         for result in results

@@ -1,6 +1,7 @@
 """Reads the IPPool objects, in which the IPAM plugin whereabouts lists the addresses that are in use.
 
-A node that shares a range with whereabouts needs the IPPools of that range, and should not receive the others.
+A node that shares a range with whereabouts records its own addresses there too, as *entries* that carry its container
+ID. It needs the IPPools of that range, and should not receive the others. ``Pool`` is one of our AddressPools.
 
 IPPools have no labels, and whereabouts may create one at any time that overlaps a range of ours, under a name that we
 cannot predict. So a node cannot select the ones that it needs. It excludes the others instead: it lists all IPPools
@@ -70,16 +71,22 @@ class IpPool:
         subnets = [subnet for subnet in plain_subnets(pool) if ipset.overlap(subnet, self.subnet)]
         if network is None or not subnets:
             return False
-        # It is either the IPPool of a whole range, named after the network, or a node slice: that covers only a part of
-        # a range, and has the node's name after the network's.
-        is_slice = self.subnet not in subnets and (not network or self.prefix.startswith(f"{network}-"))
-        return self.prefix == network or (bool(self.prefix) and is_slice)
+
+        # The IPPool of a whole range is named after the network.
+        if self.prefix == network:
+            return True
+
+        # A node slice covers only a part of a range. Its prefix is NETWORK-NODE, or NODE if the network has no name.
+        is_part_of_range = self.subnet not in subnets
+        has_slice_name = self.prefix.startswith(f"{network}-") if network else bool(self.prefix)
+        return is_part_of_range and has_slice_name
 
     def can_record(self, address: int) -> bool:
         """Return whether an address is in the subnet, at an offset that whereabouts can store."""
         return address in self.subnet and address - self.subnet.start < _OFFSETS
 
     def lacks(self, address: int) -> bool:
+        """Return whether an address could have an entry here, and has none."""
         return self.can_record(address) and address not in self.entries
 
     def is_theirs(self, address: int) -> bool:

@@ -36,6 +36,8 @@ from dragoman_hookspecs import ApiRefused, AssignAddresses, Cluster, DeviceError
 
 API_VERSION = "k8s.cni.cncf.io/v1alpha1"
 IPAM_CLAIMS = f"/apis/{API_VERSION}/ipamclaims"
+_MAX_WORKLOAD_LENGTH = 253
+_MAX_INSTANCE_LENGTH = 64
 _REPLICATING = ("apps/v1", "batch/v1")
 """The API versions of controllers such as Deployments and Jobs. Their pods are replicas, and never migrate."""
 
@@ -64,7 +66,8 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
         return None
 
     name = reference.name
-    claim, pool = _read(cluster, namespace, name), request.lease.source
+    claim = _read(cluster, namespace, name)
+    pool = request.lease.source
     pod = find_pod(cluster, namespace, request.pod_name)
     if pod is None or pod["metadata"]["uid"] != request.pod_uid:
         raise DeviceError(f"pod {namespace}/{request.pod_name} was deleted while its claim was prepared")
@@ -84,7 +87,7 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
     owner = Owner(kind=IPAM_CLAIM, name=name, uid=claim["metadata"]["uid"])
     workload = _workload(pod, owner)
     reservation = reservation_name(driver, namespace, owner)
-    blank = new_reservation(reservation, pool, namespace, owner, workload.name)
+    blank = new_reservation(reservation, pool, namespace, owner, device=workload.name)
     return Identity(blank, workload.instance, is_of_kubevirt)
 
 
@@ -101,7 +104,8 @@ def inherit_restored(cluster: Cluster, blank: Reservation, driver: str) -> Reser
     if claim.kind != IPAM_CLAIM:
         return None
     for restored in map(Reservation, cluster.list(api_path(RESERVATIONS, labels={RESTORED_LABEL: namespace}))):
-        if restored.name == reservation_name(driver, namespace, restored.owner) and restored.owner.name == claim.name:
+        is_of_this_driver = restored.name == reservation_name(driver, namespace, restored.owner)
+        if is_of_this_driver and restored.owner.name == claim.name:
             successor = new_reservation(blank.name, restored.pool, namespace, claim, restored.device)
             return successor.with_addresses(restored.addresses).write(cluster)
     return None
@@ -136,7 +140,9 @@ def is_migration(cluster: Cluster, reservation: Reservation, others: Sequence[Ho
     Raises ``DragomanError``.
     """
     source, *more = others
-    if more or not target.instance or source.instance != target.instance or source.pod_uid == target.pod_uid:
+    is_same_machine = bool(target.instance) and source.instance == target.instance
+    is_same_pod = source.pod_uid == target.pod_uid
+    if more or not is_same_machine or is_same_pod:
         return False
 
     # The source must be running. A pod that is starting still probes its addresses, and one that is ending or gone is
@@ -198,8 +204,10 @@ def _workload(pod: JsonObject, claim: Owner) -> _Workload:
     """Return the workload that a pod belongs to. A ReplicaSet counts as its Deployment, which outlasts a rollout."""
     controller = next((reference for reference in owners(pod) if reference.get("controller")), None)
     if controller is None:
-        adopter = _adopter(pod)
-        return _Workload(adopter[:253], "" if adopter else claim.uid)
+        if adopter := _adopter(pod):
+            return _Workload(name=adopter[:_MAX_WORKLOAD_LENGTH], instance="")
+        # Pods without any controller have only the IPAMClaim in common, and may migrate into each other.
+        return _Workload(name="", instance=claim.uid)
 
     kind, name = controller["kind"], controller["name"]
     revision = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
@@ -207,4 +215,5 @@ def _workload(pod: JsonObject, claim: Owner) -> _Workload:
         kind, name = "Deployment", name.removesuffix(f"-{revision}")
     replicates = controller["apiVersion"] in _REPLICATING or kind == "ReplicationController"
     # The API server does not limit the length of these fields, but the reservation's schema does.
-    return _Workload(f"{kind} {name}"[:253], "" if replicates else controller["uid"][:64])
+    instance = "" if replicates else controller["uid"][:_MAX_INSTANCE_LENGTH]
+    return _Workload(name=f"{kind} {name}"[:_MAX_WORKLOAD_LENGTH], instance=instance)

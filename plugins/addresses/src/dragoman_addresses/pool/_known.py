@@ -2,6 +2,8 @@
 
 A node cannot tell which of its links lead to a pool's network: two cards may be on one switch. So these addresses count
 on every network. Skipping one too many costs an address; assigning one twice breaks two pods.
+
+Addresses are integers that also encode the name of the pool's layer 2 network, ``pool.network`` (see ``ipset``).
 """
 
 from __future__ import annotations
@@ -18,8 +20,10 @@ from dragoman_hookspecs import AssignAddresses
 
 def held(request: AssignAddresses, pool: Pool) -> IpSet:
     """Return the addresses of this node and its devices, and those that the controller found on other nodes."""
-    here = (*request.allocation.parameters.addresses, *request.in_use, *_maybe_in(pool, request.host_addresses()))
-    return IpSet.of((*pool.reserved, *(ipset.number(address, pool.network) for address in here)))
+    static = request.allocation.parameters.addresses
+    here = (*static, *request.in_use, *_maybe_in(pool, request.host_addresses()))
+    on_other_nodes = pool.reserved
+    return IpSet.of((*on_other_nodes, *(ipset.number(address, pool.network) for address in here)))
 
 
 def _maybe_in(pool: Pool, addresses: Sequence[str]) -> list[str]:
@@ -29,14 +33,16 @@ def _maybe_in(pool: Pool, addresses: Sequence[str]) -> list[str]:
 
 
 def _common_start(network: range) -> str:
-    """Return how the canonical text of all addresses in a network begins.
+    """Return how the canonical text of all addresses in a subnet begins, such as ``10.1.`` for 10.1.16.0/20.
 
     For IPv6 it ends before the first group that is zero, because the canonical text may leave such groups out.
     """
     first, length = ipset.ip(network.start), ipset.prefix_length(network)
+    # Take the octets or groups that the prefix covers whole. The last one never counts, as no separator follows it.
     if first.version == 4:
-        return "".join(f"{octet}." for octet in first.packed[: min(length // 8, 3)])
-    groups = struct.unpack("!8H", first.packed)[: min(length // 16, 7)]
+        octets = first.packed[:-1][: length // 8]
+        return "".join(f"{octet}." for octet in octets)
+    groups = struct.unpack("!8H", first.packed)[:-1][: length // 16]
     return "".join(f"{group:x}:" for group in takewhile(bool, groups))
 
 

@@ -1,10 +1,9 @@
 """Writes an OverlappingRangeIPReservation of the IPAM plugin whereabouts for each address of a range shared with it.
 
-whereabouts lists the addresses in use as *entries* of IPPool objects, one IPPool for each range.
-
-whereabouts has one such object for each address, whichever IPPool it comes from. It skips an address that has one, and
-must create one before a pod gets the address (pkg/storage/kubernetes/ipam.go). So our reservations protect our
-addresses even from an IPPool that does not exist yet.
+whereabouts lists the addresses in use in IPPool objects, one for each range. Because ranges can overlap, it also has a
+*reservation* (OverlappingRangeIPReservation) for each address, whichever IPPool that comes from. It skips an address
+that has a reservation, and must create one before a pod gets the address (pkg/storage/kubernetes/ipam.go). So our
+reservations protect our addresses even from an IPPool that does not exist yet.
 
 whereabouts' clean-up deletes our reservations, because they name no pod that it serves (pkg/reconciler/iploop.go), and
 the node creates them again. A finalizer would prevent that, but would also block the removal of whereabouts after a
@@ -71,22 +70,22 @@ class OverlappingReservations:
         self.path = api_path(f"/apis/{API_VERSION}/{_PLURAL}", labels={HOLDER_LABEL: label})
 
     def take(self, wanted: OverlappingReservation) -> set[int]:
-        """Reserve an address of this node's blocks, and return the addresses to avoid.
+        """Reserve an address that this node is about to assign.
 
-        Those are none if it succeeds. Otherwise they are this address and all that whereabouts has reserved.
+        Returns an empty set if that succeeds. Otherwise it returns the addresses to avoid in the next attempt: this
+        one, and all that whereabouts has reserved if it holds this one.
         """
         if self.create(wanted):
             return set()
 
         # The reservation exists. It may be whereabouts' own, this node's, or a leftover of another node.
-        for existing in self._cluster.list(
-            api_path(_collection(wanted.namespace), fields={"metadata.name": wanted.name})
-        ):
+        by_name = api_path(_collection(wanted.namespace), fields={"metadata.name": wanted.name})
+        for existing in self._cluster.list(by_name):
             if not _container_id(existing).startswith(OWN):
                 return {wanted.address, *_addresses(self._their_names(wanted.namespace), wanted.prefix)}
             if _container_id(existing) == self._id:
                 return set()
-            self._delete(existing)  # The node that had the block before has not removed it yet.
+            self._delete(existing)  # The address is this node's now. Its earlier node has not cleaned up yet.
         return set() if self.create(wanted) else {wanted.address}
 
     def create(self, wanted: OverlappingReservation) -> bool:
@@ -110,7 +109,8 @@ class OverlappingReservations:
 
     def prune(self, used: Collection[int]) -> set[str]:
         """Delete the node's reservations of unused addresses, if it may. Returns ``namespace/name`` of the others."""
-        kept, texts = set(), {str(ipset.ip(address)) for address in used}
+        kept = set()
+        texts = {str(ipset.ip(address)) for address in used}
         with _unless_refused():
             for body in self._cluster.list(self.path):
                 metadata = body["metadata"]

@@ -1,7 +1,7 @@
 """Serves the parameter ``requestedAddresses``, with which a claim asks a pool for particular addresses.
 
-Such an address may be in another node's *block*, the part of the pool that this node has claimed. That node is then
-asked to return the address, and the claim waits.
+Such an address may be in another node's *block*, the part of the pool which that node has claimed. That node is then
+asked to return the address, and the claim waits. Addresses are integers, see ``ipset``.
 """
 
 from __future__ import annotations
@@ -24,8 +24,12 @@ def requested(request: AssignAddresses, pool: Pool, held: IpSet) -> dict[int, in
     for text in request.allocation.parameters.requested_addresses:
         address = ipset.number(text, pool.network)
         if address not in pool.usable.get(ipset.family(address), IpSet()):
-            inside = any(address in subnet.network for subnet in pool.subnets)
-            why = "is excluded from" if inside else "is outside" if pool.origin else "is in no range of"
+            if any(address in subnet.network for subnet in pool.subnets):
+                why = "is excluded from"
+            elif pool.origin:  # The pool was generated from a Multus definition, which the title then names.
+                why = "is outside"
+            else:
+                why = "is in no range of"
             raise DeviceError(f"the requested address {text} {why} {pool.title}; ask for another one")
         if address in held:
             raise DeviceError(f"the requested address {text} is in use by a node or as a static address")
@@ -34,14 +38,15 @@ def requested(request: AssignAddresses, pool: Pool, held: IpSet) -> dict[int, in
 
 
 def obtain(blocks: NodeBlocks, address: int) -> None:
-    """Make sure that one of ``blocks`` is held and covers the address, by creating a block for it if need be.
+    """Make sure that the address is in one of the caller's ``blocks``, by creating a block for it if need be.
 
-    Raises ``AddressUnavailable`` if another has the address, after asking that node to return it.
+    Raises ``AddressUnavailable`` if the address is in another's block. If that is a node, it is asked to return it.
     """
     ip = ipset.ip(address)
     ours, others = blocks.covering(address)
     for other in others:
-        if not (node := other["spec"]["nodeName"]):
+        node = other["spec"]["nodeName"]
+        if not node:  # The block belongs to an AddressReservation.
             raise AddressUnavailable(
                 f"address {ip} is the stable address of another pod or claim; 'dragoman addresses' shows which"
             )
@@ -53,13 +58,14 @@ def obtain(blocks: NodeBlocks, address: int) -> None:
             IpSet.of([address]),
         )
 
+    # A block that is being returned must not be used again, so finish its deletion and create a new one.
     if any(own.state is not State.RETURNING for own in ours):
         return
     for returning in ours:
         blocks.give_back(returning)
 
-    block = blocks.create(ipset.enclosing(address, 1))
-    if block and not blocks.verify(block):
+    block = blocks.create(ipset.enclosing(address, size=1))
+    if block and not blocks.verify(block):  # Another node has created an overlapping block meanwhile.
         blocks.give_back(block)
     if block is None or block.state is not State.HELD:
         raise AddressUnavailable(f"another node took address {ip} at the same moment; the kubelet will retry")

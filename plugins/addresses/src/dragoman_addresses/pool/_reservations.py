@@ -140,9 +140,13 @@ class Reservation:
 
     @property
     def holders(self) -> tuple[Holder, ...]:
-        spec, labels = self.body["spec"], self.labels
-        places = zip((spec, spec.get("second") or {}), _LABELS, strict=True)
-        return tuple(Holder.of(fields, labels.get(key, "")) for fields, key in places if fields.get("nodeName"))
+        spec = self.body["spec"]
+        fields_by_label = {HOLDER_LABEL: spec, SECOND_LABEL: spec.get("second") or {}}
+        return tuple(
+            Holder.of(fields, label=self.labels.get(key, ""))
+            for key, fields in fields_by_label.items()
+            if fields.get("nodeName")
+        )
 
     def with_holders(self, holders: Sequence[Holder]) -> Reservation:
         """Return a copy with these holders, at most two. While it has one, a finalizer keeps it from being deleted."""
@@ -150,7 +154,8 @@ class Reservation:
         labels = {key: value for key, value in self.labels.items() if key not in _LABELS}
         if self.is_restored:
             labels[RESTORED_LABEL] = self.namespace
-        labels |= zip(_LABELS, (holder.label for holder in holders), strict=False)
+        for key, holder in zip(_LABELS, holders, strict=False):
+            labels[key] = holder.label
 
         finalizers = [finalizer for finalizer in metadata.get("finalizers") or () if finalizer != _FINALIZER]
         spec = {key: value for key, value in self.body["spec"].items() if key not in _HOLDER_KEYS}
@@ -159,7 +164,8 @@ class Reservation:
             # The nonce makes every update a change. Otherwise an update could keep the object's resourceVersion, and a
             # delayed request that gives up the reservation, based on that version, could still succeed.
             spec |= holders[0].fields() | {"nonce": secrets.token_hex(8)}
-            spec |= {"second": holders[1].fields()} if holders[1:] else {}
+        if len(holders) > 1:
+            spec["second"] = holders[1].fields()
 
         metadata = metadata | {"labels": labels, "finalizers": finalizers}
         return Reservation(self.body | {"metadata": metadata, "spec": spec})
@@ -180,7 +186,7 @@ class Reservation:
     def blocks(self, cluster: Cluster) -> NodeBlocks:
         """Return a ``NodeBlocks`` for this reservation's AddressBlocks. It is empty until blocks are read into it."""
         owner = {"apiVersion": API_VERSION, "kind": KIND, "name": self.name, "uid": self.uid}
-        return NodeBlocks(cluster, "", "", owner)
+        return NodeBlocks(cluster, node="", driver="", owner=owner)
 
     def write(self, cluster: Cluster) -> Reservation | None:
         """Create or update the object. Returns None if another writer came first. Raises ``DragomanError``."""
@@ -231,7 +237,9 @@ class Owner:
         return self.kind in (IPAM_CLAIM, MACHINE_INSTANCE)
 
     def __str__(self) -> str:
-        noun = self.kind if self.can_migrate else "claim" if self.ordinal is None else "pod"
+        if self.can_migrate:
+            return f"{self.kind} {self.instance}"
+        noun = "claim" if self.ordinal is None else "pod"
         return f"{noun} {self.instance}"
 
 

@@ -93,6 +93,7 @@ class StableAddresses:
     """
 
     def __init__(self, context: Context, cluster: Cluster, known: RecoverAddresses, ip_pools: IpPoolReader) -> None:
+        """Start from ``known``: the leases in the ledger, each with the addresses that it was ``assigned``."""
         self._ip_pools = ip_pools
         self._cluster = cluster
         self._logger = context.logger
@@ -104,9 +105,10 @@ class StableAddresses:
 
         answers = {lease.id: lease.assigned for lease in known.leases if lease.assigned}
         self._assigned = {lease: answer for lease, answer in answers.items() if STATE_KEY in answer.state}
-        """The stable addresses that each lease was given, by the lease's ID."""
+        """The stable addresses that each lease was given, by the lease's ID. ``STATE_KEY`` names their reservation."""
         names = {lease: answer.state[STATE_KEY] for lease, answer in self._assigned.items()}
-        self._leases = dict.fromkeys(lease.id for lease in known.leases if not lease.assigned) | names
+        unfinished = [lease.id for lease in known.leases if not lease.assigned]
+        self._leases = dict.fromkeys(unfinished) | names
         """The name of each lease's reservation, also while it is being assigned.
 
         It is None for a lease whose assignment the previous run began and did not finish.
@@ -145,16 +147,24 @@ class StableAddresses:
         Raises ``AddressUnavailable`` or another ``DragomanError``.
         """
         blank = identity.blank
-        holder = Holder(node=self._node, lease=request.lease.id, pod=request.pod_name, pod_uid=request.pod_uid)
-        holder = replace(holder, label=self._label, instance=identity.instance)
+        holder = Holder(
+            node=self._node,
+            lease=request.lease.id,
+            pod=request.pod_name,
+            pod_uid=request.pod_uid,
+            label=self._label,
+            instance=identity.instance,
+        )
         self._assigned.pop(holder.lease, None)
         self._leases[holder.lease] = blank.name
 
         self._watch(HOLDER_LABEL)
         try:
             stored = read_reservation(self._cluster, blank.name)
-            stored = stored or inherit_restored(self._cluster, blank, self._driver) or blank
-            check_user(stored, identity)
+            if stored is None:
+                # An IPAMClaim that was restored from a backup takes over the addresses that it had before.
+                stored = inherit_restored(self._cluster, blank, self._driver) or blank
+            check_user(stored, identity)  # refuses an IPAMClaim that another pool or workload has used
             reservation = self._hold(stored, holder)
         except ApiRefused as error:
             if error.status not in _NOT_SET_UP:
@@ -173,7 +183,8 @@ class StableAddresses:
         mac = None if blank.owner.can_migrate else reservation.mac
         # The ledger keeps the reservation's spec, from which ``_hold_again`` can recreate a lost reservation.
         state = assigned.state | {STATE_KEY: blank.name, SPEC_KEY: blank.body["spec"] | {"mac": reservation.mac}}
-        answer = self._assigned[holder.lease] = replace(assigned, mac=mac, shared=shared, state=state)
+        answer = replace(assigned, mac=mac, shared=shared, state=state)
+        self._assigned[holder.lease] = answer
         return answer
 
     def is_first_holder(self, lease: str) -> bool:
@@ -185,10 +196,14 @@ class StableAddresses:
         """Give up a lease's reservation in the background, so that a pod can end while the API server is away."""
         self._assigned.pop(lease, None)
         self._displaced.discard(lease)
-        if lease in self._leases:
-            if name := self._leases.pop(lease):
-                self._ended.append(lease)
-            self._queue.add(name or _LEFTOVERS)
+        if lease not in self._leases:
+            return
+
+        if name := self._leases.pop(lease):
+            self._ended.append(lease)
+            self._queue.add(name)
+        else:  # Which reservation an unfinished assignment has taken is unknown, so search for it.
+            self._queue.add(_LEFTOVERS)
 
     def close(self) -> None:
         """Stop giving up reservations, because one that names this node from now on may be the next agent's."""
@@ -236,9 +251,12 @@ class StableAddresses:
 
     def _why_held(self, holders: Sequence[Holder]) -> str:
         """Return the end of the error message: who has the addresses, and what the new pod waits for."""
-        users, awaited = f"an earlier pod on node {holders[0].node}", "that node"
         if len(holders) > 1:
-            users, awaited = " and ".join(f"pod {user.pod} on node {user.node}" for user in holders), "one of them"
+            users = " and ".join(f"pod {user.pod} on node {user.node}" for user in holders)
+            awaited = "one of them"
+        else:
+            users = f"an earlier pod on node {holders[0].node}"
+            awaited = "that node"
         why = f"may still be in use by {users}; this pod starts once {awaited} has released it"
         if all(holder.node == self._node for holder in holders):
             return why
@@ -256,21 +274,29 @@ class StableAddresses:
             reservation = self._with_addresses(reservation, free, choices)
             return reservation.addresses
 
-        return Whereabouts(self._cluster, KEPT, self._driver, time.monotonic, self._ip_pools).assign(pool, allocate)
+        # The records belong to no node, because a stable address outlives its use here. ``assign`` calls ``allocate``
+        # with the pool less the addresses that whereabouts has given out, and does so again after a conflict.
+        whereabouts = Whereabouts(
+            self._cluster, node=KEPT, driver=self._driver, clock=time.monotonic, reader=self._ip_pools
+        )
+        return whereabouts.assign(pool, allocate)
 
     def _with_addresses(self, reservation: Reservation, pool: Pool, choices: Choices) -> Reservation:
         """Store an address of each family, in a block of the reservation. Only its sole holder changes its blocks."""
         blocks = self._read_blocks(reservation)
-        earlier, stored = reservation.addresses, reservation
+        earlier = reservation.addresses
+        stored = reservation
 
-        # A block that the reservation does not list is from an attempt that was interrupted, and may have lost against
-        # another node's.
+        # Each block of a reservation is a single address, ``network.start``. A block that the reservation does not list
+        # is left from an interrupted attempt, and may overlap another node's block.
         for unlisted in [owned for owned in blocks.blocks.values() if owned.network.start not in earlier]:
             blocks.give_back(unlisted)
 
         addresses = tuple(_address(reservation, blocks, pool, family, choices) for family in pool.usable)
         if addresses != earlier or reservation.is_restored:
-            if (written := reservation.with_addresses(addresses).taken_over().write(self._cluster)) is None:
+            # ``taken_over`` removes the mark of a restored reservation.
+            written = reservation.with_addresses(addresses).taken_over().write(self._cluster)
+            if written is None:
                 raise AddressUnavailable(
                     f"AddressReservation {reservation.name} is being changed; the kubelet will retry"
                 )
@@ -316,7 +342,8 @@ class StableAddresses:
             return
 
         # Remove this node's holders whose leases have ended.
-        ours = {own.lease: own for own in (reservation.holders if reservation else ()) if own.label == self._label}
+        holders = reservation.holders if reservation else ()
+        ours = {holder.lease: holder for holder in holders if holder.label == self._label}
         for holder in ours.values():
             if reservation and holder.lease not in self._leases:
                 self._give_up(reservation, holder)
@@ -341,10 +368,12 @@ class StableAddresses:
         try:
             # Second holders are listed first. In the other order, one that becomes the first holder between the two
             # requests would be in neither list.
-            second, first = (self._cluster.list(self._informers[key].paths[0]) for key in (SECOND_LABEL, HOLDER_LABEL))
+            second = self._cluster.list(self._informers[SECOND_LABEL].paths[0])
+            first = self._cluster.list(self._informers[HOLDER_LABEL].paths[0])
         except DragomanError as error:
             # A 403 is not final: an API server that is starting denies everything.
-            if not (isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND):
+            crd_is_missing = isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND
+            if not crd_is_missing:
                 self._queue.add(_LEFTOVERS, after=self._leftovers_delay)
                 self._leftovers_delay = min(self._leftovers_delay * 2, _LONGEST_DELAY)
             return
@@ -366,7 +395,8 @@ class StableAddresses:
         # A VirtualMachineInstance keeps its addresses only while it runs, so its last holder returns them to the pool.
         ends_with_holder = reservation.owner.kind == MACHINE_INSTANCE and reservation.holders == (holder,)
         current = self._return_addresses(reservation) if ends_with_holder else reservation
-        if not (current and current.without(holder).write(self._cluster)):
+        is_written = current is not None and current.without(holder).write(self._cluster) is not None
+        if not is_written:  # Another writer came first, so start again.
             self._queue.add(reservation.name)
 
     def _return_addresses(self, held: Reservation) -> Reservation | None:
@@ -379,6 +409,7 @@ class StableAddresses:
         blocks = self._read_blocks(held)
 
         # The addresses go first. The controller would recreate the block of an address that is still listed.
+        # ``with_holders`` renews the reservation's nonce, which makes the write count as a change in any case.
         cleared = held.with_holders(held.holders).with_addresses(()).write(self._cluster)
         if cleared:
             for block in list(blocks.blocks.values()):
@@ -396,7 +427,8 @@ class StableAddresses:
 
         node = find(self._cluster, api_path("/api/v1/nodes", self._node))
         is_free = reservation is not None and not (reservation.holders or reservation.deleted)
-        if reservation and is_free and node and not NodeState.of(node).is_out_of_service:
+        is_in_service = bool(node and not NodeState.of(node).is_out_of_service)
+        if reservation and is_free and is_in_service:
             holder = Holder(node=self._node, lease=lease, pod="", pod_uid="", label=self._label)
             reservation.with_holders([holder]).write(self._cluster)
         elif lease not in self._displaced:
@@ -407,7 +439,7 @@ class StableAddresses:
         """Write the addresses that a pod here has back into its reservation."""
         # Create the blocks first. If that is interrupted, the addresses still differ, and the next pass starts again.
         for address in addresses:
-            held.blocks(self._cluster).create(ipset.enclosing(address, 1))
+            held.blocks(self._cluster).create(ipset.enclosing(address, size=1))
         if not held.with_addresses(addresses).write(self._cluster):
             self._queue.add(held.name)
 
@@ -420,10 +452,11 @@ class StableAddresses:
 def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: int, choices: Choices) -> int:
     """Return the requested address of an IP family, else the earlier one, else a new one, in one of the blocks."""
     usable = pool.usable[family]
-    address = choices.requested.get(family) or next((kept for kept in reservation.addresses if kept in usable), None)
+    earlier = next((kept for kept in reservation.addresses if kept in usable), None)
+    address = choices.requested.get(family) or earlier
     if address is None:
         candidates = usable - choices.held - choices.avoided
-        if (block := blocks.take(candidates, 1)) is None:
+        if (block := blocks.take(candidates, size=1)) is None:
             raise Exhausted(pool, family, candidates)
         return block.network.start
 
@@ -432,11 +465,11 @@ def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: i
             f"the stable address {ipset.ip(address)} of {reservation.owner} is in use by a node or as a static "
             f"address; remove it there, or exclude it from {pool.title} to get another"
         )
-    if address not in usable:
+    if address not in usable:  # ``_choose`` has removed whereabouts' addresses from the pool.
         raise AddressUnavailable(f"whereabouts has assigned the requested address {ipset.ip(address)}; ask for another")
 
     try:
-        obtain(blocks, address)
+        obtain(blocks, address)  # creates the address's block unless the reservation has it
     except AddressUnavailable as taken:
         if not reservation.is_restored or family in choices.requested:
             raise

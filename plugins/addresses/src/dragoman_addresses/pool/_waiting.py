@@ -1,6 +1,10 @@
 """Lets a claim wait for an address that is about to be released. After an error, the kubelet would wait over a minute.
 
 An attempt that may soon succeed raises ``AddressUnavailable``, and ``Waiters.retry`` repeats it until a timeout.
+``Exhausted`` is that error for a full pool, and much of this module words its message.
+
+Addresses are integers. Of a pool's ``Subnet``, ``network`` is the whole subnet, ``bounds`` the part between the
+configured start and end, and ``usable`` what may be assigned.
 """
 
 from __future__ import annotations
@@ -21,6 +25,7 @@ _T = TypeVar("_T")
 _MAX_WAITERS = 240
 """The most claims that wait at once. Each takes one of the provider's threads, and the rest stay free for others."""
 _FIRST_PAUSE, _LONGEST_PAUSE = 0.2, 1.0
+_PAUSE_GROWTH = 1.25
 _RANGES_SHOWN = 3
 _ADDRESSES_PER_SECOND = 1024
 """Each attempt at a full pool reads all its blocks. So the pause is at least a second for this many addresses."""
@@ -46,7 +51,9 @@ class Exhausted(AddressUnavailable):
     def __init__(self, pool: Pool, family: int, candidates: IpSet) -> None:
         subnets = [subnet for subnet in pool.subnets if subnet.family == family]
         size = sum(subnet.usable.size for subnet in subnets)
-        ranges = ", ".join(map(_range_text, subnets[:_RANGES_SHOWN])) + (" and more" if subnets[_RANGES_SHOWN:] else "")
+        ranges = ", ".join(map(_range_text, subnets[:_RANGES_SHOWN]))
+        if len(subnets) > _RANGES_SHOWN:
+            ranges += " and more"
         super().__init__(
             f"{pool.title} is exhausted: all {size} IPv{family} addresses of {ranges} are in use, reserved or in other "
             f"nodes' blocks; {_advice(pool, subnets)}",
@@ -60,7 +67,7 @@ def _advice(pool: Pool, subnets: Sequence[Subnet]) -> str:
 
     Widening the subnet comes last, because pods with different prefixes do not reach each other.
     """
-    where = "its definition" if pool.origin else "the pool"
+    where = "its definition" if pool.origin else "the pool"  # A pool with an origin is generated from a definition.
     # The host addresses that the ranges' start and end leave out. Moving those limits disturbs no running pod.
     outside = IpSet(subnet.network[1:-1] for subnet in subnets) - IpSet(subnet.bounds for subnet in subnets)
     harmless = "delete pods that use it"
@@ -71,7 +78,8 @@ def _advice(pool: Pool, subnets: Sequence[Subnet]) -> str:
 
 def _range_text(subnet: Subnet) -> str:
     """Name a range with the settings that make it smaller than its subnet."""
-    first, last, limits = subnet.bounds[0], subnet.bounds[-1], []
+    first, last = subnet.bounds[0], subnet.bounds[-1]
+    limits = []
     if subnet.bounds != subnet.network:
         limits.append(f"from {ipset.ip(first)} to {ipset.ip(last)}")
 
@@ -119,8 +127,9 @@ class Waiters:
                 pause = max(pause, busy.pause)
                 if (left := deadline - time.monotonic()) <= 0:
                     raise
-            self._closed.wait(min(pause * max(1, len(self._turns) / _FAST_QUEUES), left))
-            pause = min(pause * 1.25, _LONGEST_PAUSE)
+            slowdown = max(1, len(self._turns) / _FAST_QUEUES)
+            self._closed.wait(min(pause * slowdown, left))
+            pause = min(pause * _PAUSE_GROWTH, _LONGEST_PAUSE)
 
     @contextlib.contextmanager
     def _turn(self, queue: str, deadline: float) -> Iterator[bool]:

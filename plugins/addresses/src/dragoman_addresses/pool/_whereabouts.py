@@ -31,6 +31,7 @@ from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, Pro
 _NETWORK_STATUS = "k8s.v1.cni.cncf.io/network-status"
 _GRANT = "set the chart value plugins.addresses.writeWhereabouts=true, or apply this release's RBAC rules"
 _ATTEMPTS = 25
+_PAUSE_STEP_SECONDS = 0.02
 _ABSENT_SECONDS = 60.0
 """For this long after finding that whereabouts is not installed, a node does not ask again."""
 KEPT = ""
@@ -46,8 +47,10 @@ class Whereabouts:
 
     Not thread-safe. Methods raise ``DragomanError``.
 
-    If ``changed`` is given, those objects are watched while the node has entries, and ``changed`` is called whenever
-    another ``update`` may be due.
+    ``assign`` records new addresses. ``update`` is called periodically, and repairs the records.
+
+    If ``changed`` is given, whereabouts' objects are watched while the node has entries, and ``changed`` is called
+    whenever another ``update`` may be due.
     """
 
     def __init__(
@@ -69,7 +72,7 @@ class Whereabouts:
         self._clock = clock
         self._absent_until = clock()
         self._random = random.SystemRandom()
-        self._is_new = True
+        self._must_search = True
         """Whether the entries of an earlier run have yet to be looked for."""
         self.has_entries = False
         """Whether an IPPool may have entries of this node."""
@@ -78,18 +81,21 @@ class Whereabouts:
         """Have ``allocate`` choose among the addresses that whereabouts has not given out, and record the choice."""
         reserved = set[int]()  # the addresses that earlier attempts found reserved by whereabouts
         for attempt in range(_ATTEMPTS):
-            ip_pools = None if pool.whereabouts is None else self._list([pool])
-            if ip_pools is None:
+            if pool.whereabouts is None:  # The pool shares nothing.
+                return allocate(pool)
+            ip_pools = self._list([pool])
+            if ip_pools is None:  # whereabouts is not installed.
                 return allocate(pool)
 
             self._settled = None
             shared = self._with_missing(ip_pools, pool)
             taken = reserved.union(*(ip_pool.of_whereabouts() for ip_pool in shared))
-            addresses = allocate(pool.without(IpSet.of(ipset.on_network(address, pool.network) for address in taken)))
+            taken_in_pool = IpSet.of(ipset.on_network(address, pool.network) for address in taken)
+            addresses = allocate(pool.without(taken_in_pool))
 
             # Record the choice in each IPPool, and then reserve it. If another writer was faster, choose again.
             try:
-                if all(self._write(ip_pool, _plain(addresses), ()) for ip_pool in shared):
+                if all(self._write(ip_pool, add=_plain(addresses), remove=()) for ip_pool in shared):
                     to_avoid = self._reserve(_reservations(pool, shared, _plain(addresses)))
                     if not to_avoid:
                         return addresses
@@ -99,22 +105,22 @@ class Whereabouts:
                 self._refuse_beside_whereabouts(pool, shared)
                 return addresses
             # A growing random pause keeps competing nodes from colliding again.
-            time.sleep(self._random.uniform(0, 0.02 * attempt))
+            time.sleep(self._random.uniform(0, _PAUSE_STEP_SECONDS * attempt))
         raise DeviceError(f"others changed the IPPool of whereabouts in {_ATTEMPTS} attempts; the kubelet will retry")
 
     def find_entries(self) -> bool:
         """Return ``has_entries``. The first call looks for those of an earlier run, whose pool may be gone."""
-        if self._is_new:
+        if self._must_search:
             try:
-                ip_pools = self._reader.read(())
+                ip_pools = self._reader.read(pools=())
             except ApiRefused as error:
                 if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN):
                     raise
                 # Look again after a 403, because the right may still be granted. A 404 means that there is no CRD.
-                self._is_new = error.status == HTTPStatus.FORBIDDEN
+                self._must_search = error.status == HTTPStatus.FORBIDDEN
             else:
                 self.has_entries |= any(ip_pool.of_node(self._id) for ip_pool in ip_pools)
-                self._is_new = False
+                self._must_search = False
         return self.has_entries
 
     def update(
@@ -130,11 +136,14 @@ class Whereabouts:
         for pool in pools:
             if own := _plain(filter(pool.assigns, used(pool.network))):
                 using.append((pool, own))
-        interest = Interest(self._id, tuple(pool for pool, _ in using), frozenset(_plain(used(""))))
+        # What of whereabouts' objects concerns this node: its own entries, and those of its pools and addresses.
+        interest = Interest(
+            container_id=self._id, pools=tuple(pool for pool, _ in using), addresses=frozenset(_plain(used("")))
+        )
 
         # Skip the repair if the last one had nothing to write, and neither the node nor the watch has seen a change.
         settled = self._settled
-        if settled and settled.interest == interest and self._watch and self._watch.shows(settled):
+        if settled and self._is_unchanged(settled, interest):
             problems = settled.problems
         else:
             self._settled = None
@@ -151,6 +160,11 @@ class Whereabouts:
         if self._watch:
             self._watch.close()
 
+    def _is_unchanged(self, settled: Reading, interest: Interest) -> bool:
+        if self._watch is None or settled.interest != interest:
+            return False
+        return self._watch.shows(settled)
+
     def _repair(
         self, interest: Interest, using: Sequence[tuple[Pool, set[int]]], confirmed: Callable[[], set[int]] | None
     ) -> list[Problem]:
@@ -160,9 +174,9 @@ class Whereabouts:
         """
         # A restore of etcd can bring back a reservation and its entry in a range that the node has left. Pinning an
         # IPPool makes the reader read it although none of the node's pools has its range.
-        if self._watch:
-            for address in self._watch.reserved() - interest.addresses:
-                self._reader.pin_around(address)
+        reserved_in_watch = self._watch.reserved() if self._watch else set()
+        for address in reserved_in_watch - interest.addresses:
+            self._reader.pin_around(address)
 
         # Read the IPPools, unpin those without an entry of this node, and add those that have yet to be created.
         if not (using or self.find_entries()):
@@ -170,11 +184,9 @@ class Whereabouts:
         ip_pools = self._list(interest.pools)
         if ip_pools is None:
             return []
-        holders = interest.holders(ip_pools)
+        holders = interest.holders(ip_pools)  # who has the entries that concern this node, before any write
         self._reader.pinned -= {ip_pool.name for ip_pool in ip_pools if not ip_pool.of_node(self._id)}
-        for pool, _ in using:
-            to_create = [ip_pool for ip_pool in self._with_missing(ip_pools, pool) if ip_pool not in ip_pools]
-            ip_pools = [*ip_pools, *to_create]
+        ip_pools = self._with_missing_for_all(ip_pools, interest.pools)
 
         # Remove reservations before entries. After a crash the next run looks only for entries, so it would never find
         # a reservation that had outlived its entry.
@@ -189,16 +201,24 @@ class Whereabouts:
         for ip_pool in ip_pools:
             wanted = set[int]().union(*(addresses for pool, addresses in using if ip_pool.is_for(pool)))
             own = ip_pool.of_node(self._id)
+            staying = own & kept
+            stale = own - kept
             duplicates |= wanted & ip_pool.of_whereabouts()
-            has_entries |= bool(wanted | own & kept)  # entries that are needed, or that exist and stay
             # Add only entries that nobody has. If a repair replaced another node's, two nodes could take turns forever.
             missing = set(filter(ip_pool.lacks, wanted))
-            is_settled &= not missing and own <= kept
+
+            if missing or stale:
+                is_settled = False
+            must_retry = False
             try:
-                has_entries |= not self._write(ip_pool, missing, own - kept)  # after a conflict, the next pass retries
+                must_retry = not self._write(ip_pool, add=missing, remove=stale)  # Another writer came first.
             except _Denied:
                 unrecorded |= missing
-        self.has_entries, self._is_new = has_entries, False
+            # The next ``update`` reads the IPPools only if the node uses a shared pool, or has entries.
+            if wanted or staying or must_retry:
+                has_entries = True
+        self.has_entries = has_entries
+        self._must_search = False
 
         # Create the missing reservations, for the addresses that are recorded as this node's.
         for pool, own in using:
@@ -218,12 +238,14 @@ class Whereabouts:
     def _reserve(self, wanted: Iterable[OverlappingReservation]) -> set[int]:
         """Create the reservations, up to the first that another holds. Returns the addresses to avoid then, or none."""
         try:
-            return next(filter(None, map(self.reservations.take, wanted)), set())
+            for reservation in wanted:
+                if to_avoid := self.reservations.take(reservation):
+                    return to_avoid
         except ApiRefused as error:
             if error.status != HTTPStatus.FORBIDDEN:
                 raise DeviceError(f"cannot write an OverlappingRangeIPReservation of whereabouts: {error}") from error
             # An earlier release's RBAC rules forbid this. The IPPools' entries still protect the address, as they did.
-            return set()
+        return set()
 
     def _restore(self, wanted: Sequence[OverlappingReservation], existing: Collection[str]) -> set[int]:
         """Create the missing reservations. Returns their addresses if the agent may not."""
@@ -261,21 +283,31 @@ class Whereabouts:
             return self._reader.read(pools)
         except ApiRefused as error:
             if error.status == HTTPStatus.NOT_FOUND:
-                self._absent_until, self.has_entries = self._clock() + _ABSENT_SECONDS, False
+                self._absent_until = self._clock() + _ABSENT_SECONDS
+                self.has_entries = False
                 return None
             advice = "allow the agent to list ippools.whereabouts.cni.cncf.io"
             raise DeviceError(f"cannot read the addresses of whereabouts ({error}); {advice}") from error
+
+    def _with_missing_for_all(self, ip_pools: list[IpPool], pools: Sequence[Pool]) -> list[IpPool]:
+        for pool in pools:
+            to_create = [ip_pool for ip_pool in self._with_missing(ip_pools, pool) if ip_pool not in ip_pools]
+            ip_pools = [*ip_pools, *to_create]
+        return ip_pools
 
     def _with_missing(self, existing: Sequence[IpPool], pool: Pool) -> list[IpPool]:
         """Return the pool's IPPools, with those that whereabouts would create for its first pod."""
         assert pool.whereabouts is not None
         network = pool.whereabouts.network_name
         shared = [ip_pool for ip_pool in existing if ip_pool.is_for(pool)]
+        # A new IPPool goes beside the existing ones, unless the pool names a namespace.
         namespace = next((ip_pool.namespace for ip_pool in (*shared, *existing)), self._reader.namespace)
 
         for subnet in plain_subnets(pool):
-            if all((ip_pool.prefix, ip_pool.subnet) != (network, subnet) for ip_pool in shared):
-                name = "-".join(filter(None, (network, range_name(ipset.cidr(subnet)))))
+            exists = any(ip_pool.prefix == network and ip_pool.subnet == subnet for ip_pool in shared)
+            if not exists:
+                subnet_name = range_name(ipset.cidr(subnet))
+                name = f"{network}-{subnet_name}" if network else subnet_name
                 metadata = {"name": name, "namespace": pool.whereabouts.namespace or namespace}
                 spec = {"range": ipset.cidr(subnet), "allocations": {}}
                 shared.append(IpPool.of({"metadata": metadata, "spec": spec}))

@@ -21,8 +21,8 @@ from dragoman_addresses.pool.blocks import Block, NodeBlocks, State
 from dragoman_addresses.spec import Pool
 
 FIRST_BLOCK, LARGEST_BLOCK = 2, 16
-"""A node's next block is as large as all its others together, within these bounds. A /24 thus serves over 100 nodes
-with a pod or two each, and a node with 100 pods takes a block for one claim in ten."""
+"""The bounds of a new block's size. Within them, it is as large as the number of addresses that the node uses. A /24
+thus serves over 100 nodes with a pod or two each, and a node with 100 pods takes a block for one claim in ten."""
 _TRUST_SECONDS = 2.0
 """How long a block is assigned from without reading it again. A restore of etcd takes longer, and can remove the block
 well before the watch shows that."""
@@ -73,18 +73,27 @@ class NodeAllocator:
         free addresses are returned now. For that it is split: each address in use gets a block of its own first.
         """
         used = self.used(ipset.network_name(block.network.start)).intersection(block.network)
-        # Each ``return`` keeps the block. One that is ``RETURNING`` was given up earlier, so its deletion is repeated.
+        # A block that is ``RETURNING`` was given up earlier, so only its deletion is repeated.
         if block.state is not State.RETURNING:
             if block.wanted or scarce.within(block.network):
-                # Keep it if it has no free address, or if an address in use cannot get a block of its own.
-                if len(used) == len(block.network) or not all(map(self._hold_alone, used)):
-                    return
-            elif used or self._clock() - max(map(self._released_at, block.network), default=-math.inf) < idle:
+                can_go = self._split(block, used)
+            else:
+                can_go = not used and self._idle_seconds(block) >= idle
+            if not can_go:
                 return
 
         self.node.give_back(block)
         for address in block.network:
             self._released.pop(address, None)
+
+    def _split(self, block: Block, used: set[int]) -> bool:
+        """Give each used address of a block a block of its own. Returns False if that fails, or would free nothing."""
+        if len(used) == len(block.network):
+            return False
+        return all(map(self._hold_alone, used))
+
+    def _idle_seconds(self, block: Block) -> float:
+        return self._clock() - max(map(self._released_at, block.network), default=-math.inf)
 
     def protect(self) -> list[int]:
         """Create blocks for the leased addresses whose block is gone. Returns those that are in another's block by now.
@@ -106,12 +115,15 @@ class NodeAllocator:
         return list(self.contested)
 
     def used(self, network: str) -> set[int]:
-        """Return the addresses in use on this node. Nothing shows the network of an unrecorded one, so it is on any."""
+        """Return the addresses in use on this node, for the layer 2 network with that name.
+
+        The network of an address without a lease is unknown, so such an address counts on every network.
+        """
         return self._leased().union(ipset.number(text, network) for text in self._unrecorded())
 
     def _hold_alone(self, address: int) -> bool:
         """Make sure that this node holds a block of just this address."""
-        network = ipset.enclosing(address, 1)
+        network = ipset.enclosing(address, size=1)
         existing = (block for block in self.node.blocks.values() if block.network == network)
         block = next(existing, None) or self.node.create(network)
         return block is not None and self._is_held(block)
@@ -120,7 +132,7 @@ class NodeAllocator:
         """Ask other nodes for their blocks with this address. Returns whether it is this node's alone after all."""
         ours, others = self.node.covering(address)
         for other in others:
-            if other["spec"].get("nodeName"):
+            if other["spec"].get("nodeName"):  # A block without a node is a stable address, which is never returned.
                 self.node.ask_for(other)
         return not others and any(map(self._is_held, ours))
 
@@ -134,7 +146,8 @@ class NodeAllocator:
 
     def _address(self, pool: Pool, family: int) -> int:
         """Return a free address of an IP family from the node's blocks, and take another block if they have none."""
-        usable, used = pool.usable[family], self.used(pool.network)
+        usable = pool.usable[family]
+        used = self.used(pool.network)
         kept = (block for block in self.node.blocks.values() if not block.wanted)
         free = {number: block for block in kept for number in block.network if number not in used}
 
@@ -145,7 +158,8 @@ class NodeAllocator:
                 return address
 
         # No block has a free address. Take one that is as large as the number of the pool's addresses in use here.
-        size = min(max(sum(number in usable for number in used), FIRST_BLOCK), LARGEST_BLOCK)
+        used_from_pool = len([number for number in used if number in usable])
+        size = min(max(used_from_pool, FIRST_BLOCK), LARGEST_BLOCK)
         # An address in use is in no block between the deletion of its block and the next ``protect``.
         candidates = usable - IpSet.of(used)
         if (block := self.node.take(candidates, size)) is None:

@@ -77,7 +77,7 @@ class Block:
     shared_pool: str = ""
     """The value of the annotation ``SHARED_POOL``."""
     confirmed_at: float = -math.inf
-    """When the API server last showed it to the allocator."""
+    """When the node last made sure, by a read from the API server, that it still has the block."""
 
 
 class NodeBlocks:
@@ -93,7 +93,8 @@ class NodeBlocks:
         self._holder = holder_label(driver, owner["uid"] if owner else node)
         # Blocks on a named network get a label value of their own. That hides them from an older agent after a
         # rollback, which cannot read such blocks and would delete them.
-        self._holders = (self._holder, f"{self._holder}.named")
+        self._named_holder = f"{self._holder}.named"
+        self._holders = (self._holder, self._named_holder)
         self._random = random.SystemRandom()
         self.path = _blocks_with(HOLDER_LABEL, self._holders)
         self.blocks: dict[str, Block] = {}
@@ -101,12 +102,13 @@ class NodeBlocks:
     def observe(self, type_: str, body: JsonObject) -> None:
         """Apply a watch event of ``path``."""
         uid = body["metadata"]["uid"]
-        if type_ != "DELETED":
-            block = self.blocks.setdefault(uid, Block(uid, body["metadata"]["name"], network_of(body)))
-            block.wanted |= _is_wanted(body)
-            block.shared_pool = (body["metadata"].get("annotations") or {}).get(SHARED_POOL, "")
-        else:
+        if type_ == "DELETED":
             self.blocks.pop(uid, None)
+            return
+
+        block = self.blocks.setdefault(uid, Block(uid, body["metadata"]["name"], network_of(body)))
+        block.wanted |= _is_wanted(body)
+        block.shared_pool = (body["metadata"].get("annotations") or {}).get(SHARED_POOL, "")
 
     def take(self, usable: IpSet, size: int) -> Block | None:
         """Take a block of at most ``size`` addresses. Returns None if every usable address is in a block."""
@@ -116,12 +118,17 @@ class NodeBlocks:
                 return None
 
             # A random place keeps nodes that start together from competing for the same block.
-            segment = ipset.enclosing(candidates.nth(self._random.randrange(candidates.size)), SEGMENT)
-            free = usable.within(segment) - IpSet(map(network_of, self._segment(segment.start)))
+            random_address = candidates.nth(self._random.randrange(candidates.size))
+            segment = ipset.enclosing(random_address, SEGMENT)
+            claimed = IpSet(map(network_of, self._segment(segment.start)))
+            free = usable.within(segment) - claimed
             if not free:
                 # This segment is full. Look up where addresses are left, instead of trying more segments at random.
                 candidates = self._unclaimed(usable - IpSet([segment]))
-            elif block := self.create(self._random.choice(_largest(free, min(size, free.size // _SHARE)))):
+                continue
+
+            limit = min(size, free.size // _SHARE)
+            if block := self.create(self._random.choice(_largest(free, limit))):
                 if self.verify(block):
                     return block
                 self.give_back(block)
@@ -129,8 +136,7 @@ class NodeBlocks:
 
     def create(self, network: range) -> Block | None:
         """Create an unverified block. Returns None if that very block exists."""
-        # The second label value is for a named network.
-        holder = self._holders[bool(ipset.network_name(network.start))]
+        holder = self._named_holder if ipset.network_name(network.start) else self._holder
         metadata = {
             "name": _name(network),
             "labels": {HOLDER_LABEL: holder, SEGMENT_LABEL: segment_label(network.start)},
@@ -153,7 +159,7 @@ class NodeBlocks:
         listed = self._segment(block.network.start)
         overlapping = [body["metadata"] for body in listed if ipset.overlap(network_of(body), block.network)]
         if all(metadata["uid"] != block.uid for metadata in overlapping):
-            self.observe("DELETED", {"metadata": {"uid": block.uid}})
+            self.blocks.pop(block.uid, None)
         elif all(metadata["labels"].get(HOLDER_LABEL) in self._holders for metadata in overlapping):
             block.state = State.HELD
         return block.state is State.HELD
@@ -201,7 +207,8 @@ class NodeBlocks:
         """Ask for some of the nodes' blocks with these addresses, the largest first. Any thread may call this."""
         listed = (body for _, bodies in self._segments(addresses) for body in bodies)
         of_nodes = [body for body in listed if addresses.within(network_of(body)) and body["spec"].get("nodeName")]
-        unasked = sorted((body for body in of_nodes if not _is_wanted(body)), key=lambda body: -len(network_of(body)))
+        unasked = [body for body in of_nodes if not _is_wanted(body)]
+        unasked.sort(key=lambda body: len(network_of(body)), reverse=True)
         for block in unasked[:_ASKED_AT_ONCE]:
             self.ask_for(block)
 

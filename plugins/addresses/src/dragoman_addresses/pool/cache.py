@@ -56,7 +56,7 @@ class PoolCache:
         self._outdated: set[str] = set()
         """The pools that the next ``keep`` reads again."""
         self._sources: dict[str, list[str]] = {}
-        """The pools that could have assigned each address without a lease."""
+        """For each address that a pod has without the ledger knowing: the pools that could have assigned it."""
 
     @property
     def scarce(self) -> IpSet:
@@ -95,13 +95,14 @@ class PoolCache:
         if stored is None:
             raise DeviceError(f"AddressPool {name} does not exist; create it, or correct addressFrom")
 
-        # ``other_gateways`` is set once the controller has compared this pool with the others. Until then, do it here.
-        pool = stored.pool
-        if isinstance(pool, Pool) and pool.other_gateways is not None:
-            pool = pool.without(IpSet.of(pool.other_gateways))
-        elif isinstance(pool, Pool):
-            others = [other for other in (all_pools or self.all_pools)() if other.name != name]
-            pool = compare_pools([stored, *others])[name]
+        pool = stored.pool  # a ``RefusedPool`` if the spec is invalid
+        if isinstance(pool, Pool):
+            if pool.other_gateways is not None:  # The controller has compared this pool with the others.
+                pool = pool.without(IpSet.of(pool.other_gateways))
+            else:
+                list_pools = all_pools or self.all_pools
+                others = [other for other in list_pools() if other.name != name]
+                pool = compare_pools([stored, *others])[name]
 
         if isinstance(pool, RefusedPool):
             raise DeviceError(f"AddressPool {name} cannot be used: {pool.message}")
@@ -122,14 +123,16 @@ class PoolCache:
     def keep(self, in_use: Iterable[str], unrecorded: Collection[str]) -> None:
         """Read the pools that are due, and forget those that the node has left.
 
-        ``in_use`` names the pools of leases. ``unrecorded`` are the addresses that pods have without a lease.
+        ``in_use`` names the pools from which the ledger's devices have addresses. ``unrecorded`` are the addresses that
+        pods have although the ledger does not know them.
         """
         blocks = self._blocks.blocks.copy().values()
         # A block's ``shared_pool`` names a pool that shares the block's addresses with the IPAM plugin whereabouts.
         names = {*in_use, *self._sources_of(unrecorded), *(block.shared_pool for block in blocks if block.shared_pool)}
 
         overdue = time.monotonic() - _REREAD_SECONDS
-        self._outdated.update([name for name in names if self._read_at.get(name, overdue) <= overdue])
+        due = [name for name in names if name not in self._read_at or self._read_at[name] <= overdue]
+        self._outdated.update(due)
         for name in self._outdated.copy():
             self._outdated.discard(name)
             self._read_at.pop(name, None)  # so that a failed read is repeated
@@ -166,7 +169,7 @@ class PoolCache:
 
     def _sources_of(self, unrecorded: Collection[str]) -> list[str]:
         """Return the names of the pools that could have assigned these addresses."""
-        if not self._sources.keys() >= set(unrecorded):
+        if any(text not in self._sources for text in unrecorded):
             pools = [stored.pool for stored in self.all_pools() if isinstance(stored.pool, Pool)]
             self._sources = {
                 text: [pool.name for pool in pools if pool.assigns(ipset.number(text, pool.network))]
@@ -179,7 +182,8 @@ class PoolCache:
         events = self._block_events = queue.SimpleQueue()
 
         def block_changed(_name: str, old: JsonObject | None, new: JsonObject | None) -> None:
-            if old is not None and (new is None or new["metadata"]["uid"] != old["metadata"]["uid"]):
+            is_replaced = old is not None and new is not None and new["metadata"]["uid"] != old["metadata"]["uid"]
+            if old is not None and (new is None or is_replaced):
                 events.put(("DELETED", old))
             if new is not None:
                 events.put(("ADDED", new))

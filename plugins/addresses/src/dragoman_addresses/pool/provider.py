@@ -55,7 +55,7 @@ from dragoman_hookspecs import (
 from dragoman_kit.wording import some
 
 _PAUSE = 1.0
-"""Least seconds between two maintenance passes."""
+"""Least seconds between two maintenance passes of the background thread."""
 _RECHECK = 10.0
 """Most seconds between two maintenance passes while there is a problem or a contested address."""
 _CONTEST_SECONDS = 15.0
@@ -108,13 +108,16 @@ class PoolProvider:
 
     @hookimpl
     def release_addresses(self, request: ReleaseAddresses) -> None:
-        """Release locally. The block is returned once it has been idle."""
+        """Release a lease's addresses on this node. Their block is returned later, once it has been idle."""
         if self._session:
             self._session.release(request.lease.id)
 
     @hookimpl
     def check_standby(self, request: CheckStandby) -> bool:
-        """Return whether a lease stands by, as the target of a migration does until the source has released it."""
+        """Return whether a lease must not use its addresses yet, because another lease still has them.
+
+        That is so for the target of a guest's migration, until the source has released the addresses.
+        """
         session = self._session
         return session is None or session.is_standby(request.lease.id)
 
@@ -124,7 +127,7 @@ class _Session:
 
     def __init__(self, context: Context, cluster: Cluster, known: RecoverAddresses, idle: float) -> None:
         answers = {lease.id: lease.assigned for lease in known.leases if lease.assigned}
-        # Stable addresses are in blocks of their own.
+        # Leave out stable addresses, whose state names a reservation. They are not in the node's blocks.
         leases = {lease: addresses_of(answer) for lease, answer in answers.items() if STATE_KEY not in answer.state}
 
         self.idle = idle
@@ -186,9 +189,10 @@ class _Session:
         try:
             return self._waiters.retry(attempt, timeout)
         except AddressUnavailable as busy:
-            if not (timeout and self._blocks.are_about_to_be_freed(busy.candidates)):
-                raise
-            return self._waiters.retry(attempt, deadline - time.monotonic())
+            may_wait = bool(timeout)
+            if may_wait and self._blocks.are_about_to_be_freed(busy.candidates):
+                return self._waiters.retry(attempt, deadline - time.monotonic())
+            raise
         finally:
             self._wakeup.set()
 
@@ -200,10 +204,10 @@ class _Session:
         all_pools: Callable[[], list[StoredPool]],
     ) -> AssignedAddresses:
         """Make one attempt. If the pool is exhausted, ask other nodes to return their free addresses."""
-        with self._open():
+        with self._locked():
             self._cache.refresh()
         pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace, all_pools)
-        if pool.renamed:
+        if pool.renamed:  # The name of its layer 2 network has changed, and its old blocks do not count on the new one.
             raise AddressUnavailable(
                 f"the network of {pool.title} was changed, and the addresses that it assigned before are "
                 "not reserved yet; check that dragoman controller runs"
@@ -212,10 +216,10 @@ class _Session:
         try:
             return self._assign_from(pool, request, identity, guest)
         except Exhausted as error:
-            # The controller asks nodes for their free addresses once it has marked the pool as low. It does not while
-            # it is down, or if whereabouts has most of the addresses. Then this node asks.
-            # ``other_gateways`` is None until the controller has accepted the pool's present spec.
-            controller_asks = pool.low and pool.other_gateways is not None
+            # Normally the controller asks nodes for their free addresses, once it has marked the pool as low. That
+            # does not happen while it is down, or if whereabouts has most of the addresses. Then this node asks.
+            is_accepted_by_controller = pool.other_gateways is not None
+            controller_asks = pool.low and is_accepted_by_controller
             if not controller_asks and self._asking.acquire(blocking=False):
                 try:
                     self._blocks.ask_for_any(error.candidates)
@@ -229,8 +233,9 @@ class _Session:
         """Assign from the device's reservation if it has a lasting identity, and otherwise from the node's blocks."""
         # ``held`` are the addresses that nodes and devices have from elsewhere. ``routers`` are gateways, which are
         # assigned only to a claim that asks for them.
-        held, routers = _known.held(request, pool), _known.routers(request, pool)
-        wanted = requested(request, pool, held)
+        held = _known.held(request, pool)
+        routers = _known.routers(request, pool)
+        wanted = requested(request, pool, held)  # the claim's ``requestedAddresses``, by IP family
         routers -= IpSet.of(wanted.values())
 
         if lasting := self._lasting_identity(pool, request, identity, guest):
@@ -239,13 +244,14 @@ class _Session:
             try:
                 return self._stable.assign(request, lasting, pool, choices)
             except CrdOutdated:
-                # Only a virtual machine goes on without its reservation: it gets ordinary addresses, and a warning.
+                # Only a guest without an IPAMClaim goes on without its reservation. It gets ordinary addresses.
                 if lasting.blank.owner.kind != MACHINE_INSTANCE:
                     raise
 
-        with self._open():
+        with self._locked():
             self._sources[request.lease.id] = pool.name
             allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted)
+            # This calls ``allocate`` with what is left of the pool. It also skips the addresses of whereabouts, if any.
             addresses = self._whereabouts.assign(pool.without(held).without(routers), allocate)
             return pool.configuration(addresses)
 
@@ -254,10 +260,10 @@ class _Session:
     ) -> Identity | None:
         """Return what identifies the reservation that keeps the device's addresses, or None if it gets ordinary ones.
 
-        An IPAMClaim is an object that a pod names in order to keep its addresses. ``identity`` looks up the pod's
-        StatefulSet or claim, for a pool with stable addresses.
+        There are three kinds of lasting identity: an IPAMClaim that the pod names, the pod's StatefulSet or claim if
+        the pool has stable addresses (``identity`` looks that up), and a guest's VirtualMachineInstance.
         """
-        # A guest keeps the reservation that it runs with. An IPAMClaim that it has gained counts from its next start.
+        # A running guest keeps the reservation of its instance, even if it has got an IPAMClaim since it started.
         if guest and guest.is_reserved():
             return guest.identity()
         if claimed := _ipam_claims.identify(self._cluster, request, self._driver):
@@ -267,7 +273,7 @@ class _Session:
         return guest.identity() if guest else None
 
     @contextlib.contextmanager
-    def _open(self) -> Iterator[None]:
+    def _locked(self) -> Iterator[None]:
         """Hold the session's lock. Raises ``DeviceError`` after a timeout, or if the session is closed."""
         if not self._lock.acquire(timeout=_LOCK_TIMEOUT):
             raise DeviceError("earlier claims are still waiting for the API server; the kubelet will retry")
@@ -321,10 +327,13 @@ class _Session:
     def _next_pass(self) -> float:
         """Return the seconds until the next maintenance pass, unless something wakes the thread."""
         # Poll, because nothing announces that another node has returned a block, or that a missing right was granted.
-        # While an address is contested but not yet overdue, only the minimum pause separates the passes.
-        if len(self._allocator.contested) > len(self._not_returned()):
+        contested = self._allocator.contested
+        if len(contested) > len(self._not_returned()):
+            # An address is contested but not yet overdue, so only the minimum pause separates the passes.
             return 0.0
-        return min(self.idle / 2, _RECHECK) if self._problems or self._allocator.contested else self.idle / 2
+        if self._problems or contested:
+            return min(self.idle / 2, _RECHECK)
+        return self.idle / 2
 
     def _not_returned(self) -> list[int]:
         """Return the addresses in use here that have been in another's block for too long."""
@@ -338,13 +347,14 @@ class _Session:
         """
         while not self._wakeup.wait(self.idle):
             try:
-                with self._open():
+                with self._locked():
                     has_entries = self._whereabouts.find_entries()
                 if has_entries or self._cluster.list(self._blocks.path):
                     return
             except DragomanError as error:
                 # A 403 is not final: an API server that is starting denies everything.
-                if not (isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND):
+                crd_is_missing = isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND
+                if not crd_is_missing:
                     continue
             # The node has nothing, or the CRD is not installed. Only an assignment can change that.
             self._wakeup.wait()
@@ -363,7 +373,7 @@ class _Session:
             blocks = list(self._blocks.blocks.values())
 
         # Reread the pools in use, to learn which are running low. Their free addresses are returned at once.
-        self._cache.keep(self._sources.copy().values(), tuple(self._unrecorded()))
+        self._cache.keep(in_use=self._sources.copy().values(), unrecorded=tuple(self._unrecorded()))
         scarce = self._cache.scarce
         for block in blocks:
             with self._lock:  # per block, so that a claim waits for one at most
