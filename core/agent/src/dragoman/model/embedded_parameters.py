@@ -1,6 +1,7 @@
 """Has a link plugin validate its parameters where they stand in the settings of another plugin.
 
-Plugins cannot import each other. So a settings field only names the owner, as ``metadata={"link_plugin": TYPE}``.
+A plugin's settings may contain the parameters of a link plugin, for example for the classes that it creates.
+Plugins cannot import each other. So such a field only names its *owner*, as ``metadata={"link_plugin": TYPE}``.
 """
 
 from __future__ import annotations
@@ -40,11 +41,13 @@ def _marked_fields(
     """Yield the path, the owner's type and the value of each field that names a link plugin and is set."""
     if dataclasses.is_dataclass(value):
         for field in dataclasses.fields(value):
-            inner, below = getattr(value, field.name, None), [*steps, json_key(field.name)]
+            inner = getattr(value, field.name, None)
+            below = [*steps, json_key(field.name)]
             if "link_plugin" in field.metadata and inner is not None:
                 yield below, field.metadata["link_plugin"], inner
             else:
                 yield from _marked_fields(inner, below)
     elif isinstance(value, Mapping | tuple | list):
-        for key, inner in value.items() if isinstance(value, Mapping) else enumerate(value):
+        items = value.items() if isinstance(value, Mapping) else enumerate(value)
+        for key, inner in items:
             yield from _marked_fields(inner, [*steps, key])

@@ -45,8 +45,13 @@ def _allowed_errors(name: str) -> int:
 
 
 def _same_domain(name: str, known: str) -> bool:
+    """Return whether ``name`` is the DNS name ``known`` without its first or last label, or with another last label."""
     written, labels = name.lower().split("."), known.lower().split(".")
-    return len(labels) > 2 and (written in (labels[1:], labels[:-1]) or written[:-1] == labels[:-1])
+    if len(labels) <= 2:  # What remains of a shorter name is too little to recognise it.
+        return False
+    lacks_a_label = written in (labels[1:], labels[:-1])
+    differs_in_last_label = written[:-1] == labels[:-1]
+    return lacks_a_label or differs_in_last_label
 
 
 def _typing_errors(left: str, right: str, limit: int = 3) -> int:
@@ -56,7 +61,8 @@ def _typing_errors(left: str, right: str, limit: int = 3) -> int:
     if not (left and right and limit):
         return min(len(left) + len(right), limit)
 
+    # The first letters differ. Try each edit there: one is extra, one is missing, one is replaced, or two are swapped.
     rests = [(left[1:], right), (left, right[1:]), (left[1:], right[1:])]
-    if left[:2] == right[1::-1]:  # the first two letters are swapped
+    if left[:2] == right[:2][::-1]:
         rests.append((left[2:], right[2:]))
     return 1 + min(_typing_errors(*rest, limit - 1) for rest in rests)

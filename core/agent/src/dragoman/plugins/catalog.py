@@ -43,7 +43,10 @@ class Catalog:
         self._blocked = blocked
         self._entries: list[Entry] = []
         self._owners: dict[str, tuple[object, PluginStatus]] = {}
-        """For each reserved name, type or settings section: the entry point or descriptor that has it."""
+        """The entry point or descriptor that has reserved each name, type or settings section, with its status.
+
+        The key is a phrase for messages, such as "the device manager type macvlan".
+        """
 
     def installed(self) -> Installed:
         """Return what has been found so far."""
@@ -81,8 +84,9 @@ class Catalog:
 
     def add(self, status: PluginStatus, descriptor: Descriptor) -> Entry:
         """Add a plugin that has no entry point."""
-        self._entries.append(self._describe(descriptor, status, descriptor))
-        return self._entries[-1]
+        entry = self._describe(owner=descriptor, status=status, imported=descriptor)
+        self._entries.append(entry)
+        return entry
 
     def _refused_images(self, known: Collection[tuple[str, str]]) -> Iterator[Entry]:
         """Yield the plugins that come in container images of their own, and that could not be installed from there."""
@@ -98,7 +102,7 @@ class Catalog:
                 raise Rejected(blocked_reason(entry), PluginState.BLOCKED)
             if status.state is not PluginState.FOUND:
                 raise Rejected(status.reason, status.state)
-            self._claim(entry, status, f"the name {entry.name}", f"the object {entry.value}")
+            self._reserve(entry, status, f"the name {entry.name}", f"the object {entry.value}")
             descriptors = import_descriptors(entry, self.timeout)
         except Rejected as error:
             yield Entry(status, error)
@@ -106,7 +110,7 @@ class Catalog:
             yield from (self._describe(entry, status, descriptor) for descriptor in descriptors)
 
     def _describe(self, owner: object, status: PluginStatus, imported: object) -> Entry:
-        """Check an imported descriptor, and reserve its settings section and type."""
+        """Check an imported descriptor, and reserve its type and settings section. ``owner`` is its entry point."""
         try:
             descriptor = check_descriptor(imported)
             type_ = descriptor.type if isinstance(descriptor, DeviceManager) else ""
@@ -114,19 +118,19 @@ class Catalog:
             if isinstance(descriptor, AddressProvider | LinkPlugin):
                 status = replace(status, parameter_type=descriptor.type)
 
-            self._claim(owner, status, f"the settings section {section_path(descriptor)}")
+            # The descriptors of one entry point may share a settings section, but never a type.
+            self._reserve(owner, status, f"the settings section {section_path(descriptor)}")
             if status.type:
-                # Descriptors of one entry point may share a settings key, but never a type.
-                self._claim(descriptor, status, f"the device manager type {status.type}")
+                self._reserve(descriptor, status, f"the device manager type {status.type}")
             if isinstance(descriptor, AddressProvider):
-                self._claim(descriptor, status, f"the address provider type {descriptor.type}")
+                self._reserve(descriptor, status, f"the address provider type {descriptor.type}")
             if isinstance(descriptor, LinkPlugin):
-                self._claim(descriptor, status, f"the link plugin type {descriptor.type}")
+                self._reserve(descriptor, status, f"the link plugin type {descriptor.type}")
         except Rejected as error:
             return Entry(status, error)
         return Entry(status, descriptor)
 
-    def _claim(self, owner: object, status: PluginStatus, *names: str) -> None:
+    def _reserve(self, owner: object, status: PluginStatus, *names: str) -> None:
         """Reserve all of these names for one plugin. Raises ``Rejected`` if another plugin has one."""
         for name in names:
             holder, holder_status = self._owners.get(name, (owner, status))

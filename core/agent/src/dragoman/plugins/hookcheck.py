@@ -1,6 +1,7 @@
 """Validates a plugin's hooks at load: names, plugin kind, parameters, and that none is async.
 
-pluggy finds only some of these errors, and some only when the hook is called.
+pluggy finds only some of these errors, and some only when the hook is called. ``HOOKS`` has each hook's specification,
+with the class of descriptor whose plugins may implement it. ``KINDS`` has the short name of each such class.
 """
 
 from __future__ import annotations
@@ -65,21 +66,22 @@ def _kinds_of(hook: str) -> set[str]:
 def _missing_hooks(hooks: set[str], kind: str) -> Iterator[str]:
     """Yield a message for the hooks that a plugin of this kind needs, and that are not among its ``hooks``."""
     required = {name for name, hook in HOOKS.items() if hook.required and kind in _kinds_of(name)}
-    # The plugin's hooks that only its kind can have. A writer that only reports pods need not write metadata.
+    # The plugin's hooks that only its kind can have.
     specific = {name for name in hooks if _kinds_of(name) == {kind}}
-    if kind == "writer" and specific == {"report_pod"}:
+    if kind == "writer" and specific == {"report_pod"}:  # A writer that only reports pods need not write metadata.
         required = set()
-    if kind == "commands" and not specific:
+    if kind == "commands" and not specific:  # It must register something, and a command is the usual thing.
         required = {"register_commands"}
-    if kind == "service":
+    if kind == "service":  # These hooks are optional for the other kinds.
         required = {"start", "stop"}
 
     if missing := sorted(required - hooks):
         yield f"lacks {', '.join(missing)}, which a {kind} must have"
     if kind == "link" and not hooks & {"before_attach", "after_attach"}:
         yield "lacks before_attach and after_attach, of which a link plugin must have one"
-    if hooks & _TOGETHER and not hooks >= _TOGETHER:
-        yield f"has {', '.join(hooks & _TOGETHER)} without {', '.join(_TOGETHER - hooks)}"
+    present, absent = _TOGETHER & hooks, _TOGETHER - hooks
+    if present and absent:
+        yield f"has {', '.join(present)} without {', '.join(absent)}"
 
 
 def _marked(plugin: object) -> Iterator[tuple[str, Callable[..., Any]]]:
@@ -107,8 +109,9 @@ def _method_errors(name: str, method: Callable[..., Any], kind: str) -> Iterator
     if _is_async_or_generator(method):
         yield f"has {name} as an async function or a generator: hooks are plain functions that may block"
 
-    wanted, actual = list(inspect.signature(HOOKS[name].spec).parameters), _parameters(method)
-    if not set(actual) <= set(wanted):
+    wanted = list(inspect.signature(HOOKS[name].spec).parameters)
+    actual = _parameters(method)
+    if not set(actual) <= set(wanted):  # As always with pluggy, a hook may leave parameters out.
         yield f"has {name}({', '.join(actual)}) where the hook is {name}({', '.join(wanted)})"
 
 

@@ -96,7 +96,11 @@ class LoadedPlugin:
 
 
 class PluginSet:
-    """The loaded plugins, and the status of all plugins. Skipped ones are logged at ``log_level``."""
+    """The loaded plugins, and the status of all plugins. Skipped ones are logged at ``log_level``.
+
+    A plugin whose descriptor is usable is in one of two lists. It starts in ``refused``, and ``retry_rejected`` moves
+    it to ``loaded`` once its object can be created. That method thus serves both the first load and later settings.
+    """
 
     def __init__(self, catalog: Catalog, context: ContextFactory, log_level: str = "WARNING") -> None:
         self.loaded: tuple[LoadedPlugin, ...] = ()
@@ -156,24 +160,27 @@ class PluginSet:
 
     def retry_rejected(self, sections: Sections) -> list[LoadedPlugin]:
         """Try to create the plugins that are not loaded, and return those that now are."""
-        revived: list[LoadedPlugin] = []
+        created: list[LoadedPlugin] = []
+        still_refused = []
         # Other threads must find each plugin in ``loaded`` or ``refused`` at all times, so both change only at the end.
-        waiting, refused = self.refused, []
+        waiting = self.refused
         for status, descriptor in waiting:
             try:
-                revived.append(_create(status, descriptor, sections, self._context, self._catalog))
+                plugin = _create(status, descriptor, sections, self._context, self._catalog)
             except Rejected as error:
-                refused.append((self._reject(status, error), descriptor))
+                still_refused.append((self._reject(status, error), descriptor))
             else:
-                self._record(status, revived[-1].status)
+                created.append(plugin)
+                self._record(status, plugin.status)
 
-        self.loaded += tuple(revived)
-        # Keep the plugins that another thread has appended during the loop.
-        self.refused = (*refused, *self.refused[len(waiting) :])
+        self.loaded += tuple(created)
+        added_meanwhile = self.refused[len(waiting) :]  # by another thread
+        self.refused = (*still_refused, *added_meanwhile)
+
         # The statuses NOT_AVAILABLE stand for sections without a plugin. Compute them anew for these settings.
         existing = (status for status in self.statuses if status.state is not PluginState.NOT_AVAILABLE)
         self.statuses = (*existing, *self._unclaimed(sections))
-        return revived
+        return created
 
     def _reject(self, old: PluginStatus, error: Rejected) -> PluginStatus:
         """Record why a plugin is not loaded, and return its new status. A new, unintended reason is logged."""
@@ -235,7 +242,9 @@ def load(
     ``PluginSet.statuses``.
     """
     catalog = Catalog(blocked=blocked, timeout=timeout)
-    plugins, entries = PluginSet(catalog, context, log_level), catalog.scan(entry_points)
+    plugins = PluginSet(catalog, context, log_level)
+    entries = catalog.scan(entry_points)
+    # The kind of a rejected plugin may be unknown, so it is listed in any case.
     wanted = [entry for entry in entries if isinstance(entry.result, only | Rejected)]
     plugins.add(wanted)
 
@@ -257,7 +266,7 @@ def load_descriptors(
     for name, descriptor in descriptors:
         status = PluginStatus(name=name, state=PluginState.FOUND, distribution=f"dragoman-{name}", version="0")
         plugins.add([catalog.add(status, descriptor)])
-    return _start(plugins, sections or Sections(), ())
+    return _start(plugins, sections or Sections(), required=())
 
 
 def _has(entries: Iterable[Entry], name: str) -> bool:
@@ -297,7 +306,7 @@ def _create(
 
     def own_context() -> Context:
         base = replace(context(status.name), report_problems=reported.set)
-        if isinstance(descriptor, Controller | Commands):
+        if isinstance(descriptor, Controller | Commands):  # These get the cluster through their hooks' requests.
             return base
         return replace(base, cluster=cluster, metrics=metrics.set, device_metrics=metrics.set_for_devices)
 

@@ -13,7 +13,11 @@ from dragoman_kit.redaction import redact_fault, redact_text, secrets_in
 
 @contextmanager
 def redacted_errors(settings: object) -> Iterator[None]:
-    """Redact the errors of plugin code. They may quote a secret of its ``settings`` without any key beside it."""
+    """Redact the errors of plugin code.
+
+    An error may quote a secret from the plugin's ``settings`` without its key, where no pattern would recognise it. So
+    the secrets' values are searched for. An error that has none passes unchanged.
+    """
     try:
         yield
     except Exception as error:
@@ -29,8 +33,9 @@ def redacted_errors(settings: object) -> Iterator[None]:
             # Callers act on its class and attributes.
             error.args = (text,)
             raise error from None
-        # Classes such as OSError build their text from attributes, so only the name is kept.
-        raise type(type(error).__name__, (Exception,), {})(text).with_traceback(error.__traceback__) from None
+        # Classes such as OSError build their text from attributes. So raise a new class that has only the same name.
+        namesake = type(type(error).__name__, (Exception,), {})
+        raise namesake(text).with_traceback(error.__traceback__) from None
 
 
 def _chain(error: BaseException | None) -> list[BaseException]:

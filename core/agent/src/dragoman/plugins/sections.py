@@ -35,7 +35,8 @@ class Sections:
         """Decode a plugin's section: whether it is enabled, and its settings. Raises ``InvalidConfig`` with paths."""
         path = section_path(descriptor)
         enabled, settings = decode_section(descriptor.settings, self.kept.get(path, self.configured(path)), path)
-        return enabled and path not in self.kept, settings
+        was_removed = path in self.kept
+        return enabled and not was_removed, settings
 
     def why_disabled(self, descriptor: Descriptor) -> str:
         """Return the reason for the status of a plugin that is not enabled."""

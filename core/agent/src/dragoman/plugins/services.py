@@ -40,7 +40,8 @@ class PluginCluster:
         """End the watches, and refuse new calls."""
         connection, self._connection = self._connection, None
         if connection:
-            connection[1].set()
+            _, closed = connection
+            closed.set()
 
     def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
         """Watch until ``stopped``. Raises at ``close``, so that a caller which loops on it ends too."""

@@ -4,7 +4,8 @@ A claim's worker runs them. Each calls the device's manager and stores the resul
 A row is on disk before the side effect that it announces, so the agent can clean up after a crash.
 
 A device with *admin access* is only looked at by its claim, so its manager neither sets it up nor frees it. A claim's
-*files* are its CDI specs and metadata. A *record* is a row in the form that plugins get.
+*files* are its CDI specs and metadata. A *record* is a row in the form that plugins get. The *plan* of a device is what
+its manager decides before it changes anything, such as the name of a new link. The row stores it.
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
         siblings = [other.allocation for other in planned if other is not entry and not other.allocation.admin_access]
         await _check_config(context, entry, siblings)
         await link_steps.check_config(context, entry)
-    if complete := context.complete_parameters:
+    if complete := context.complete_parameters:  # It adds the cluster's networks where routes need them.
         planned = [replace(entry, parameters_json=await complete(entry.parameters_json)) for entry in planned]
 
     # These locks keep out a recovery of all devices of a manager, which removes those that have no row.
@@ -46,6 +47,7 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
             rows = await _plan(context, claim, planned)
             # Check for conflicts over host links last, so that no other manager's rows can appear before the write.
             await context.check_host_links(devices, topology)
+            # A link's name may have a placeholder for a number, which must not clash with the pod's other claims.
             pod_rows = [row for consumer in claim.reserved_for for row in context.ledger.of_pod(consumer.uid)]
             context.ledger.put_allocations(with_numbered_names(rows, pod_rows))
         context.on_rows_changed()
@@ -54,6 +56,7 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
         # The PREPARING rows are on disk now, so the devices may be changed.
         rows = list(context.ledger.of_claim(claim.uid))
         try:
+            # Each result is stored in the list at once, so that the clean-up after a failure knows of it.
             for index, row in enumerate(rows):
                 rows[index] = await _assign_addresses(context, row)
                 rows[index] = await _set_up(context, rows[index])
@@ -86,8 +89,9 @@ async def _plan(context: EngineContext, claim: Claim, planned: Sequence[PlannedD
     """Return a new row for each device. A manager plans each device knowing all its others, also those of this call."""
     rows: list[AllocationRow] = []
     for entry in planned:
-        check_held(entry, context.ledger.of_device(entry.key.device))
-        manager, plan = entry.known.kind.type, {}
+        check_held(entry, context.ledger.of_device(entry.key.device))  # raises if another claim still has the device
+        manager = entry.known.kind.type
+        plan = {}
         if not entry.allocation.admin_access:
             others = [row for row in (*context.owning_rows(), *rows) if row.manager == manager and not row.admin_access]
             plan = await context.hooks.plan_device(manager, entry.allocation, LazyRecords(others, context.record))
@@ -117,10 +121,14 @@ async def _assign_addresses(context: EngineContext, row: AllocationRow) -> Alloc
         allocation, in_use, gateways=gateways, host_addresses=host_addresses, pod_name=pod_name, pod_uid=pod_uid
     )
 
+    if not assigned:
+        return replace(row, addresses=assigned)
+
     # A provider may also assign a MAC address. That applies only if the manager can give this device a MAC of its own.
-    if assigned and not (own_mac and own_mac(allocation)):
+    can_have_own_mac = own_mac is not None and own_mac(allocation)
+    if not can_have_own_mac:
         assigned = replace(assigned, mac=None)
-    elif assigned and assigned.mac:
+    elif assigned.mac:
         # Store the MAC before it is set. After a crash, free_device needs to know it, or a VF could keep that MAC.
         context.ledger.put_allocations([replace(row, addresses=assigned)])
         await context.ledger.flush()
@@ -156,19 +164,18 @@ async def recovered(context: EngineContext, row: AllocationRow, answer: Recovere
         return after
 
     try:
-        old_metadata, new_metadata = [
-            (await context.hooks.device_metadata(row.manager, context.record(version))).attributes
-            for version in (row, after)
-        ]
+        old_metadata = (await context.hooks.device_metadata(row.manager, context.record(row))).attributes
+        new_metadata = (await context.hooks.device_metadata(row.manager, context.record(after))).attributes
     except DragomanError:
         return after  # the new state must be stored regardless; writing the files reports this error
 
     # An attribute follows the new metadata only if it agreed with the old. One that differed before, such as a VF's
     # driver, describes the device as it is without the claim, and keeps its value.
-    attributes = {
-        name: new_metadata.get(name, value) if old_metadata.get(name, value) == value else value
-        for name, value in row.device.attributes.items()
-    }
+    attributes = dict(row.device.attributes)
+    for name, value in row.device.attributes.items():
+        agreed_with_old = old_metadata.get(name, value) == value
+        if agreed_with_old and name in new_metadata:
+            attributes[name] = new_metadata[name]
     return replace(after, device=replace(row.device, attributes=attributes))
 
 
@@ -187,7 +194,7 @@ async def verify(context: EngineContext, row: AllocationRow) -> Verified:
 async def free(context: EngineContext, rows: Sequence[AllocationRow], *, manual: bool) -> None:
     """Free the detached devices of a claim. Those that fail keep their rows, and the error names each of them."""
     ledger = context.ledger
-    await ledger.flush()
+    await ledger.flush()  # The FREEING rows must be on disk before anything is removed.
     rows = [row for row in rows if ledger.attachment(row.key) is None]
 
     failures: dict[AllocationKey, Failure] = {}

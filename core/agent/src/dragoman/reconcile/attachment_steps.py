@@ -60,8 +60,9 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     if check_names:
         reads.append(_check_names(context, row.claim.uid, sandbox, netns))
     if isinstance(row.target, Link) and not row.created_in_pod:
-        # Entering every pod's namespace would be too slow here. It is not needed either: links in other namespaces
-        # that are built on this one, such as macvlans, are not harmed when it moves.
+        # Check that the host does not need the link that is about to move. Entering every pod's namespace for that
+        # would be too slow here. It is not needed either: links in other namespaces that are built on this one, such
+        # as macvlans, are not harmed when it moves.
         check = context.check_host_links([as_prepared(row.device, row.target)], other_namespaces=False)
         reads += [check, context.links.snapshot(row.target)]
     # Concurrent, because each may wait for the kernel's lock, and the runtime starts no other pod meanwhile.
@@ -74,7 +75,7 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     # Store the ATTACHING row before anything changes, so that a detach can undo whatever follows.
     attachment = await link_steps.plan(context, row, AttachmentRow.of(row.key, sandbox, netns, snapshot))
     context.ledger.put_attachments([attachment])
-    await standby.mute(context, row, attachment)
+    await standby.mute(context, row, attachment)  # The target of a guest's migration must not send yet.
     await link_steps.run(context, "before_attach", row, attachment)
     await finish_attach(context, row, attachment)
 
@@ -84,9 +85,11 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
     record, netns, sandbox = context.record(row, attachment), attachment.netns, attachment.sandbox
     context.links.held_namespaces.hold(row.key, netns)
 
-    attached = attachment.attached or await context.hooks.attach_device(
-        row.manager, context.with_siblings(row, record), netns, attachment.pod_name
-    )
+    attached = attachment.attached  # the manager's result, if an earlier call got that far
+    if attached is None:
+        attached = await context.hooks.attach_device(
+            row.manager, context.with_siblings(row, record), netns, attachment.pod_name
+        )
     try:
         attached = await context.hooks.addresses.attach(record, netns, attached)
     except AttachPending:
@@ -112,10 +115,12 @@ async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox,
             conflict_by_name[row.interface] = f"device {row.key.device} of {row.claim} is to have that name too"
 
     for row in ledger.of_claim(claim_uid):
-        if isinstance(row.target, InPlace) and row.target.name and row.target.name not in conflict_by_name:
-            raise DeviceError(
-                f"request {row.key.request} uses interface {row.target.name}, which {sandbox} does not have"
-            )
+        if isinstance(row.target, InPlace) and row.target.name:
+            pod_has_it = row.target.name in conflict_by_name
+            if not pod_has_it:
+                raise DeviceError(
+                    f"request {row.key.request} uses interface {row.target.name}, which {sandbox} does not have"
+                )
         if isinstance(row.target, Link) and ledger.attachment(row.key) is None:
             if row.interface in conflict_by_name:
                 raise DeviceError(
@@ -143,8 +148,8 @@ async def detach(context: EngineContext, row: AllocationRow, attachment: Attachm
     """Return a device to the host. After a failure the row keeps its snapshot, however late the link comes back."""
     ledger = context.ledger
     if context.redundant_link(row):
-        # The pod's link works without this port, so containers may still start. They must no longer get the port's
-        # device nodes, which may become another device's.
+        # The device is a port of a bond that works without it, so containers may still start. They must no longer get
+        # the port's device nodes, which may become another device's.
         await context.cdi.write_device(row.key, ContainerEdits())
     else:
         await context.cdi.close_guard(row.key)
@@ -152,6 +157,7 @@ async def detach(context: EngineContext, row: AllocationRow, attachment: Attachm
     ledger.put_attachments([attachment])
 
     try:
+        # ``netns`` is None if the namespace has ended.
         has_path = context.links.find_netns(attachment.netns_path) == attachment.netns
         netns = attachment.netns if has_path else context.links.held_namespaces.find(row.key)
         # A plugin's failure must not keep the link in a namespace that is about to end.

@@ -116,7 +116,8 @@ class ClaimService:
         return Released(claim=claim.path, devices=tuple(row.key.device for row in rows), taken=taken)
 
     async def _prepare(self, ref: ClaimRef) -> PrepareAnswer:
-        claim, call = None, object()
+        claim = None
+        call = object()
         self._preparing[call] = ref.uid
         try:
             claim = await self._read(ref)
@@ -158,9 +159,12 @@ class ClaimService:
     def _may_have_lost_addresses(self, row: AllocationRow) -> bool:
         """Return whether the row's addresses may no longer be its own, so that the ledger alone cannot answer.
 
-        While the node was off, the claim's pod may have been replaced, and its addresses given to another node.
+        While the node was off, the claim's pod may have been replaced, and its addresses given to another node. That is
+        ruled out if the device is attached, or if the claim cannot pass to another pod.
         """
-        return row.addresses is not None and row.expects_more_pods and self._context.ledger.attached(row.key) is None
+        if row.addresses is None or not row.expects_more_pods:
+            return False
+        return self._context.ledger.attached(row.key) is None
 
     async def _until_prepared(self, ref: ClaimRef, claim: Claim | None) -> Outcome:
         """Request passes until the claim is prepared, waiting for devices that other claims are about to free."""
@@ -184,7 +188,8 @@ class ClaimService:
 
         # A device that cannot be attached does not fail the prepare, because its guard (a CDI spec that is written
         # only after the attach) holds the containers back.
-        if any(step.device is None or not are_prepared(outcome.rows) for step in outcome.failed):
+        has_claim_wide_failure = any(step.device is None for step in outcome.failed)
+        if has_claim_wide_failure or (outcome.failed and not are_prepared(outcome.rows)):
             raise DeviceError(summarize(outcome.failed.values()))
         if claim is None and not outcome.rows:
             raise Unavailable(f"{ref} was unprepared meanwhile, and cannot be read now")

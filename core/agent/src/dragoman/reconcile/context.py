@@ -58,7 +58,7 @@ class EngineContext:
     """Gets all lost devices, each with the reason."""
     on_reconciled: Callable[[str], None] = lambda _: None
     """Gets a claim's UID at the end of each pass."""
-    container_blockers: ContainerBlockers = lambda *_: asyncio.sleep(0, ())
+    container_blockers: ContainerBlockers = lambda *_: asyncio.sleep(0, result=())
     """Waits up to the given seconds, and returns what besides its devices a sandbox's containers still wait for."""
     resync_runtime: Callable[[], None] = lambda: None
     """Has the runtime list its sandboxes again."""
@@ -101,7 +101,7 @@ class EngineContext:
     def redundant_link(self, row: AllocationRow) -> AttachmentRow | None:
         """Return the attachment of the link, such as a bond, that has this device as a port and works without it.
 
-        That takes the link and another of its redundant ports to be attached. Otherwise return None.
+        That needs the link to be attached, and also one of its other ports. Otherwise return None.
         """
         rows = self.ledger.of_claim(row.claim.uid)
         for link in rows:
@@ -124,7 +124,7 @@ class EngineContext:
         return [row for row in self.ledger.allocations() if not row.admin_access]
 
     def users(self, row: AllocationRow) -> list[Sandbox]:
-        """Return the sandboxes that have a device: the one it is attached to, or all that can open its nodes."""
+        """Return the sandboxes that have a device: the one it is attached to, or all that can open it in /dev."""
         if attachment := self.ledger.attachment(row.key):
             return [attachment.sandbox]
         return [user.sandbox for user in self.sandboxes.users([row])] if row.device_nodes_only else []
@@ -139,10 +139,13 @@ class EngineContext:
         self, devices: Sequence[Device], topology: Topology | None = None, *, other_namespaces: bool = True
     ) -> None:
         """Raise ``DeviceError`` if a device that is about to be used conflicts with another use of its host link."""
-        if topology := topology or await self.topology_for(devices, other_namespaces=other_namespaces):
-            for device in devices:
-                if reason := conflict(device, self._in_use_with(devices), topology):
-                    raise DeviceError(f"device {device.name} cannot be used: {reason}")
+        if topology is None:
+            topology = await self.topology_for(devices, other_namespaces=other_namespaces)
+        if topology is None:  # The rule does not concern these devices.
+            return
+        for device in devices:
+            if reason := conflict(device, self._in_use_with(devices), topology):
+                raise DeviceError(f"device {device.name} cannot be used: {reason}")
 
     def _in_use_with(self, devices: Sequence[Device]) -> list[Device]:
         return [*devices, *(row.device for row in self.owning_rows())]

@@ -321,7 +321,8 @@ def next_step(claim: ClaimState, failed: Container[Step] = ()) -> Step | None:
                 return Step(rule.action)
             continue
         # Devices leave a pod in the reverse order of their arrival, because a later one may build on an earlier one.
-        for device in reversed(claim.devices) if rule.action is Action.DETACH else claim.devices:
+        devices = reversed(claim.devices) if rule.action is Action.DETACH else claim.devices
+        for device in devices:
             if rule.applies(claim, device) and Step(rule.action, device.key) not in failed:
                 return Step(rule.action, device.key)
     return None

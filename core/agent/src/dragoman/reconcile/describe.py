@@ -58,14 +58,14 @@ async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Cont
     devices, edits = [], {}
     descriptions = await link_steps.describe(context, [row for row in rows if not (row.admin_access or row.failure)])
     for row in rows:
-        added = descriptions.get(row.key, DeviceDescription())
+        added = descriptions.get(row.key, DeviceDescription())  # the link plugins' variables and attributes
         attachment = context.ledger.attached(row.key)
         record = context.record(row, attachment)
 
         # Containers get nothing for admin access, nor for a redundant port that is not in the pod.
         if row.admin_access or (attachment is None and context.redundant_link(row)):
             edits[row.key] = _NO_EDITS
-        elif not row.failure:
+        elif not row.failure:  # ``failure`` says why the device is lost.
             manager_edits = await context.hooks.container_edits(row.manager, record)
             edits[row.key] = merged_edits(ContainerEdits(env=added.env), manager_edits)
 
@@ -88,12 +88,13 @@ def suits_single_spec(rows: Sequence[AllocationRow], content: Content) -> bool:
 async def write_files(context: EngineContext, rows: Sequence[AllocationRow], content: Content) -> Files:
     """Write a claim's metadata and device specs. Idempotent."""
     single_spec = all(row.single_spec for row in rows)
+    # Each writer returns, by request, either the CDI ids of specs of its own, or edits for the guard to carry.
     written = await context.hooks.write_metadata(metadata_claim(rows[0]), content.devices, accepts_edits=single_spec)
 
     writer_ids, guard_edits, seen_requests = {}, {}, set()
     for row in rows:
-        request = base_request(row.key.request)
-        results = () if request in seen_requests else written  # a request's files travel with its first device
+        request = base_request(row.key.request)  # without the name of a subrequest
+        results = () if request in seen_requests else written  # Only the first device of a request carries its files.
         seen_requests.add(request)
         writer_ids[row.key] = [name for result in results for name in result.cdi_devices.get(request, ())]
 
@@ -114,24 +115,31 @@ def answer(context: EngineContext, rows: Sequence[AllocationRow], files: Files) 
             requests=(base_request(row.key.request),),
             pool=row.key.pool,
             device=row.key.device,
-            cdi_device_ids=(
-                *([] if row.single_spec else [context.cdi.device_id(row.key)]),
-                *([context.cdi.guard_id(row.key)] if row.target else []),
-                *files.writer_ids.get(row.key, ()),
-            ),
+            cdi_device_ids=_cdi_ids(context, row, files),
             share_id=row.key.share_id or None,
         )
         for row in rows
     )
 
 
+def _cdi_ids(context: EngineContext, row: AllocationRow, files: Files) -> tuple[str, ...]:
+    ids = []
+    if not row.single_spec:
+        ids.append(context.cdi.device_id(row.key))
+    if row.target:
+        ids.append(context.cdi.guard_id(row.key))
+    return (*ids, *files.writer_ids.get(row.key, ()))
+
+
 async def status(
     context: EngineContext, rows: Sequence[AllocationRow], findings: Mapping[AllocationKey, Findings]
 ) -> ClaimStatus:
-    """Return the status entries of a claim."""
-    devices, boot_id = [], context.ledger.boot_id
+    """Return the status entries of a claim. ``findings`` is what is wrong with each device, such as a failed attach."""
+    devices = []
+    boot_id = context.ledger.boot_id
     for row in rows:
-        attachment, metadata = context.ledger.attached(row.key), Metadata()
+        attachment = context.ledger.attached(row.key)
+        metadata = Metadata()
         if is_available(row, attachment):
             metadata = await _metadata(context, row, context.record(row, attachment))
         devices.append(device_status(row, attachment, metadata, boot_id, findings.get(row.key, Findings())))

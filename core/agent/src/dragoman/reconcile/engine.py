@@ -53,11 +53,8 @@ class Engine:
     def _link_removed(self, matches: Callable[[str], bool]) -> None:
         """Have each attached link looked for in its pod, if ``matches`` accepts its identity."""
         for row in self.context.ledger.allocations():
-            if (
-                isinstance(row.target, Link)
-                and matches(row.target.identity)
-                and self.context.ledger.attachment(row.key)
-            ):
+            is_match = isinstance(row.target, Link) and matches(row.target.identity)
+            if is_match and self.context.ledger.attachment(row.key):
                 worker = self.workers[row.claim.uid]
                 worker.observer.invalidate_links(row.key)
                 worker.request()
@@ -67,7 +64,7 @@ class Engine:
         return {key: problem for worker in self.workers.values() for key, problem in worker.reporter.problems.items()}
 
     async def drain(self) -> None:
-        """Wait for the queued passes and start no others. ``recovery.recover`` resumes."""
+        """Wait for the queued passes and start no others, before a handover. ``recovery.recover`` undoes this."""
         for sandbox in self.sandboxes.running():
             self.sandboxes.lookup.cancel(sandbox)
         await self.workers.drain()
@@ -76,7 +73,10 @@ class Engine:
 
 
 class CurrentEngine:
-    """Forwards to the current engine, for callers that outlive a handover. Raises ``Unavailable`` without one."""
+    """Forwards the kubelet's and the runtime's calls to the current engine. Raises ``Unavailable`` without one.
+
+    The servers for those calls live longer than an engine, which ends with each handover.
+    """
 
     def __init__(self) -> None:
         self._engine: Engine | None = None

@@ -1,7 +1,8 @@
 """Calls the link plugins during the steps of the reconcile loop: prepare, attach, detach, verify and repair.
 
-The plugins run in order for an attach and in reverse for a detach. An attachment's row in the ledger lists them before
-the first one runs, so that a detach knows whose work to undo.
+A link plugin acts on a link if the device's parameters *name* it, or if it acts on all links. The plugins run in order
+for an attach and in reverse for a detach. An attachment's row in the ledger lists them before the first one runs, so
+that a detach knows whose work to undo.
 
 An *attachment* is a device's stay in one pod sandbox. A *difference* is a plugin's text about what it has to repair on
 a link, and a link's *drift* is its differences by plugin. A *row* is the ledger's entry for one device of a claim, and
@@ -46,14 +47,16 @@ async def check_config(context: EngineContext, planned: PlannedDevice) -> None:
     """Have the plugins check a device's parameters. Raises ``UnusableClaim`` or ``PluginMissing``."""
     hooks = context.hooks.link_plugins
     allocation = planned.allocation
-    named = link_plugins.named(planned.parameters_json)
-    if allocation.admin_access or (allocation.device.effective_link_source is LinkSource.NONE and not named):
+    named = link_plugins.named(planned.parameters_json)  # each named plugin's own parameters, by its type
+    has_no_link = allocation.device.effective_link_source is LinkSource.NONE
+    if allocation.admin_access or (has_no_link and not named):
         return
 
     # ``required`` and ``wanted`` both return the named plugins and those that act on all links, but ``required`` raises
-    # if one has failed to load. Whether the device has a link is not known yet. So if the claim names no plugin, such
-    # a failure is no error here. The attach reports it.
-    for plugin in hooks.required(named) if named else hooks.wanted(named):
+    # if one has failed to load. The device may turn out to have no link. So if the claim names no plugin, such a
+    # failure is no error here. The attach reports it.
+    plugins = hooks.required(named) if named else hooks.wanted(named)
+    for plugin in plugins:
         parameters = decode_own(named[plugin.type], plugin.parameters) if plugin.type in named else None
         request = CheckLink(allocation=allocation, manager=planned.known.kind.type, parameters=parameters)
         if error := await hooks.check(plugin, request):
@@ -87,7 +90,7 @@ async def plan(context: EngineContext, row: AllocationRow, attachment: Attachmen
 async def _with_plan(
     context: EngineContext, plugin: LinkPlugin, row: AllocationRow, attachment: AttachmentRow, *, late: bool = False
 ) -> AttachmentRow:
-    """Return the attachment with one more plugin's plan. ``late``: the link is already in its pod."""
+    """Return the attachment with one more plugin's plan. ``late`` means that the link is already in its pod."""
     if running := context.sandboxes.running.get(attachment.key.sandbox_id):
         attachment = replace(attachment, pod_labels=running.sandbox.labels)
     request = AttachLink(link=view(context, plugin, row, attachment))
@@ -106,9 +109,13 @@ async def run(context: EngineContext, hook: str, row: AllocationRow, attachment:
 
 async def describe(context: EngineContext, rows: Sequence[AllocationRow]) -> dict[AllocationKey, DeviceDescription]:
     """Return what the plugins add to each of these devices of one claim. Raises ``DeviceError``."""
-    hooks, merged = context.hooks.link_plugins, {row.key: DeviceDescription() for row in rows}
+    if not rows:
+        return {}
+
+    hooks = context.hooks.link_plugins
+    merged = {row.key: DeviceDescription() for row in rows}
     named = {type_ for row in rows for type_ in link_plugins.named(row.parameters)}
-    for plugin in hooks.describers(named) if rows else ():
+    for plugin in hooks.describers(named):
         try:
             descriptions = await hooks.describe(plugin, [_claim_device(context, plugin, row) for row in rows])
         except DragomanError:
@@ -178,7 +185,8 @@ def subject(context: EngineContext, plugin: LinkPlugin, row: AllocationRow) -> S
 
 async def differences(context: EngineContext, plugin: LinkPlugin, links: Sequence[Subject]) -> list[str]:
     """Return what one plugin has to repair on each link, or "". Raises ``DragomanError``."""
-    hooks, link_differences = context.hooks.link_plugins, []
+    hooks = context.hooks.link_plugins
+    link_differences = []
     # The plugin verifies only the links for which it has run, and returns one result for each of those, in order.
     results = iter(await hooks.verify(plugin, [link.view for link in links if link.view]))
     is_enabled = plugin in hooks.wanted([plugin.type])
@@ -187,8 +195,9 @@ async def differences(context: EngineContext, plugin: LinkPlugin, links: Sequenc
             link_differences.append(next(results))
         else:
             # Running a plugin for the first time needs the pod's labels. Only the runtime knows them, and after a
-            # restart of the agent it may not have listed its sandboxes yet.
-            has_labels = attachment.link_plan(plugin.type) or attachment.key.sandbox_id in context.sandboxes.running
+            # restart of the agent it may not have listed its sandboxes yet. A pending plan has stored them.
+            has_pending_plan = attachment.link_plan(plugin.type) is not None
+            has_labels = has_pending_plan or attachment.key.sandbox_id in context.sandboxes.running
             link_differences.append(NOT_APPLIED if is_enabled and has_labels else "")
     return link_differences
 
@@ -208,8 +217,11 @@ def is_unprotected(context: EngineContext, drift: Mapping[str, str]) -> bool:
 
     A plugin that was installed after the attach, and has not run for this link yet, does not count.
     """
-    loaded = context.hooks.link_plugins.loaded() if drift else {}
-    return any(plugin.protective and drift.get(type_, NOT_APPLIED) != NOT_APPLIED for type_, plugin in loaded.items())
+    broken = {type_ for type_, difference in drift.items() if difference != NOT_APPLIED}
+    if not broken:
+        return False
+    loaded = context.hooks.link_plugins.loaded()
+    return any(plugin.protective and type_ in broken for type_, plugin in loaded.items())
 
 
 async def repair(context: EngineContext, row: AllocationRow, types: Collection[str]) -> None:
@@ -256,7 +268,8 @@ async def sweep(context: EngineContext, plugin: LinkPlugin) -> None:
                 views.append(view(context, plugin, row, attachment))
         return views
 
-    if not ledger.rebuilt and context.hooks.addresses.complete:
+    has_all_rows = not ledger.rebuilt and context.hooks.addresses.complete
+    if has_all_rows:
         await context.hooks.link_plugins.sweep(plugin, links)
 
 

@@ -160,8 +160,12 @@ class Observer:
         return self._devices.values() if key is None else [self._devices[key]]
 
     def observe(self, goal: Goal, claim: Claim | None) -> ClaimState:
-        """Return the claim's state. Never yields to the event loop, so the result is consistent."""
-        ledger, table = self._context.ledger, self._context.sandboxes
+        """Return the claim's state. Never yields to the event loop, so the result is consistent.
+
+        ``goal`` is what the caller wants, such as to prepare or free the claim. ``claim`` comes only with a prepare.
+        """
+        ledger = self._context.ledger
+        table = self._context.sandboxes  # the running sandboxes, as the runtime has reported them
         # A link that is created in the pod may build on the others, so it comes last and leaves first.
         rows = sorted(ledger.of_claim(self._uid), key=lambda row: row.created_in_pod)
         attachments = {row.key: attachment for row in rows if (attachment := ledger.attachment(row.key))}
@@ -202,15 +206,16 @@ class Observer:
         try:
             netns = self._context.links.find_netns(path) if path else None
             if netns is not None and self._context.links.is_host(netns):
-                # A pod with hostNetwork counts as one without a namespace. If an earlier version of Dragoman has
-                # attached devices to it, "gone" has them detached first.
+                # A pod with hostNetwork must get no device, so it counts as one without a usable namespace. If an
+                # earlier version of Dragoman has attached devices to the pod, "gone" has them detached first.
                 return Presence.NAMESPACE_GONE if inside else Presence.NAMESPACE_HIDDEN
         except DeviceError:
             return Presence.NAMESPACE_HIDDEN
 
         if netns is not None:
             # If the path now leads to another namespace than at first, the sandbox's own one has ended.
-            expected = self._namespaces.setdefault(sandbox.id, inside[0].netns if inside else netns)
+            first_known = inside[0].netns if inside else netns
+            expected = self._namespaces.setdefault(sandbox.id, first_known)
             return Presence.PRESENT if netns == expected else Presence.NAMESPACE_GONE
 
         # A missing path alone proves nothing: the agent's container may lack the mount. The namespace has ended only if

@@ -1,10 +1,12 @@
 """Finds the claims that a pod uses although the ledger does not have them reserved for it.
 
-The kubelet prepares a claim once, for its first pod. Later pods, and all members of a PodGroup, arrive as sandboxes
-only. The pod object names every claim, and the kubelet has checked the reservation before it starts a sandbox. The
+The kubelet prepares a claim once, for its first pod. Of later pods that share the claim, and of all members of a
+PodGroup, the agent learns only when the runtime starts their sandboxes. It then reads the Pod object, which names every
+claim. That can be trusted, because the kubelet has checked the claims' reservations before it starts a sandbox. The
 kubelet's pod-resources socket is only a fallback, because it omits claims that no regular container references.
 
-A *row* is the ledger's entry for one device of a claim.
+A *row* is the ledger's entry for one device of a claim. It ``expects_more_pods`` if its claim is not meant for one pod
+alone. The claims that are found are added to the sandbox's ``RunningSandbox.claims``.
 """
 
 from __future__ import annotations
@@ -12,6 +14,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
+from typing import NamedTuple
 
 from loguru import logger
 
@@ -25,6 +28,16 @@ from dragoman.model.errors import Unavailable
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import DragomanError
 
+_FIRST_RETRY_SECONDS = 0.5
+_LAST_RETRY_SECONDS = 30.0
+
+
+class _Lookup(NamedTuple):
+    """The tasks of one sandbox's lookup."""
+
+    retries: asyncio.Task[None]
+    first_attempt: asyncio.Task[bool]
+
 
 class PodLookup:
     """Looks each sandbox's pod up once, in the background, and calls ``on_new_claims`` if it names further claims."""
@@ -32,9 +45,10 @@ class PodLookup:
     def __init__(self, context: EngineContext, on_new_claims: Callable[[Sandbox], object]) -> None:
         self._context = context
         self._on_new_claims = on_new_claims
-        self._lookups: dict[str, tuple[asyncio.Task[None], asyncio.Task[bool]]] = {}
-        """By sandbox id: the task that retries the lookup, and the task of its first attempt."""
+        self._lookups: dict[str, _Lookup] = {}
+        """By sandbox id."""
         self._started = Wakeup()
+        """Set whenever a sandbox arrives."""
 
     async def run(self) -> None:
         """Watch the node's pods until cancelled, so that lookups need no request.
@@ -74,8 +88,9 @@ class PodLookup:
         self.cancel(running.sandbox)
         self._started.set()
         if any(self.candidates(running.sandbox)):
-            first = asyncio.create_task(self._attempt(running, "WARNING"))
-            self._lookups[running.sandbox.id] = asyncio.create_task(self._retry(running, first)), first
+            first = asyncio.create_task(self._attempt(running, level="WARNING"))
+            retries = asyncio.create_task(self._retry(running, first))
+            self._lookups[running.sandbox.id] = _Lookup(retries, first)
 
     def pending(self, sandbox: Sandbox) -> list[asyncio.Task[bool]]:
         """Return the lookup's first attempt while the pod must wait for it.
@@ -84,7 +99,7 @@ class PodLookup:
         """
         if sandbox.id not in self._lookups:
             return []
-        _, first_attempt = self._lookups[sandbox.id]
+        first_attempt = self._lookups[sandbox.id].first_attempt
         return [first_attempt] if not first_attempt.done() and self.may_be_consumer(sandbox) else []
 
     def cancel(self, sandbox: Sandbox) -> None:
@@ -93,11 +108,12 @@ class PodLookup:
             task.cancel()
 
     async def _retry(self, running: RunningSandbox, first: asyncio.Task[bool]) -> None:
-        done, backoff = await first, Backoff(0.5, 30.0)
+        done = await first
+        backoff = Backoff(_FIRST_RETRY_SECONDS, _LAST_RETRY_SECONDS)
         while not done:
             await self._context.clock.sleep(jittered(backoff.next()))
-            with caller_retries():
-                done = await self._attempt(running, "DEBUG")
+            with caller_retries():  # The API client need not retry, because this loop does.
+                done = await self._attempt(running, level="DEBUG")
 
     async def _attempt(self, running: RunningSandbox, level: str) -> bool:
         """Look the pod's claims up, and return whether the API server answered. A failure is logged at ``level``."""
@@ -108,7 +124,7 @@ class PodLookup:
             logger.bind(pod=sandbox.label).log(level, "cannot read the claims of {}, will retry: {}", sandbox, error)
             names, answered = None, False
 
-        if names is None:
+        if names is None:  # The API server has failed, or does not have the pod.
             with suppress(Unavailable):
                 devices = await context.pod_resources.devices_of(sandbox.pod_namespace, sandbox.pod_name)
                 names = {device.claim_name for device in devices}

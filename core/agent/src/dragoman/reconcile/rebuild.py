@@ -28,7 +28,7 @@ from dragoman.model.errors import Unavailable
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.recovery import NodeRecovery
 from dragoman.reconcile.sandboxes import SandboxService
-from dragoman_hookspecs import DragomanError, ForeignLink, Link
+from dragoman_hookspecs import Attached, DragomanError, ForeignLink, JsonObject, Link
 
 FIRST_RETRY, LAST_RETRY = 1.0, 30.0
 RUNTIME_TIMEOUT = 30.0
@@ -80,7 +80,7 @@ class LedgerRebuild:
 
         while self.reason:
             try:
-                with caller_retries():
+                with caller_retries():  # The API client need not retry, because this loop does.
                     await self._rebuild()
             except DragomanError as error:
                 reason = f"{REASON}: {error}"
@@ -133,8 +133,10 @@ class LedgerRebuild:
 
     async def _locate(self, device: RebuiltDevice) -> AttachmentRow | None:
         """Return the attachment that the device is in, or has to be returned from."""
-        row, reported = device.row, device.attachment  # the attachment according to the claim's status
+        row = device.row
+        reported = device.attachment  # the attachment according to the claim's status
         if row.prepared is None or not isinstance(row.target, Link):
+            # There is no link to look for, so trust the status if the device has anything to attach.
             return reported if row.target else None
 
         for candidate in filter(None, (reported, *self._candidates(row))):
@@ -145,21 +147,40 @@ class LedgerRebuild:
                 continue
             if inside is not None:
                 snapshot, attached = inside
-                running = self._context.sandboxes.running.get(candidate.key.sandbox_id)
-                # Where the status has them, prefer its snapshot of the link's configuration on the host, and its copy
-                # of the manager's state. A link that was created in the pod has no snapshot.
-                return replace(
-                    candidate,
-                    state=AttachmentState.ATTACHED,
-                    snapshot=None if row.created_in_pod else (reported and reported.snapshot) or snapshot,
-                    pod_labels=running.sandbox.labels if running and candidate.link_plans else {},
-                    attached=replace(
-                        attached, state=(reported.attached if reported and reported.attached else row.prepared).state
-                    ),
-                )
+                return self._found_in(candidate, device, snapshot, attached)
 
-        # The link is in none of the pods. Keep the reported attachment only if a detach has something to undo.
-        return reported if reported and (reported.snapshot or reported.link_plans or row.created_in_pod) else None
+        # The link is in none of the pods. Keep the reported attachment only if a detach has something to undo: a link's
+        # configuration on the host, the work of link plugins, or a link that was created in the pod.
+        if reported is None:
+            return None
+        needs_detach = bool(reported.snapshot or reported.link_plans or row.created_in_pod)
+        return reported if needs_detach else None
+
+    def _found_in(
+        self, candidate: AttachmentRow, device: RebuiltDevice, snapshot: JsonObject, attached: Attached
+    ) -> AttachmentRow:
+        """Return the finished attachment of a link that was found in the candidate's pod.
+
+        ``snapshot`` is what the link still shows of its configuration on the host, and ``attached`` is how the pod sees
+        it. If the claim's status has a snapshot or the manager's state, those are preferred.
+        """
+        row, reported = device.row, device.attachment
+        assert row.prepared is not None
+        if reported and reported.snapshot:
+            snapshot = reported.snapshot
+        manager_state = reported.attached.state if reported and reported.attached else row.prepared.state
+
+        # Only link plugins need the pod's labels.
+        running = self._context.sandboxes.running.get(candidate.key.sandbox_id)
+        pod_labels = running.sandbox.labels if running and candidate.link_plans else {}
+
+        return replace(
+            candidate,
+            state=AttachmentState.ATTACHED,
+            snapshot=None if row.created_in_pod else snapshot,  # Such a link was never on the host.
+            pod_labels=pod_labels,
+            attached=replace(attached, state=manager_state),
+        )
 
     def _candidates(self, row: AllocationRow) -> Iterator[AttachmentRow]:
         """Yield a possible attachment for each running pod that the claim is reserved for.

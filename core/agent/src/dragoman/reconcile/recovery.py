@@ -92,7 +92,8 @@ class NodeRecovery:
 
     async def _retry(self, type_: str) -> bool:
         """Retry a manager's recovery. Return False to have the queue try again with backoff."""
-        # A call that timed out may still change devices, and waiting for it would hold the manager's lock.
+        # A call that timed out may still change devices, and waiting for it would hold the manager's lock. So look
+        # again soon, without backoff.
         if self._context.hooks.unfinished_of(type_):
             self._retries.add(type_, RETRY_DELAY)
             return True
@@ -119,7 +120,8 @@ class NodeRecovery:
         """Reconcile the claims of these rows in batches, without trusting anything that was observed before."""
         uids = list(dict.fromkeys(row.claim.uid for row in rows))
         for start in range(0, len(uids), BATCH):
-            for uid in (batch := uids[start : start + BATCH]):
+            batch = uids[start : start + BATCH]
+            for uid in batch:
                 observer = self._workers[uid].observer
                 observer.invalidate_files()
                 observer.invalidate_guards()
@@ -146,7 +148,8 @@ class NodeRecovery:
                 )
                 await ledger.flush()
             except DragomanError as error:
-                if str(self._failed.get(type_, "")) != str(error):
+                is_new_error = str(self._failed.get(type_, "")) != str(error)
+                if is_new_error:
                     bound = logger.bind(plugin=type_)
                     bound.error("devices of {} cannot be recovered now, their claims are kept: {}", type_, error)
                 if type_ not in self._failed:

@@ -5,7 +5,7 @@ The reporter remembers what it has reported, so each change is reported once.
 
 A *pass* is one run of the worker's steps, such as attach or repair. A *row* is the ledger's entry for one device of the
 claim, and its ``target`` is what gets attached, such as a link. A device has *drifted* if its settings differ from its
-parameters.
+parameters. A device is *lost* if it has disappeared and has yet to be restored.
 """
 
 from __future__ import annotations
@@ -75,7 +75,8 @@ class Reporter:
 
     def lost(self, row: AllocationRow, reason: str) -> None:
         """Report a lost device at once, since restoring it may take long."""
-        self._lost[row.key] = self.problems[row.key] = reason
+        self._lost[row.key] = reason
+        self.problems[row.key] = reason
         advice = "; containers that had it open get it again when they restart" if row.device_nodes_only else ""
         self._warn(row, "DeviceLost", f"{reason}; restoring it{advice}")
         self._publish(self._context.ledger.of_claim(self._uid))
@@ -115,7 +116,8 @@ class Reporter:
     ) -> None:
         """Report the end of a pass. ``sandbox`` is the one that should have the devices.
 
-        ``gone`` are the devices whose link is lost although the ledger has them as attached.
+        ``failed`` has the pass's failed steps. ``drifted`` has the devices that need a repair, each with the link
+        plugins concerned. ``gone`` are the devices whose link is lost although the ledger has them as attached.
         """
         ledger = self._context.ledger
         rows = ledger.of_claim(self._uid)
@@ -125,9 +127,9 @@ class Reporter:
         failed = {
             step: failure for step, failure in failed.items() if step.action not in (Action.REFUSE, Action.PREPARE)
         }
-        absent = {row.key for row in rows if sandbox is not None and not is_available(row, ledger.attached(row.key))}
-        # A device counts as lost until it is back in the sandbox, or no sandbox needs it any more.
         self._drifted = drifted
+        # A device counts as lost until it is back in the sandbox, or no sandbox needs it any more.
+        absent = {row.key for row in rows if sandbox is not None and not is_available(row, ledger.attached(row.key))}
         self._lost = {key: reason for key, reason in self._lost.items() if key in absent or key in gone}
         self.problems = {row.key: problem for row in rows if (problem := self._problem(row, failed))}
         self.warnings = {row.key: self.warnings.get(row.key, ()) for row in rows if row.serves_pods}
@@ -171,17 +173,24 @@ class Reporter:
         self._logged = set(messages)
 
     def _report_waiting(self, rows: Sequence[AllocationRow], chosen: Sandbox | None, problem: str) -> None:
-        """Note why each sandbox that uses the claim lacks its devices, and send an event when that changes."""
+        """Note why each sandbox that uses the claim lacks its devices, and send an event when that changes.
+
+        ``chosen`` is the sandbox that should have the devices, and ``problem`` says why it does not, or is "".
+        """
         before, self.waiting = self.waiting, {}
+        if chosen is None:
+            return
+
         for user in self._context.sandboxes.users(rows):
-            sandbox, reason = user.sandbox, problem
-            # Skip a sandbox that the same pod has replaced with the chosen one. Another pod has to wait for its turn.
-            if chosen is None or (sandbox.id != chosen.id and sandbox.pod_uid == chosen.pod_uid):
-                continue
-            if sandbox.id != chosen.id and (devices := ", ".join(row.key.device for row in rows if row.target)):
-                reason = (
-                    f"device {devices} of {rows[0].claim} is attached to {chosen}; {sandbox} follows when that pod ends"
-                )
+            sandbox = user.sandbox
+            reason = problem
+            if sandbox.id != chosen.id:
+                if sandbox.pod_uid == chosen.pod_uid:
+                    continue  # The pod has replaced this sandbox with the chosen one.
+                # Another pod has to wait for its turn.
+                if devices := ", ".join(row.key.device for row in rows if row.target):
+                    in_use = f"device {devices} of {rows[0].claim} is attached to {chosen}"
+                    reason = f"{in_use}; {sandbox} follows when that pod ends"
             if reason:
                 self.waiting[sandbox.id] = reason
                 if reason != before.get(sandbox.id):
@@ -201,11 +210,13 @@ class Reporter:
             self._health_changed()
 
         attached = [attachment for row in rows if (attachment := self._context.ledger.attached(row.key))]
-        before, self._status = self._status, (rows, attached, dict(self.problems), self._drifted)
-        if before != self._status and are_prepared(rows):
+        inputs = (rows, attached, dict(self.problems), self._drifted)
+        has_changed = inputs != self._status
+        self._status = inputs
+        if has_changed and are_prepared(rows):
             # A status that only says "not attached yet" can wait, because the attach usually follows and replaces it.
-            urgent = attached or self.problems or not all(row.target for row in rows)
-            after = WRITE_DELAY if urgent else UNATTACHED_DELAY
+            only_awaits_attach = not attached and not self.problems and all(row.target for row in rows)
+            after = UNATTACHED_DELAY if only_awaits_attach else WRITE_DELAY
             self._context.status.report(self._uid, self._build_status, after=after)
 
     async def _build_status(self) -> ClaimStatus | None:
@@ -225,12 +236,14 @@ class Reporter:
     def _announce_warnings(self, row: AllocationRow) -> None:
         """Turn new warnings into events. A warning that is found before the pod has a sandbox waits for one."""
         warnings = self.warnings.get(row.key, ())
-        # Warnings that have ended were just forgotten, so they are announced again if they return.
-        announced = self._announced[row.key] = [old for old in self._announced.get(row.key, ()) if old in warnings]
+        # Forget the warnings that have ended, so that they are announced again if they return.
+        announced = [old for old in self._announced.get(row.key, ()) if old in warnings]
+        self._announced[row.key] = announced
         new = [warning for warning in warnings if warning not in announced]
         if not new:
             return
 
+        # Tell the sandboxes that have the device, or else those that wait for it.
         sandboxes = self._context.users(row) or [user.sandbox for user in self._context.sandboxes.users([row])]
         for sandbox in sandboxes:
             for warning in new:

@@ -1,4 +1,7 @@
-"""Caches values that are computed from ledger rows, for checks that repeat every few seconds and rarely see changes."""
+"""Caches values that are computed from ledger rows, for checks that repeat every few seconds and rarely see changes.
+
+A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +25,7 @@ class RowCache(Generic[T]):
         self._ledger = ledger
         self._compute = compute
         self._revision = -1
+        """The ledger's count of changes when the values were last updated."""
         self._by_claim: dict[str, tuple[object, list[T]]] = {}
         """By claim UID: the rows and attachments that the values were computed from, and the values."""
         self._values: list[T] = []
@@ -33,12 +37,15 @@ class RowCache(Generic[T]):
         return self._values
 
     def _update(self) -> None:
-        ledger, by_claim = self._ledger, {}
+        ledger = self._ledger
+        by_claim = {}
+        # The ledger returns the rows of one claim together.
         for uid, group in groupby(ledger.allocations(), lambda row: row.key.claim_uid):
             rows = list(group)
             cached_inputs, values = self._by_claim.get(uid, (None, []))
             if cached_inputs is None or cached_inputs != self._inputs(rows):
-                values = [value for row in rows if row.serves_pods and (value := self._compute(row)) is not None]
+                computed = (self._compute(row) for row in rows if row.serves_pods)
+                values = [value for value in computed if value is not None]
             if values:
                 by_claim[uid] = self._inputs(rows), values
 

@@ -30,7 +30,8 @@ class RuntimeCalls:
     @contextmanager
     def open(self, sandbox: Sandbox) -> Iterator[asyncio.Event]:
         """Record a call. The event is set when it should be answered, although its work goes on."""
-        released = self._released[sandbox.id] = asyncio.Event()
+        released = asyncio.Event()
+        self._released[sandbox.id] = released
         try:
             yield released
         finally:
@@ -39,7 +40,9 @@ class RuntimeCalls:
     async def release_if_slow(self, sandbox: Sandbox, blockers: ContainerBlockers) -> None:
         """Release the call if the pod's report exceeds ``REPORT_GRACE``, or at once if the previous one did."""
         released = self._released.get(sandbox.id)
-        if released is None or not await blockers(sandbox, 0):
+        if released is None:  # The runtime has its answer already.
+            return
+        if not await blockers(sandbox, 0):  # No report is outstanding.
             return
 
         if self._last_report_was_slow:

@@ -41,6 +41,9 @@ RESYNC_DELAY, RESYNC_ATTEMPTS = 10.0, 2
 class SandboxService:
     """Turns the runtime's events into reconcile passes. No method raises.
 
+    ``_table.running`` has an entry for each running sandbox. In an entry, ``runtime_waits`` is true while the runtime
+    waits for the answer to the sandbox's start, and ``has_containers`` once a container may have started in it.
+
     Work that exceeds a budget continues, and the CDI guards hold the containers back meanwhile.
     """
 
@@ -74,10 +77,11 @@ class SandboxService:
 
         # ``complete`` is set if this is not the first list, so the runtime has reconnected. It may have emptied the CDI
         # folder, or refused containers while it was disconnected.
-        for uid in uids if table.complete else ():
-            observer = self._workers[uid].observer
-            observer.invalidate_files()
-            observer.invalidate_guards()
+        if table.complete:
+            for uid in uids:
+                observer = self._workers[uid].observer
+                observer.invalidate_files()
+                observer.invalidate_guards()
 
         table.complete = True
         self._workers.request(uids)
@@ -88,7 +92,8 @@ class SandboxService:
         """Attach the pod's devices. Only the first attempt is awaited: the runtime starts no other pod meanwhile."""
         deadline = self._context.clock.monotonic() + budget
         running = self._add(sandbox)
-        running.started, running.runtime_waits = next(self._table.starts), True
+        running.started = next(self._table.starts)  # a serial number, which shows the newest sandbox of a pod
+        running.runtime_waits = True
 
         # A worker sets ``released`` to have the runtime answered early, while its work goes on.
         with self._context.runtime_calls.open(sandbox) as released:
@@ -112,18 +117,20 @@ class SandboxService:
 
     async def create_container(self, sandbox: Sandbox, container: Container) -> str | None:
         """Return why the container must not be created yet, or None."""
+        # The agent has missed the start of this sandbox. It takes on no new one while it is stopping.
         if sandbox.id not in self._table.running and not self._workers.draining:
             self._add(sandbox)
             self._workers.request(self._claims(sandbox))
         if running := self._table.running.get(sandbox.id):
-            self.lookup.add_referenced(running, container)
+            self.lookup.add_referenced(running, container)  # The container's CDI devices show further claims.
 
-        # In turn: the pod's claims must be known, its device nodes current, its devices attached, and its reports made.
+        # In turn: the pod's claims must be known, its device nodes current, its devices attached, and the plugins
+        # must have reported the pod.
         waits = f"container {container.name} of {sandbox} waits for"
         deadline = self._context.clock.monotonic() + LOOKUP_TIMEOUT
         if not await self._wait(self.lookup.pending(sandbox), deadline):
             return f"{waits} the API server to list the pod's claims"
-        if stale := await self._stale_nodes(sandbox, deadline):
+        if stale := await self._stale_device_nodes(sandbox, deadline):
             return f"{waits} {stale}"
 
         ledger = self._context.ledger
@@ -167,8 +174,8 @@ class SandboxService:
             if any(count <= RESYNC_ATTEMPTS for count in attempts.values()):
                 self._context.resync_runtime()
 
-    async def _stale_nodes(self, sandbox: Sandbox, deadline: float) -> str:
-        """Verify the pod's devices that consist only of device nodes. Return why one is out of date, or "".
+    async def _stale_device_nodes(self, sandbox: Sandbox, deadline: float) -> str:
+        """Verify the pod's devices that consist only of files in /dev. Return why one is out of date, or "".
 
         Reloading a kernel driver can give those nodes to other devices before the periodic verification notices.
         The runtime has read the CDI specs already, so the container is refused even if the device was just restored.
@@ -221,7 +228,9 @@ class SandboxService:
 
     def _with_netns(self, sandbox: Sandbox) -> Sandbox:
         """Take a missing path from the ledger: containerd 2.4 reports no namespaces for a sandbox that 2.1 created."""
-        attachments = () if sandbox.netns_path else self._context.ledger.attachments_in(sandbox.id)
+        if sandbox.netns_path:
+            return sandbox
+        attachments = self._context.ledger.attachments_in(sandbox.id)
         return replace(sandbox, netns_path=attachments[0].netns_path) if attachments else sandbox
 
     def _invalidate_mappable_guards(self, sandbox: Sandbox) -> None:
@@ -256,9 +265,11 @@ class SandboxService:
 
     def rows(self, sandbox: Sandbox) -> list[AllocationRow]:
         """Return the prepared devices that the sandbox should have."""
-        ledger, running = self._context.ledger, self._table.running.get(sandbox.id)
-        named = [row for uid in running.claims for row in ledger.of_claim(uid)] if running else []
-        return [row for row in (*ledger.of_pod(sandbox.pod_uid), *named) if row.serves_pods]
+        ledger = self._context.ledger
+        running = self._table.running.get(sandbox.id)
+        # The ledger knows the claims that are reserved for the pod. The lookup may have found further ones.
+        looked_up = [row for uid in running.claims for row in ledger.of_claim(uid)] if running else []
+        return [row for row in (*ledger.of_pod(sandbox.pod_uid), *looked_up) if row.serves_pods]
 
     def _needed(self, sandbox: Sandbox) -> list[AllocationRow]:
         """Return the devices that must be in the sandbox before a container starts."""
@@ -287,11 +298,14 @@ class SandboxService:
 
         clock = self._context.clock
         ends: list[asyncio.Future[Any]] = [asyncio.ensure_future(clock.sleep(deadline - clock.monotonic()))]
-        ends += [asyncio.ensure_future(unless.wait())] if unless else []
+        if unless:
+            ends.append(asyncio.ensure_future(unless.wait()))
         try:
-            while (left := [task for task in work if not task.done()]) and not any(end.done() for end in ends):
-                await asyncio.wait([*left, *ends], return_when=asyncio.FIRST_COMPLETED)
-            return not left
+            while unfinished := [task for task in work if not task.done()]:
+                if any(end.done() for end in ends):
+                    return False
+                await asyncio.wait([*unfinished, *ends], return_when=asyncio.FIRST_COMPLETED)
+            return True
         finally:
             for end in ends:
                 end.cancel()

@@ -2,6 +2,9 @@
 
 Such a *standby* link may have the guest's MAC. After a single frame from it, the switches would send the guest's
 traffic to the wrong node. A *muted* link is one on which the pod's kernel cannot send.
+
+The address provider marks such addresses as ``shared``, and answers whether a link still stands by. A *row* is the
+ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod.
 """
 
 from __future__ import annotations
@@ -35,7 +38,9 @@ class StandbyLinks:
     def __init__(self, context: EngineContext) -> None:
         self._context = context
         self._unmuted: dict[AllocationKey, AttachmentRow] = {}
+        """The attachment in which each link was unmuted. In a new attachment it may be muted again."""
         self._failing: set[AllocationKey] = set()
+        """The links whose failure to unmute has been logged."""
 
     async def update(self) -> None:
         """Ask the address providers about the links that may still be muted, and unmute those that are active now."""
@@ -46,7 +51,8 @@ class StandbyLinks:
         self._failing = set(filter(ledger.attached, self._failing))
 
         for row in list(filter(_shares_addresses, ledger.allocations())):
-            if row.key in self._unmuted or (attachment := ledger.attached(row.key)) is None:
+            attachment = ledger.attached(row.key)
+            if attachment is None or row.key in self._unmuted:
                 continue
             if not await context.hooks.addresses.is_standby(context.record(row)):
                 await self._unmute(row, attachment)

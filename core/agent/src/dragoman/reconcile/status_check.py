@@ -53,7 +53,8 @@ class StatusCheck:
             except (ClaimNotFound, ClaimReplaced):
                 continue
             except DragomanError:
-                self._since, is_complete = min(self._since, since), False
+                self._since = min(self._since, since)  # for the queue's retry
+                is_complete = False
                 continue
 
             if claim.resource_version != str(write.revision):

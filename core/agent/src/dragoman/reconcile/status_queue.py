@@ -38,6 +38,13 @@ class Write(NamedTuple):
     build: Build
 
 
+class _Report:
+    """One call of ``report``. It is compared by identity, to notice that a claim was reported again during a write."""
+
+    def __init__(self, build: Build) -> None:
+        self.build = build
+
+
 class StatusQueue:
     """The status writes that are due, at most one for each claim.
 
@@ -50,9 +57,8 @@ class StatusQueue:
         self._sink = sink
         self._clock = clock
         self._queue = WorkQueue(self._write, clock, workers=WORKERS)
-        self._pending: dict[str, tuple[Build]] = {}
-        """The writes that are due, by claim UID. Each report wraps its function in a new tuple, so the tuple's
-        identity shows whether the claim was reported again during a write."""
+        self._pending: dict[str, _Report] = {}
+        """The writes that are due, by claim UID."""
         self._dropped: dict[str, Build] = {}
         """The statuses that the API server did not keep."""
         self._errors: dict[str, str] = {}
@@ -72,7 +78,7 @@ class StatusQueue:
     def report(self, claim_uid: str, build: Build, *, after: float = WRITE_DELAY) -> None:
         """Call ``build`` in ``after`` seconds, and write the status if it returns one."""
         self._dropped.pop(claim_uid, None)
-        self._pending[claim_uid] = (build,)
+        self._pending[claim_uid] = _Report(build)
         self._queue.add(claim_uid, after)
 
     def repeat(self, claim_uid: str) -> None:
@@ -99,11 +105,11 @@ class StatusQueue:
 
     async def _write(self, uid: str) -> bool:
         """Write one claim's status. Return False if the work queue is to retry it."""
-        if (slot := self._pending.get(uid)) is None:
+        if (report := self._pending.get(uid)) is None:
             return True
 
         try:
-            await self._send(uid, slot)
+            await self._send(uid, report)
         except Unavailable as error:
             logger.bind(claim=uid).warning("the status of a claim is written later: {}", error)
             if self._queue.failures(uid):
@@ -112,29 +118,30 @@ class StatusQueue:
         except Exception as error:  # noqa: BLE001 - a retry would fail the same way
             bound = logger.bind(claim=uid).opt(exception=error if Failure(error).is_bug else None)
             bound.error("the status of a claim cannot be written: {}", error)
-            if uid in self._pending:
+            if uid in self._pending:  # Otherwise the claim was forgotten during the write.
                 self._errors[uid] = Failure(error).reason
         else:
             self._errors.pop(uid, None)
 
-        if self._pending.get(uid) is slot:
+        if self._pending.get(uid) is report:
             del self._pending[uid]
         return True
 
-    async def _send(self, uid: str, slot: tuple[Build]) -> None:
-        """Build and write a status. ``slot`` is the entry of ``_pending`` that this write is for."""
+    async def _send(self, uid: str, report: _Report) -> None:
+        """Build and write a status. ``report`` is the entry of ``_pending`` that this write is for."""
         generation = self._server_generation
-        (build,) = slot
+        build = report.build
         try:
             if (status := await build()) is not None:
                 revision = await self._sink.write(status)
                 self.written.pop(uid, None)
-                if revision and status.devices and uid in self._pending:
+                is_forgotten = uid not in self._pending
+                if revision and status.devices and not is_forgotten:
                     self.written[uid] = Write(status.claim, revision, self._clock.monotonic(), build)
         except NotKept:
             # Keep the status for a later server, unless a newer one is due. If the server has changed during this
             # write, try again at once.
-            if self._pending.get(uid) is slot:
+            if self._pending.get(uid) is report:
                 self._dropped[uid] = build
                 if generation != self._server_generation:
                     self.report(uid, build, after=0.0)

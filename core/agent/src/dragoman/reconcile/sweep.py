@@ -1,4 +1,8 @@
-"""Periodically reconciles every claim, to catch what no event announces: orphaned claims and missed kernel events."""
+"""Periodically reconciles every claim, to catch what no event announces: orphaned claims and missed kernel events.
+
+A claim is *orphaned* if its devices are still prepared although the kubelet will never unprepare it. A *row* is the
+ledger's entry for one device of a claim. Each claim has a *worker*, which reconciles it in *passes*.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,7 @@ MIN_INTERVAL, MAX_INTERVAL = 1.0, 300.0
 class Sweeper:
     """Runs the sweeps and frees orphaned claims.
 
-    A claim is an orphan once its allocation, its sandboxes and the kubelet's entry are gone for ``grace`` seconds.
+    A claim is freed once it has been deallocated, in no sandbox, and unknown to the kubelet for ``grace`` seconds.
     """
 
     def __init__(self, context: EngineContext, workers: Workers, grace: float) -> None:
@@ -44,15 +48,19 @@ class Sweeper:
         before, self._orphaned_since = self._orphaned_since, {}
         for claim in dict.fromkeys(row.claim for row in ledger.allocations()):
             worker = self._workers[claim.uid]
-            if worker.passes:
+            if worker.passes:  # It is busy anyway.
                 continue
 
             worker.observer.invalidate_links()
             rows = (await asyncio.shield(worker.request())).rows
-            if not await self._is_orphan(rows) or worker.passes or tuple(ledger.of_claim(claim.uid)) != rows:
+            if not await self._is_orphan(rows):
+                continue
+            has_changed_meanwhile = bool(worker.passes) or tuple(ledger.of_claim(claim.uid)) != rows
+            if has_changed_meanwhile:
                 continue
 
-            since = self._orphaned_since[claim.uid] = before.get(claim.uid, clock.monotonic())
+            since = before.get(claim.uid, clock.monotonic())
+            self._orphaned_since[claim.uid] = since
             if at_once or clock.monotonic() - since >= self._grace:
                 outcome = await asyncio.shield(self._workers[claim.uid].request(Request(Goal.FREE_IF_UNUSED)))
                 if not outcome.rows:

@@ -89,7 +89,8 @@ class Verifier:
         for attachment in self._context.ledger.attachments():
             key = attachment.key.allocation
             with suppress(DeviceError):
-                if links.find_netns(attachment.netns_path) != attachment.netns and links.held_namespaces.find(key):
+                has_path = links.find_netns(attachment.netns_path) == attachment.netns
+                if not has_path and links.held_namespaces.find(key):
                     yield key.claim_uid
 
     async def _round(self, manager: str) -> None:
@@ -129,7 +130,10 @@ class Verifier:
                 worker.request()
 
     async def verify_recovered(self, manager: str) -> None:
-        """Verify what ``recover_devices`` cannot see: the devices that are in a pod, or on their way in or out."""
+        """Verify a manager's devices after its recovery, which does not see those that are in a pod.
+
+        The periodic verification skips a device that is on its way into or out of a pod, so its worker checks it.
+        """
         ledger = self._context.ledger
         for attachment in ledger.attachments():
             if attachment.state is not AttachmentState.ATTACHED:
@@ -159,12 +163,17 @@ class Verifier:
                 continue
             worker = self._workers[row.claim.uid]
             observer = worker.observer
-            has_news = result.problems != worker.reporter.warnings.get(row.key, ())
-            # If the device has moved during the call, the result is out of date, and the next round reports instead.
-            if has_news and context.ledger.attachment(row.key) == attachment:
+
+            # Problems are warnings about a device that works, so they are only reported. If the device has moved during
+            # the call, the result is out of date, and the next round reports instead.
+            has_new_problems = result.problems != worker.reporter.warnings.get(row.key, ())
+            if has_new_problems and context.ledger.attachment(row.key) == attachment:
                 worker.reporter.verified(row, result.problems)
-            readdressed = attachment is not None and result.attached not in (None, attachment.attached)
-            if result.lost or readdressed or result.drift != observer.drift.get(row.key, ()):
+
+            # The manager sets ``attached`` to what the pod has now, such as the addresses of a new DHCP lease.
+            has_new_addresses = attachment is not None and result.attached not in (None, attachment.attached)
+            has_new_drift = result.drift != observer.drift.get(row.key, ())
+            if result.lost or has_new_addresses or has_new_drift:
                 observer.mark_suspect(row.key)
                 uids.append(row.claim.uid)
         return uids

@@ -58,7 +58,7 @@ class Outcome:
     done: set[Step] = field(default_factory=set)
     failed: dict[Step, Failure] = field(default_factory=dict)
     taken: list[DeviceUse] = field(default_factory=list)
-    """Devices that were in use when the claim was marked FREEING."""
+    """The devices that running pods still used when the pass began to free the claim."""
     rows: tuple[AllocationRow, ...] = ()
     files: describe.Files | None = None
 
@@ -73,6 +73,7 @@ class Worker:
         self._context = context
         self._uid = uid
         self._pool = pool
+        """All workers, from which this one removes itself."""
         self._lock = asyncio.Lock()
         self._joinable: tuple[Request, asyncio.Task[Outcome]] | None = None
         """The last request and its task, which an equal request joins."""
@@ -86,16 +87,21 @@ class Worker:
 
     def request(self, request: Request = KEEP) -> asyncio.Task[Outcome]:
         """Queue a pass, or join the last one if it is the same. Callers must not cancel the task."""
-        if self._joinable is None or self._joinable[0] != request:
-            task = asyncio.create_task(self._run(request))
-            self.passes[task] = request.goal
-            self._joinable = request, task
-        return self._joinable[1]
+        if self._joinable is not None:
+            last_request, last_task = self._joinable
+            if last_request == request:
+                return last_task
+
+        task = asyncio.create_task(self._run(request))
+        self.passes[task] = request.goal
+        self._joinable = request, task
+        return task
 
     async def _run(self, request: Request) -> Outcome:
         # A request that joins this pass while it runs is not missed: there is no await between the pass's last
         # observation and its end, so the pass either sees the request's cause or is no longer joinable.
-        outcome, task = Outcome(), asyncio.current_task()
+        outcome = Outcome()
+        task = asyncio.current_task()
         assert task is not None
         try:
             async with self._lock:
@@ -113,7 +119,12 @@ class Worker:
     async def _reconcile(self, request: Request, outcome: Outcome) -> None:
         """Run one pass, and fill in ``outcome``. A step that fails is not tried again in this pass."""
         context = self._context
-        while step := next_step(state := self.observer.observe(request.goal, request.claim), outcome.failed):
+        while True:
+            state = self.observer.observe(request.goal, request.claim)
+            step = next_step(state, outcome.failed)
+            if step is None:
+                break
+
             try:
                 # These locks keep out a recovery of all devices of a manager, which removes those that have no row.
                 async with context.managers.shared(row.manager for row in context.ledger.of_claim(self._uid)):
@@ -126,9 +137,10 @@ class Worker:
             except Exception as error:  # noqa: BLE001 - a bug in one step must not end the retries
                 outcome.failed[step] = Failure(error, step.device.device if step.device else "")
 
-        outcome.rows, outcome.files = tuple(context.ledger.of_claim(self._uid)), self.observer.files
-        gone = {device.key for device in state.devices if device.presence is Presence.GUEST_LINK_GONE}
-        self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drifted, gone)
+        outcome.rows = tuple(context.ledger.of_claim(self._uid))
+        outcome.files = self.observer.files
+        lost_by_guests = {device.key for device in state.devices if device.presence is Presence.GUEST_LINK_GONE}
+        self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drifted, lost_by_guests)
         context.on_reconciled(self._uid)
 
     async def _claim_step(self, action: Action, state: ClaimState, request: Request, outcome: Outcome) -> None:
@@ -148,7 +160,7 @@ class Worker:
                 context.on_rows_changed()
                 context.status.forget(self._uid)
                 for row in rows:
-                    self.observer.record_drift(row.key, ())
+                    self.observer.record_drift(row.key, drift=())
                 outcome.taken = in_use
             case Action.FREE:
                 await allocation_steps.free(context, rows, manual=request.manual)
@@ -177,7 +189,7 @@ class Worker:
                 # If the device is one of several ports of a bond that works without it, containers may still start.
                 if not context.redundant_link(row):
                     observer.record_guard(key, is_open=False)
-                observer.record_link_drift(key, {})
+                observer.record_link_drift(key, drift={})
                 await attachment_steps.detach(context, row, attachment)
             case Action.VERIFY, AttachmentRow():
                 await self._verify(row, attachment)
@@ -188,11 +200,17 @@ class Worker:
             case Action.REPAIR, _:
                 await self._repair(row)
             case Action.OPEN_GUARD, _:
+                # A port that its bond works without is not attached itself, so it uses the bond's attachment.
                 await self._open_guard(key, context.ledger.attached(key) or context.redundant_link(row))
             case Action.CLOSE_GUARD, _:
-                # A device without a target has no separate guard: its own CDI spec serves as one.
-                await (context.cdi.close_guard(key) if row.target else context.cdi.remove_device(key))
-                observer.record_guard(key, is_open=False)
+                await self._close_guard(row)
+
+    async def _close_guard(self, row: AllocationRow) -> None:
+        if row.target:
+            await self._context.cdi.close_guard(row.key)
+        else:  # A device with nothing to attach has no separate guard: its own CDI spec serves as one.
+            await self._context.cdi.remove_device(row.key)
+        self.observer.record_guard(row.key, is_open=False)
 
     async def _open_guard(self, key: AllocationKey, attachment: AttachmentRow | None) -> None:
         """Let the device's containers start, once nothing else holds the pod back."""
@@ -206,6 +224,7 @@ class Worker:
         running = context.sandboxes.running.get(attachment.key.sandbox_id)
         edits = self.observer.guard_edits(key)
         if context.links.has_user_namespace(attachment.netns):
+            # Such a pod needs a guard of another form, which names the process of its sandbox.
             pid = running.sandbox.pid if running else None
             await context.cdi.open_mappable_guard(key, attachment.netns, pid, edits)
         else:
@@ -306,6 +325,7 @@ class Worker:
         drift = await link_steps.verify(self._context, row)
         self.observer.record_link_drift(row.key, drift)
         for type_, difference in drift.items():
+            # A plugin that has not run for this link yet has not drifted. The repair runs it without a report.
             if difference not in (known_drift.get(type_), link_steps.NOT_APPLIED):
                 self.reporter.link_drifted(row, type_, difference)
 
@@ -314,7 +334,7 @@ class Worker:
         self.observer.record_missing(row.key, missing=False)
         self.observer.invalidate_files()
         if row.device_nodes_only:
-            # For such a device, writing the files lets containers start again, so the cached state no longer holds.
+            # The device has nothing to attach, so its own spec is its guard. Writing the files is about to open that.
             self.observer.invalidate_guards(row.key)
 
     async def _repair(self, row: AllocationRow) -> None:
@@ -338,18 +358,19 @@ class Worker:
         if self.retry is not None:
             self.retry.cancel()
 
-        if outcome.failed and outcome.rows and not self._pool.draining:
-            pending = {
-                step.device for step, failure in outcome.failed.items() if isinstance(failure.error, AttachPending)
-            }
-            if not all(isinstance(failure.error, AttachPending) for failure in outcome.failed.values()):
-                # A link that is created in the pod may be waiting for another device of the claim, which has failed.
-                # Keep the backoff then instead of retrying quickly, because each attempt resets that hardware.
-                pending -= {row.key for row in outcome.rows if row.created_in_pod}
-            self.retry = asyncio.create_task(self._retry_later(pending=bool(pending)))
-        else:
+        if not outcome.failed or not outcome.rows or self._pool.draining:
             self.retry = None
             self._backoff.reset()
+            return
+
+        waiting_steps = [step for step, failure in outcome.failed.items() if isinstance(failure.error, AttachPending)]
+        pending = {step.device for step in waiting_steps}
+        has_real_failure = len(waiting_steps) < len(outcome.failed)
+        if has_real_failure:
+            # A link that is created in the pod may be waiting for another device of the claim, which has failed.
+            # Keep the backoff then instead of retrying quickly, because each attempt resets that hardware.
+            pending -= {row.key for row in outcome.rows if row.created_in_pod}
+        self.retry = asyncio.create_task(self._retry_later(pending=bool(pending)))
 
     async def _retry_later(self, *, pending: bool) -> None:
         await self._context.clock.sleep(PENDING_RETRY if pending else self._backoff.next())

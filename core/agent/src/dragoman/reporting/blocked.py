@@ -39,7 +39,7 @@ EFFECTS = {
 }
 """What stops working without each built-in."""
 
-# These were released as built-ins, so blockedPlugins still accepts them.
+# These were released as built-ins and are now part of the core, so blockedPlugins still accepts them.
 _IN_CORE = {
     "builtin-api-access": "the plugins' access to the API server",
     "builtin-cluster-networks": "the lookup of the networks for keepClusterRoutes",
@@ -48,6 +48,7 @@ _IN_CORE = {
     "builtin-reload": "the reload of settings",
 }
 _COMMANDS = ("builtin-check", "builtin-controller", "builtin-gather", "builtin-plugin-commands", "builtin-uninstall")
+"""The built-ins that have only commands."""
 
 
 def blocked_builtins(blocked: Collection[str]) -> Iterator[PluginStatus]:
@@ -83,7 +84,10 @@ def _advice(name: str, installed: Installed) -> str:
     if canonicalize_name(name) in _COMMANDS:
         return "it has only commands, which cannot be blocked"
 
+    # ``ALL`` is the entry that blocks all built-ins, and also the prefix of their names. The user may have left it out.
     in_agent = list(EFFECTS)
     if meant := near_miss(name, [*installed.by_name, *in_agent, ALL]) or near_miss(ALL + name, in_agent):
         return f"did you mean {meant}?"
-    return f"use one of {', '.join(in_agent)}" if letters(name).startswith(ALL) else "it is not installed here"
+    if letters(name).startswith(ALL):
+        return f"use one of {', '.join(in_agent)}"
+    return "it is not installed here"

@@ -1,11 +1,14 @@
 """Explains why a device pool of a node has no device, for ``dragoman status`` and the NodeReport.
 
-A device passes a *chain* of steps on its way to the scheduler, from its manager being installed to being published. A
-*stop* names the step at which devices are lost, with the cause and advice. ``manager_progress`` finds the stops of each
-manager, and this module adds those of the pools and of the agent as a whole.
+A device passes a *chain* of steps on its way to the scheduler. Its manager must be installed, loaded and enabled, have
+valid settings, and find the device. The device must then be in a pool, and be published. A *stop* names the step at
+which devices are lost, with the cause and advice. ``manager_progress`` finds the stops of each manager, and this module
+adds those of the pools and of the agent as a whole.
 
-A *decision* is a device together with whether it is published, and in which pool. The NodeReport is the object in which
-an agent reports its state to the cluster. In the result, a pool whose stop is None has a usable device.
+The result is a ``NodeChain``, in which a pool whose stop is None has a usable device. For some managers, its
+``first_failure`` returns the earliest stop, and ``other_failures`` why they lack devices that their settings ask for.
+
+A *decision* is a device together with whether it is published, and in which pool.
 """
 
 from __future__ import annotations
@@ -99,17 +102,20 @@ def diagnose(facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Ite
     publishing = {manager.type for manager in chain.managers if manager.publishes}
     served = {decision.pool for decision in facts.decisions if decision.is_usable and decision.manager in publishing}
     stops: dict[str, Stop | None] = dict.fromkeys(filter(None, served))
-    of_node = _Candidates(own.devices, of_fragments.devices, _OF_A_FRAGMENT)
-    added = _Candidates(of_fragments.devices, own.devices, _OF_THE_NODE)
-    for configs, candidates in ((own.configs, of_node), (of_fragments.configs, added)):
+    for_own_pools = _Candidates(devices=own.devices, others=of_fragments.devices, why_not=_OF_A_FRAGMENT)
+    for_fragment_pools = _Candidates(devices=of_fragments.devices, others=own.devices, why_not=_OF_THE_NODE)
+    for configs, candidates in ((own.configs, for_own_pools), (of_fragments.configs, for_fragment_pools)):
         stops |= {pool.name: _pool_stop(pool, candidates, chain) for pool in configs if pool.name not in stops}
     stops |= _replaced_pools(facts, [*own.configs, *of_fragments.configs])
 
     # An empty pool of the node's own settings is also a problem for ``dragoman status``.
-    empty = [_empty_pool(pool, of_node, chain) for pool in own.configs if not _matching(pool.filter, own.devices)]
+    empty = [pool for pool in own.configs if not _matching(pool.filter, own.devices)]
+    problems = [_empty_pool(pool, for_own_pools, chain) for pool in empty]
+    problems += overlapping_pools(own.configs, own.devices)
+
     pools = tuple(Pool(name, stops[name]) for name in sorted(stops)) if len(stops) <= _MAX_POOLS else None
     complete = msgspec.structs.replace(chain, pools=pools, stops=tuple(_stops_of_all(of_agent)))
-    return Diagnosis(complete, [*empty, *overlapping_pools(*own)], tuple(_notes(chain, facts, stops.values())))
+    return Diagnosis(complete, problems, notes=tuple(_notes(chain, facts, stops.values())))
 
 
 def _without(names: Collection[str], decisions: Sequence[Decision]) -> list[Decision]:
@@ -155,7 +161,9 @@ def _matching(pool_filter: PoolFilter | None, devices: Sequence[Decision]) -> De
 
 def _types(pool: PoolConfig, chain: NodeChain) -> Sequence[str]:
     """Return the types of the managers whose devices the pool's filter can match."""
-    return (pool.filter.device_managers or [manager.type for manager in chain.managers]) if pool.filter else ()
+    if pool.filter is None:  # Such a pool matches nothing.
+        return ()
+    return pool.filter.device_managers or [manager.type for manager in chain.managers]
 
 
 def _empty_pool(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> Problem:
@@ -194,7 +202,10 @@ def _pool_stop(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> S
 
 
 def _before_pools(chain: NodeChain, types: Sequence[str], values: Sequence[str] = ()) -> Stop | None:
-    """Return why these managers lose their devices at a step before the pools, if they do."""
+    """Return why these managers lose their devices at a step before the pools, if they do.
+
+    ``values`` are what a filter asks for and no device has, such as a link's name. They select the stops about those.
+    """
     failure = chain.first_failure(types, values)
     if failure and Step(failure.reason).position < Step.IN_POOL.position:
         return Stop(Step(failure.reason), failure.message, failure.advice)
@@ -214,17 +225,21 @@ def _why_empty(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> S
     if earlier := _before_pools(chain, types, mismatch.wanted):
         return earlier
 
-    # Next, look for a device that fits the filter but has the wrong origin: a fragment, or the node's settings.
-    others = chain.other_failures(types)
+    # The managers may have some devices, and have failed to find or publish the one that the filter is meant for.
+    failures = chain.other_failures(types)
+
+    # Look for a device that fits the filter but has the wrong origin: a fragment, or the node's settings.
     elsewhere = [decision for decision in candidates.others if decision.intended is not Intended.UNNEEDED]
     if match := _matching(pool.filter, elsewhere):
         cause = f"{match.device.name} fits its filter, but {candidates.why_not.cause}"
-        return Stop(Step.IN_POOL, f"{others[0].message}; {cause}" if others else cause, candidates.why_not.advice)
+        if failures:
+            cause = f"{failures[0].message}; {cause}"
+        return Stop(Step.IN_POOL, cause, candidates.why_not.advice)
 
-    # The filter may be meant for a manager that has failed. Mention that, unless the filter seems to have a typo.
-    if others and not mismatch.looks_misspelt:
-        advice += f"; if it is meant for those devices, {others[0].advice}"
-        return Stop(Step.IN_POOL, f"{mismatch.text}, and {others[0].message}", advice)
+    # Blame the filter. Mention such a failure too, unless the filter seems to have a typo.
+    if failures and not mismatch.looks_misspelt:
+        advice += f"; if it is meant for those devices, {failures[0].advice}"
+        return Stop(Step.IN_POOL, f"{mismatch.text}, and {failures[0].message}", advice)
     return Stop(Step.IN_POOL, mismatch.text, advice)
 
 
@@ -254,8 +269,10 @@ def _mismatch(pool_filter: PoolFilter, devices: Sequence[Decision]) -> _Mismatch
     """Describe the first field of the filter that, taken alone, matches none of the devices."""
     for field in fields(pool_filter):
         wanted = getattr(pool_filter, field.name)
+        if not wanted or field.name == "device_managers":  # The caller has chosen the devices by their managers.
+            continue
         alone = PoolFilter(**{field.name: wanted})
-        if wanted and field.name != "device_managers" and not _matching(alone, devices):
+        if not _matching(alone, devices):
             (key,) = schema.encode(alone)  # the field's name as it is written in the settings
             values = {decision.device.filter_values.get(key) for decision in devices}
             present = sorted(value for value in values if type(value) is str and value)

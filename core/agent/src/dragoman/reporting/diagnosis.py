@@ -108,17 +108,18 @@ def _unread_sections(
     # A plugin that was not imported has no known settings key. Most are named like their key.
     of_unimported = set(map(letters, unimported))
     for key, section in sections.items():
-        if key in read or key.lower() in of_unimported or is_disabled(section):
+        may_be_read = key in read or key.lower() in of_unimported
+        if may_be_read or is_disabled(section):
             continue
 
-        # The note names the standard package that reads this key. It is empty for any other key.
-        package = package_note(part, key)
+        package_remark = package_note(part, key)  # names the standard package that reads this key, or is empty
+        is_standard_manager = bool(package_remark) and part == MANAGER_PART
         advice = how_to_install(PACKAGES.get(f"{part}.{key}", ""), in_pod=bool(settings.pod_uid))
         advice += ", or correct the key"
-        is_standard_manager = package and part == MANAGER_PART
         if unimported and not is_standard_manager:
             advice += f", unless it belongs to a plugin that is blocked or failed: {some(unimported)}"
-        message = f"no plugin on this node reads {part}.{key}{package or suggestion(key, read)}"
+
+        message = f"no plugin on this node reads {part}.{key}{package_remark or suggestion(key, read)}"
         facts = Facts(missing_managers=(MANAGER_TYPES[key],)) if is_standard_manager else NO_FACTS
         yield Problem(reason="PluginMissing", message=message, advice=advice, facts=facts)
 

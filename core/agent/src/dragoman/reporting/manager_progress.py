@@ -1,8 +1,8 @@
 """Follows each device manager from its package to its published devices, and records where it loses any.
 
-Such a record is a *stop*: a step (such as "loaded" or "in a pool"), a cause and advice. ``chain`` uses the stops to
-explain empty pools, and ``dragoman_kit._chain`` defines the types. All of it is bounded in size, because every node
-writes it to the API server.
+Such a record is a *stop*: a step (such as "loaded" or "in a pool"), a cause and advice. Its *values* are what it
+concerns, such as the names of links, and let a reader match it to a pool or a class. ``chain`` uses the stops to
+explain empty pools. All of it is bounded in size, because every node writes it to the API server.
 
 A manager's *section* is its part of the settings, under its *settings key*. The settings are merged from *layers*, such
 as files, and a list in a later layer replaces that of an earlier one. A *standard* manager is one of Dragoman's own
@@ -32,11 +32,10 @@ from dragoman_kit.redaction import redact_text
 from dragoman_kit.schema import dotted
 from dragoman_kit.wording import some
 
-_MAX_STOPS, _MAX_VALUES, _MAX_TEXT = 3, 16, 512
-"""Limits: the stops of one manager at one step, the values of a stop, and the characters of each text.
-
-A stop's *values* are what it concerns, such as the names of links. They let a reader match it to a pool or a class.
-"""
+_MAX_STOPS = 3
+"""The most stops of one manager at one step."""
+_MAX_VALUES = 16
+_MAX_TEXT = 512
 _NOT_LOADED: Final = (PluginState.BLOCKED, PluginState.FAILED, PluginState.INCOMPATIBLE)
 
 
@@ -107,27 +106,32 @@ def _not_imported(facts: ManagerFacts, imported: Sequence[Manager]) -> Iterator[
     # and without separators, so that ``myManager`` is found for a plugin named ``my-manager``.
     unread = {letters(key): key for key in facts.sections if key not in imported_keys and key not in MANAGER_TYPES}
 
-    def stopped(type_: str, key: str, package: str, plugin: PluginStatus | None) -> Manager:
+    def stopped(*, type_: str, key: str, package: str, plugin: PluginStatus | None) -> Manager:
         """Return a manager that does not run. ``plugin`` is its broken plugin, or None if it is not installed."""
         used = key in facts.sections and not is_disabled(facts.sections[key])
         stop = _not_loaded(plugin, facts) if plugin else not_installed(type_, package, in_pod=facts.in_pod)
+        # A manager that is neither installed nor configured has lost nothing.
         stops = (_for_section(stop, key, facts),) if plugin or used else ()
         return Manager(type=type_, package=package, type_unknown=key not in MANAGER_TYPES, used=used, stops=stops)
 
-    by_package = {plugin.distribution: plugin for plugin in broken}
+    # The standard managers.
+    broken_by_package = {plugin.distribution: plugin for plugin in broken}
     for key, type_ in MANAGER_TYPES.items():
         if key not in imported_keys:
             package = PACKAGES[f"deviceManager.{type_}"]
-            yield stopped(type_, key, package, by_package.get(package))
+            yield stopped(type_=type_, key=key, package=package, plugin=broken_by_package.get(package))
 
-    for plugin in broken:
-        if plugin.distribution not in PACKAGES.values():
-            yield stopped(plugin.name, unread.pop(letters(plugin.name), ""), plugin.distribution, plugin)
+    # The broken plugins of third parties, each with the section of its name if there is one.
+    broken_third_party = [plugin for plugin in broken if plugin.distribution not in PACKAGES.values()]
+    for plugin in broken_third_party:
+        key = unread.pop(letters(plugin.name), "")
+        yield stopped(type_=plugin.name, key=key, package=plugin.distribution, plugin=plugin)
 
     # Report the remaining sections as managers that are not installed. But not if a third-party plugin is broken,
     # because any of those sections may be that plugin's.
-    if by_package.keys() <= set(PACKAGES.values()):
-        yield from (stopped(key, key, "", None) for key in unread.values())
+    if not broken_third_party:
+        for key in unread.values():
+            yield stopped(type_=key, key=key, package="", plugin=None)
 
 
 def _imported(plugin: PluginStatus, facts: ManagerFacts) -> Manager:
@@ -136,7 +140,8 @@ def _imported(plugin: PluginStatus, facts: ManagerFacts) -> Manager:
     has_section = plugin.settings_key in facts.sections
     if stop := _plugin_stop(plugin, facts):
         # Devices in use stay published, but no further pod gets them.
-        publishes, stops = False, [_for_section(stop, plugin.settings_key, facts)]
+        publishes = False
+        stops = [_for_section(stop, plugin.settings_key, facts)]
     else:
         publishes = any(decision.is_usable for decision in decisions)
         stops = [*_replaced(plugin, facts), *_not_found(plugin, facts), *_not_published(plugin.type, decisions)]
@@ -192,14 +197,16 @@ def _strings(value: object) -> Iterator[str]:
     if isinstance(value, str):
         yield value
     elif isinstance(value, Mapping | list | tuple):
-        for inner in value.values() if isinstance(value, Mapping) else value:
+        items = value.values() if isinstance(value, Mapping) else value
+        for inner in items:
             yield from _strings(inner)
 
 
 def leaving(facts: ManagerFacts) -> set[str]:
     """Return the names of the devices that are still published only because claims hold them.
 
-    The diagnosis leaves them out, because they would hide why no new pod gets such a device.
+    Those are the devices that their manager no longer lists, while it has a stop that can explain that. The diagnosis
+    leaves them out, because they would hide why no new pod gets such a device.
     """
     names = set()
     for plugin in facts.plugins:
@@ -213,9 +220,8 @@ def leaving(facts: ManagerFacts) -> set[str]:
                 continue
             # Hardware in a pod is unlisted anyway, because its manager cannot see it. So it counts as leaving only
             # if a stop names it.
-            if decision.device.effective_link_source is LinkSource.CREATED or not named_by_stops.isdisjoint(
-                _values([decision])
-            ):
+            is_hardware = decision.device.effective_link_source is not LinkSource.CREATED
+            if not is_hardware or named_by_stops.intersection(_values([decision])):
                 names.add(decision.device.name)
     return names
 
@@ -251,7 +257,10 @@ def _not_found(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
         yield bounded_stop(Step.FOUND, problem.message, problem.advice, [*links, *entries, *meant])
 
     if rest := warnings[_MAX_STOPS:]:
-        names = (name for _, known in rest if known for name in (*known.links, *known.entries))
+        names: list[str] = []
+        for _, warning_facts in rest:
+            if warning_facts:
+                names += (*warning_facts.links, *warning_facts.entries)
         yield _left_out(Step.FOUND, f"the device manager {plugin.type} has {len(warnings)} warnings", names)
 
 

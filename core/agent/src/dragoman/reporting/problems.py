@@ -63,7 +63,9 @@ class ProblemEvents:
         for reason in self._announced.keys() - {problem.reason for problem in (*problems, *held_back)}:
             del self._announced[reason]
             self._emit(problem_event(self._subject, "ProblemResolved", f"{reason} has cleared", warning=False))
-        # An event cannot be taken back, so its reason must be seen twice in a row. A claim's problem gets none here.
+
+        # An event cannot be taken back, so its reason must have been seen twice in a row. The problem of a claim gets
+        # no event here, because those go to the claim's pods.
         self.warn(problem for problem in problems if problem.reason in self._seen and not problem.claim)
         self._seen = {problem.reason for problem in problems}
 
@@ -76,8 +78,9 @@ class ProblemEvents:
         now = self._clock.monotonic()
         for reason, current in by_reason.items():
             last = self._announced.get(reason)
-            new = [problem for problem in current if not last or problem not in last.problems]
-            if new and (not last or now - last.at >= _EVENT_INTERVAL):
+            new = [problem for problem in current if last is None or problem not in last.problems]
+            is_too_soon = last is not None and now - last.at < _EVENT_INTERVAL
+            if new and not is_too_soon:
                 self._announced[reason] = _Announced(now, frozenset(current))
                 for problem in new[:_EVENTS_AT_ONCE]:
                     self._emit(problem_event(self._subject, reason, str(problem)))
@@ -104,7 +107,9 @@ def _transient_key(problem: Problem) -> tuple[str, str] | None:
     if problem.reason == "EmptyPool":
         # A new pool is empty until its manager has been scanned. The cause may change while it lasts.
         return problem.reason, problem.facts.pool if problem.facts else ""
-    return (problem.reason, problem.claim) if problem.blocks_readiness or problem.claim else None
+    if problem.blocks_readiness or problem.claim:
+        return problem.reason, problem.claim
+    return None
 
 
 def summary(problems: Sequence[Problem], limit: int) -> tuple[ProblemView, ...]:
@@ -145,7 +150,8 @@ def new_condition(
     type_: str, reason: str, message: str, *, old: Sequence[Condition], now: str, generation: int
 ) -> Condition:
     """Return a condition that is true unless there is a ``message``."""
-    status, before = str(not message), condition(old, type_)
+    status = "False" if message else "True"
+    before = condition(old, type_)
     return Condition(
         type=type_,
         status=status,

@@ -24,7 +24,10 @@ from dragoman_kit.redaction import redact
 
 
 def plugin_views(statuses: Sequence[PluginStatus], degraded: Mapping[str, Degraded]) -> list[PluginStatus]:
-    """List all plugins; a manager that is loaded and cannot be scanned is degraded. ``degraded`` is by type."""
+    """List all plugins. A loaded manager whose scans for devices fail is shown as degraded.
+
+    ``degraded`` has those managers, by type.
+    """
     return [_with_scan_state(status, degraded.get(status.type)) for status in statuses]
 
 
@@ -55,16 +58,16 @@ def device_views(
 def allocation_views(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> list[AllocationView]:
     """List everything that is prepared, being prepared or being freed.
 
-    ``problems``: why devices are not where they should be.
+    ``problems`` says why devices are not where they should be.
     """
     return [_allocation(row, ledger.attachments_of(row.key), problems) for row in ledger.allocations()]
 
 
 def failures(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> Iterator[tuple[ClaimRef, str]]:
-    """Yield claim and ``failure`` of the allocations that have one, without the cost of their views."""
+    """Yield the claim and the failure of each allocation that has one. This is cheaper than building all views."""
     failing = {*problems, *(attachment.key.allocation for attachment in ledger.attachments() if attachment.failure)}
     for row in ledger.allocations():
-        if row.failure or (failing and row.key in failing):
+        if row.failure or (failing and row.key in failing):  # Usually ``failing`` is empty, and no key is hashed.
             attachment = next(iter(ledger.attachments_of(row.key)), None)
             if failure := _failure(row, attachment, problems.get(row.key, "")):
                 yield row.claim, failure
@@ -94,7 +97,8 @@ def _device(
     # The names of the attributes that the device's pool has added. Only a published device has them.
     of_pool = () if decision.refusal else device.pool_attributes
     holders = [row for row in rows if not row.admin_access]
-    shares, driver = [row.consumed_capacity for row in holders], holders[0].key.driver if holders else ""
+    shares = [row.consumed_capacity for row in holders]
+    driver = holders[0].key.driver if holders else ""
     note = _note(decision, report, degraded)
 
     return DeviceView(

@@ -8,9 +8,14 @@ from dragoman.reporting.views import Amount, DeviceView, PoolUsage
 from dragoman_allocator.quantity import InvalidQuantity, parse
 from dragoman_hookspecs import Health
 
+_NANOS_PER_UNIT = 10**9
+
 
 def amount(name: str, total: str, shares: Iterable[Mapping[str, str]], driver: str) -> Amount:
-    """Subtract what the shares consume of one capacity. The API may qualify its name with the driver's."""
+    """Return the total and the free amount of one capacity of a device. ``shares`` are what each claim consumes.
+
+    The API may spell the capacity's name with or without the driver's name before it.
+    """
     spellings = (name, f"{driver}/{name}", name.removeprefix(f"{driver}/"))
     try:
         free = parse(total)
@@ -24,9 +29,14 @@ def amount(name: str, total: str, shares: Iterable[Mapping[str, str]], driver: s
 def fraction_used(device: DeviceView) -> float:
     """Return 0 to 1 for a published device. A shared one is as full as its scarcest capacity."""
     if not device.shareable:
-        return float(bool(device.holders))
-    amounts = [(parse(capacity.free).nanos, parse(capacity.total).nanos) for capacity in device.capacity.values()]
-    return min(1.0, max((1 - free / total for free, total in amounts if total), default=0.0))
+        return 1.0 if device.holders else 0.0
+
+    fractions = []
+    for capacity in device.capacity.values():
+        free, total = parse(capacity.free).nanos, parse(capacity.total).nanos
+        if total:
+            fractions.append(1 - free / total)
+    return min(1.0, max(fractions, default=0.0))
 
 
 def link_counts(device: DeviceView) -> tuple[int, int]:
@@ -35,11 +45,17 @@ def link_counts(device: DeviceView) -> tuple[int, int]:
     For a shared device, this counts the capacity with the smallest total. That is its number of links or VFs, of which
     each pod takes one, and not its bandwidth.
     """
-    free, total = int(not device.holders), 1
     if device.shareable and device.capacity:
         smallest = min(device.capacity.values(), key=lambda capacity: parse(capacity.total).nanos)
-        free, total = (parse(quantity).nanos // 10**9 for quantity in (smallest.free, smallest.total))
-    return 0 if device.health is Health.UNHEALTHY else max(free, 0), total
+        free = parse(smallest.free).nanos // _NANOS_PER_UNIT
+        total = parse(smallest.total).nanos // _NANOS_PER_UNIT
+    else:
+        free = 0 if device.holders else 1
+        total = 1
+
+    if device.health is Health.UNHEALTHY:
+        return 0, total
+    return max(free, 0), total
 
 
 def pool_usage(pools: Iterable[str], devices: Iterable[DeviceView]) -> tuple[PoolUsage, ...]:

@@ -1,18 +1,18 @@
 """Stores a copy of each device's ledger rows in its claim's status, so that a lost ledger can be rebuilt.
 
-This copy, the *envelope*, is the value of ``status.devices[].data``. It is the row's JSON document from ``codec``, with
-two changes: its fields are renamed to the keys that the status publishes, and what the claim itself says is left out.
-Decoding ignores unknown keys, and refuses another ``apiVersion``.
+This copy, the *envelope*, is the value of ``status.devices[].data``. ``codec`` converts a row to JSON with its own
+field names, which is called a *document* here. The *entry* is the envelope as it is written. It differs from the
+document in two ways: its keys are those that the status publishes, and what the claim itself says is left out. The
+tables below map the one to the other. Decoding ignores unknown keys, and refuses another ``apiVersion``.
 
-Below, a *document* has the codec's field names, and an *entry* is the envelope, with the status's keys. A row's
-``target`` is what gets attached to the pod: a link, or an interface that the pod already has (``inPlace``).
+A row's ``target`` is what gets attached to the pod: a link, or an interface that the pod already has (``inPlace``).
 
 Only the rebuild decodes the envelope here. Other code reads it with ``dragoman_kit.claims.StatusData``.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -109,7 +109,8 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
     data = {"apiVersion": VERSION, **_to_entry(document, _ROW), **_to_entry(device, _DEVICE)}
     data |= {key: value for key, value in _to_entry(document, _ROW_IF_SET).items() if value not in (None, False)}
     data |= _if_set(_to_entry(device, _UNPUBLISHED))
-    data["advertised"] = _if_set({"attributes": attributes, **_without_empty(_to_entry(device, _ADVERTISED))})
+    advertised = _without_empty(_to_entry(device, _ADVERTISED))
+    data["advertised"] = _if_set({"attributes": attributes, **advertised})
 
     if prepared := document["prepared"]:
         data |= {"device": prepared["state"], "target": _flat_target(prepared["target"])}
@@ -117,7 +118,8 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
         data |= {"shareID": row.key.share_id, "consumedCapacity": document["consumed_capacity"]}
 
     if attachment is not None:
-        fields = _to_entry(msgspec.json.decode(codec.dump(attachment, without=("snapshot",))), _ATTACHMENT)
+        attachment_document = msgspec.json.decode(codec.dump(attachment, without=("snapshot",)))
+        fields = _to_entry(attachment_document, _ATTACHMENT)
         data["attachment"] = {"bootID": boot_id, "sandbox": attachment.key.sandbox_id, **fields}
         if attachment.link_plans:
             data["attachment"]["linkPlugins"] = msgspec.to_builtins(list(attachment.link_plans))
@@ -133,7 +135,7 @@ def decode(data: object, claim: Claim, result: AllocationResult, position: int) 
     """
     device = result.device
     try:
-        return _decode(_of(data, JsonObject), claim, result, position)
+        return _decode(_checked(data, JsonObject), claim, result, position)
     except (msgspec.ValidationError, KeyError, TypeError, ValueError) as error:
         reason = f"{error} is missing" if isinstance(error, KeyError) else error
         raise BadEnvelope(f"the status entry of device {device} is malformed: {reason}") from error
@@ -146,18 +148,16 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
             f"the status entry of device {device} has version {data.get('apiVersion')}, and this release knows "
             f"{VERSION}: start the release that wrote it"
         )
-    cut = frozenset(_of(data.get(CUT, []), list[str]))
+    cut = frozenset(_checked(data.get(CUT, []), list[str]))
     if lost := cut.difference(DISPENSABLE):
         raise BadEnvelope(f"the status entry of device {device} was too large and lost {', '.join(sorted(lost))}")
 
     # ``codec.load`` decodes the document, and takes the keyword arguments as further fields that are already decoded.
-    prepared = {"state": data["device"], "target": _nested_target(_of(data["target"], JsonObject | None))}
+    prepared = {"state": data["device"], "target": _nested_target(_checked(data["target"], JsonObject | None))}
+    document = _from_entry(data, _ROW | _ROW_IF_SET, required=("manager", "distribution", "pluginVersion", "plan"))
     row = codec.load(
         AllocationRow,
-        {
-            **_from_entry(data, _ROW | _ROW_IF_SET, "manager", "distribution", "pluginVersion", "plan"),
-            "prepared": prepared,
-        },
+        document | {"prepared": prepared},
         key=key_of(claim, result),
         claim=claim.ref,
         position=position,
@@ -170,33 +170,32 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
         device=_device(data, device),
     )
 
-    if (stored := _of(data.get("attachment"), JsonObject | None)) is None:
+    if (stored := _checked(data.get("attachment"), JsonObject | None)) is None:
         return Envelope(row=row, cut=cut)
     attachment = codec.load(
         AttachmentRow,
         {
-            **_from_entry(stored, _ATTACHMENT, *_ATTACHMENT.values()),
+            **_from_entry(stored, _ATTACHMENT, required=_ATTACHMENT.values()),
             "snapshot": data.get("snapshot"),
             "link_plans": stored.get("linkPlugins", ()),
         },
-        key=AttachmentKey(allocation=row.key, sandbox_id=_of(stored["sandbox"], str)),
+        key=AttachmentKey(allocation=row.key, sandbox_id=_checked(stored["sandbox"], str)),
         state=AttachmentState.ATTACHED,
     )
-    return Envelope(row=row, attachment=attachment, boot_id=_of(stored["bootID"], str), cut=cut)
+    return Envelope(row=row, attachment=attachment, boot_id=_checked(stored["bootID"], str), cut=cut)
 
 
 def _device(data: JsonObject, name: str) -> Device:
-    advertised = _of(data.get("advertised", {}), JsonObject)
-    attributes = _of(advertised.get("attributes", {}), dict[str, JsonObject])
+    advertised = _checked(data.get("advertised", {}), JsonObject)
+    attributes = _checked(advertised.get("attributes", {}), dict[str, JsonObject])
+    document = _from_entry(data, _DEVICE | _UNPUBLISHED, required=_DEVICE.values())
+    document |= _from_entry(advertised, _ADVERTISED)
     return codec.load(
-        Device,
-        _from_entry(data, _DEVICE | _UNPUBLISHED, *_DEVICE.values()) | _from_entry(advertised, _ADVERTISED),
-        name=name,
-        attributes={key: attribute_of_json(item) for key, item in attributes.items()},
+        Device, document, name=name, attributes={key: attribute_of_json(item) for key, item in attributes.items()}
     )
 
 
-def _of(value: object, type_: Any) -> Any:
+def _checked(value: object, type_: Any) -> Any:
     """Return the value if it has this type. Raises ``msgspec.ValidationError``."""
     return msgspec.convert(value, type_)
 
@@ -206,7 +205,7 @@ def _to_entry(document: JsonObject, keys: Mapping[str, str]) -> JsonObject:
     return {key: document[name] for name, key in keys.items()}
 
 
-def _from_entry(entry: JsonObject, keys: Mapping[str, str], *required: str) -> JsonObject:
+def _from_entry(entry: JsonObject, keys: Mapping[str, str], *, required: Collection[str] = ()) -> JsonObject:
     """Rename an entry's keys to the document's fields. Raises ``KeyError`` if a ``required`` key is missing."""
     return {name: entry[key] for name, key in keys.items() if key in entry or key in required}
 
@@ -229,7 +228,7 @@ def _nested_target(target: JsonObject | None) -> JsonObject | None:
         return None
     if "inPlace" in target:
         return {"inPlace": {"name": target["inPlace"]}}
-    return {"link": _from_entry(target, _LINK, "link", "identity")}
+    return {"link": _from_entry(target, _LINK, required=("link", "identity"))}
 
 
 def _if_set(values: JsonObject) -> JsonObject:

@@ -83,7 +83,8 @@ def decode_own(values: JsonObject, own: Schema) -> Any:
 
 def _parameters(values: JsonObject, own: Schema | None) -> Parameters:
     decoded, mutable = _cached(msgspec.json.encode(values), cast("Hashable", own))
-    # Other claims share the cached object, so what a plugin could change in place is copied.
+    # Other claims share the cached object, so what a plugin could change in place is copied. Most such values are
+    # empty mappings, for which a new dict is much faster than ``deepcopy``.
     copies = {name: {} if decoded[name] == {} else deepcopy(decoded[name]) for name in mutable}
     return Parameters(**decoded | copies)
 
@@ -101,9 +102,12 @@ def _cached(document: bytes, own: Schema | None) -> tuple[dict[str, Any], list[s
 
 def _is_immutable(value: Any) -> bool:
     """Return whether a value is made only of scalars, tuples and frozen dataclasses."""
-    if getattr(getattr(value, "__dataclass_params__", None), "frozen", False):
+    is_frozen_dataclass = getattr(getattr(value, "__dataclass_params__", None), "frozen", False)
+    if is_frozen_dataclass:
         return all(_is_immutable(getattr(value, field.name)) for field in fields(value))
-    return all(map(_is_immutable, value)) if isinstance(value, tuple) else isinstance(value, _SCALARS)
+    if isinstance(value, tuple):
+        return all(map(_is_immutable, value))
+    return isinstance(value, _SCALARS)
 
 
 def _decode(values: JsonObject, own: Schema | None) -> Parameters:
@@ -116,9 +120,12 @@ def _decode(values: JsonObject, own: Schema | None) -> Parameters:
         return parameters.decode(values, own)
     except InvalidConfig as error:
         invalid = set(map(parameters.key_of, error.faults))
-    if invalid & values.keys():
+
+    if invalid & values.keys():  # Try again without the keys that have errors.
         return _decode({key: value for key, value in values.items() if key not in invalid}, own)
-    return replace(_decode(values, None), own=_defaults(own)) if own else Parameters()
+    if own:  # The errors name no key that is set, so decode the common parameters alone.
+        return replace(_decode(values, own=None), own=_defaults(own))
+    return Parameters()
 
 
 def _defaults(own: Any) -> object:

@@ -124,7 +124,10 @@ def plan_claim(
 ) -> list[PlannedDevice]:
     """Plan the devices of a claim in the order of its allocation.
 
-    Raises ``UnusableClaim`` naming a device that this node does not have, or ``InvalidConfig`` naming the fields.
+    ``find`` looks up a device of this node by its name. ``installed`` describes the parameters of all managers and link
+    plugins, which a class's rules may name.
+
+    Raises ``UnusableClaim`` naming a device that this node does not have, or the parameters that do not fit one.
     """
     # Anyone may set this annotation, and it becomes part of a path. ``dns_label`` returns a text if it is invalid.
     if claim.pod_claim_name is not None and (message := rules.dns_label(claim.pod_claim_name)):
@@ -174,7 +177,7 @@ def _plan(
                 namespace=claim.namespace,
             )
         except InvalidConfig as error:
-            raise _named(error, claim, result) from None
+            raise _unfit_parameters(error, claim, result) from None
 
     allocation = Allocation(
         claim_uid=claim.uid,
@@ -194,7 +197,7 @@ def _plan(
     )
 
 
-def _named(error: InvalidConfig, claim: Claim, result: AllocationResult) -> UnusableClaim:
+def _unfit_parameters(error: InvalidConfig, claim: Claim, result: AllocationResult) -> UnusableClaim:
     return UnusableClaim(
         f"the parameters of request {result.request} of {claim.ref} do not fit device {result.device}: {error}"
     )
@@ -205,8 +208,10 @@ def with_numbered_names(rows: Sequence[AllocationRow], beside: Sequence[Allocati
 
     ``beside`` are the rows of its pods' other claims, whose names are taken.
     """
-    named = {row.key: (row.key.request, row.interface) for row in rows if _names_a_new_link(row)}
-    names = dict(zip(named, link_names.resolve([*named.values()], [row.interface for row in beside]), strict=True))
+    wanted = {row.key: (row.key.request, row.interface) for row in rows if _names_a_new_link(row)}
+    taken = [row.interface for row in beside]
+    resolved = link_names.resolve(list(wanted.values()), taken)
+    names = dict(zip(wanted, resolved, strict=True))
     return [
         replace(row, parameters=row.parameters | {"podIfName": names[row.key]}) if row.key in names else row
         for row in rows
@@ -219,7 +224,9 @@ def _names_a_new_link(row: AllocationRow) -> bool:
     For a device without a link it names an interface that the pod already has, which several devices may do.
     """
     name = row.parameters.get("podIfName") or ""
-    return link_names.NUMBER in name or (bool(name) and row.device.effective_link_source is not LinkSource.NONE)
+    if link_names.NUMBER in name:  # the placeholder for a number
+        return True
+    return bool(name) and row.device.effective_link_source is not LinkSource.NONE
 
 
 def check_held(planned: PlannedDevice, others: Sequence[AllocationRow]) -> None:
@@ -231,8 +238,9 @@ def check_held(planned: PlannedDevice, others: Sequence[AllocationRow]) -> None:
     for row in others:
         if row.key.claim_uid == planned.key.claim_uid or row.admin_access or planned.allocation.admin_access:
             continue
-        both_shares = row.key.share_id and planned.key.share_id
-        if not (both_shares and row.key.share_id != planned.key.share_id):
+        are_both_shares = bool(row.key.share_id and planned.key.share_id)
+        are_different_shares = are_both_shares and row.key.share_id != planned.key.share_id
+        if not are_different_shares:
             raise DeviceHeld(
                 f"device {planned.key.device} is still held by {row.claim} (uid {row.claim.uid}, {row.state}); "
                 "it is prepared once that claim is unprepared",

@@ -75,7 +75,8 @@ def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
         except BadEnvelope as error:
             problems.append(f"{claim.ref}: {error}")
 
-    rows = with_numbered_names([device.row for device in devices], ())
+    # Parameters that were taken from the claim may still have a placeholder for a number in ``podIfName``.
+    rows = with_numbered_names([device.row for device in devices], beside=())
     devices = [replace(device, row=row) for device, row in zip(devices, rows, strict=True)]
     return RebuiltClaim(devices=tuple(devices), problems=tuple(problems))
 
@@ -92,7 +93,8 @@ def _rebuild_device(
     stored = envelope.decode(entry.data, claim, result, position)
     row = stored.row
 
-    # Parts that were cut from a large entry are approximated from the claim and the inventory.
+    # The agent cuts the parameters ("config") or the published properties ("advertised") from an entry that is too
+    # large. They are then approximated from the claim, and from the device that the node has now.
     if "config" in stored.cut:
         row = replace(row, parameters=_parameters(claim, result, node.kind(row.manager)))
         # The claim's podIfName may have a placeholder for a number. The attachment has the name that the link got.

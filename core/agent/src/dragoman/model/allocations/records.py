@@ -234,9 +234,11 @@ def unleased_addresses(row: AllocationRow, attachment: AttachmentRow | None) -> 
     They come from its parameters, from its link in the pod, and from what the link had on the host before the move.
     """
     in_pod = attachment.attached.ips if attachment and attachment.attached else ()
-    on_host = (attachment.snapshot or {}).get("addresses", ()) if attachment else ()
+    snapshot = attachment.snapshot if attachment else None
+    on_host = (snapshot or {}).get("addresses", ())
 
     addresses = set(row.parameters.get("addresses", ()))
     addresses.update(in_pod)
+    # As in netlink, ``address`` is the peer's if there is also a ``local`` one.
     addresses.update(entry.get("local") or entry["address"] for entry in on_host)
     return addresses.difference(row.addresses.addresses if row.addresses else ())

@@ -17,13 +17,18 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
         return parameters
 
     written = {(route.network, route.table) for route in map(Route.normalised, parameters.routes)}
-    # As with CNI's plugins, the first of equal routes counts, and the kernel's route to a subnet precedes them all.
-    subnets = [
-        ip_interface(address).network
-        for address in assigned.addresses
-        if assigned.routes and not rules.interface_address(address)
-    ]
-    taken: set[object] = {(subnet, None, None) for subnet in subnets if subnet.num_addresses > 1}
+
+    # As with CNI's plugins, the first of equal routes counts. The kernel's own route to the subnet of each address
+    # precedes them all. ``taken`` has the destination, table and metric of the routes so far.
+    taken: set[object] = set()
+    if assigned.routes:
+        for address in assigned.addresses:
+            if rules.interface_address(address):  # It returns the error of an invalid address.
+                continue
+            subnet = ip_interface(address).network
+            if subnet.num_addresses > 1:
+                taken.add((subnet, None, None))
+
     routes = []
     for route in assigned.routes:
         normal = route.normalised()
@@ -39,6 +44,7 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
         mac=parameters.mac or assigned.mac,
         detect_conflicts=parameters.detect_conflicts or assigned.detect_conflicts,
     )
+    # Addresses are shared while a virtual machine migrates: its old and its new pod both have them.
     return _silenced(merged) if assigned.shared else merged
 
 

@@ -39,11 +39,12 @@ def _schema(plugins: tuple[tuple[str, Any], ...]) -> Schema:
 
 def errors(parameters: Mapping[str, Any], plugins: Iterable[LinkPlugin]) -> list[Fault]:
     """Return what is wrong with ``linkPlugins`` if ``plugins`` are the installed ones."""
-    installed, value = {plugin.type: plugin for plugin in plugins}, parameters.get(KEY)
-    faults = [
-        Fault(schema.below(KEY, name), _missing(name, installed)) for name in named(parameters).keys() - installed
-    ]
+    installed = {plugin.type: plugin for plugin in plugins}
+    not_installed = named(parameters).keys() - installed
+    faults = [Fault(schema.below(KEY, name), _missing(name, installed)) for name in not_installed]
 
+    # Validate the entries of the installed plugins, or else the value that should have been a mapping.
+    value = parameters.get(KEY)
     if isinstance(value, dict):
         value = {name: values for name, values in value.items() if name in installed}
     try:

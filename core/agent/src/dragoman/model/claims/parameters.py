@@ -53,8 +53,10 @@ class Kind:
         They also take ``linkPlugins``, unless the manager puts no link into pods (``in_place``), or has a parameter
         of its own with that name.
         """
-        shadowed = own is not None and link_plugins.KEY in schema.keys(own)
-        return cls(type=type_, applies=applies if in_place or shadowed else applies | {link_plugins.KEY}, own=own)
+        has_own_of_that_name = own is not None and link_plugins.KEY in schema.keys(own)
+        if not in_place and not has_own_of_that_name:
+            applies = applies | {link_plugins.KEY}
+        return cls(type=type_, applies=applies, own=own)
 
     @property
     def keys(self) -> frozenset[str]:
@@ -77,7 +79,8 @@ def _select(configs: Sequence[OpaqueConfig], driver: str, request: str) -> tuple
 
 def covers(config: OpaqueConfig, request: str) -> bool:
     """Return whether an entry is for a request, which is given as ``request`` or ``request/subrequest``."""
-    return any(_select([config], config.driver, request))
+    of_class, of_claim = _select([config], config.driver, request)
+    return bool(of_class or of_claim)
 
 
 def merge(configs: Sequence[OpaqueConfig], driver: str, request: str, own: Collection[str] = ()) -> JsonObject:
@@ -116,31 +119,41 @@ def effective(
 ) -> tuple[JsonObject, Parameters]:
     """Return the normalised parameters of a device of ``kind``, as JSON and decoded.
 
-    ``others`` are the kinds of the claim's other devices: an entry may cover several kinds, and each takes the keys
-    that apply to it. A key that applies to none of them is refused with the list of those that do.
-    A class may span managers, so its policy may name the parameters of all ``installed`` kinds and link plugins.
-    Without ``class_known``, a class or a claim is checked alone: the policy must be valid, but is not enforced.
-    ``namespace`` is the claim's, if it is known. Raises ``InvalidConfig`` with every fault and its path.
+    ``others`` are the kinds of the claim's other devices. An entry may cover several kinds, and each takes the keys
+    that apply to it. A key that applies to none of them is refused.
+
+    ``installed`` are all kinds and link plugins. A class may span managers, so its rules may name their parameters.
+
+    ``class_known`` is False if a class or a claim is checked alone, without the other. The rules must then be valid,
+    but are not enforced. ``namespace`` is the claim's, if it is known.
+
+    Raises ``InvalidConfig`` with every fault and its path.
     """
     plugins = [item for item in installed if isinstance(item, LinkPlugin)]
-    plugin_schema, own_keys = link_plugins.schema_of(plugins), schema.keys(kind.own) if kind.own else ()
-    schemas = [*_schemas(kind, *others, *(item for item in installed if isinstance(item, Kind))), plugin_schema]
+    installed_kinds = [item for item in installed if isinstance(item, Kind)]
+    plugin_schema = link_plugins.schema_of(plugins)
+    schemas = [*_schemas(kind, *others, *installed_kinds), plugin_schema]
+    own_keys = schema.keys(kind.own) if kind.own else ()
+    takes_link_plugins = link_plugins.KEY in kind.applies
 
     # Merge the entries, and find the keys that no device of the claim takes.
     of_class, of_claim = _select(configs, driver, request)
     merged = _normalise(_merge(of_class, of_claim, own_keys), schemas)
     known_keys = kind.keys.union(*(other.keys for other in others))
     faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known_keys)]
-    faults += link_plugins.errors(merged, plugins) if link_plugins.KEY in kind.applies else []
+    if takes_link_plugins:
+        faults += link_plugins.errors(merged, plugins)
 
     # Enforce the class's rules, by comparing the result with what the class alone would give (``defaults``).
     try:
         policies = policy.parse(of_class, schemas, policy.KEYS.difference(own_keys))
-        faults += policy.namespace_violations(policies, namespace) if namespace else []
+        if namespace:
+            faults += policy.namespace_violations(policies, namespace)
         if class_known:
             defaults = _normalise(_merge(of_class, (), own_keys), schemas)
             faults += policy.violations(policies, defaults, merged, kind.own, plugin_schema)
-            locked = [plugin.type for plugin in plugins if plugin.locked and link_plugins.KEY in kind.applies]
+            # Some link plugins are locked even without a rule: a claim cannot change the class's entry for them.
+            locked = [plugin.type for plugin in plugins if plugin.locked and takes_link_plugins]
             changes = policy.link_plugin_violations(policies, defaults, merged, locked)
             faults += [fault for fault in changes if fault not in faults]
     except InvalidConfig as error:
@@ -195,7 +208,7 @@ def decode(values: JsonObject, own: Schema | None, *, complete: bool = False) ->
         # Some values could not be read. Check the others anyway, so that the error lists every fault.
         failed = {key_of(fault) for fault in faults}
         readable = {key: value for key, value in common.items() if key not in failed}
-        faults += check_values(_decode(Parameters, readable, []) or Parameters())
+        faults += check_values(_decode(Parameters, readable, faults=[]) or Parameters())
 
     if faults or parameters is None:
         raise InvalidConfig(faults)

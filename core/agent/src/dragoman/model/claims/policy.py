@@ -21,7 +21,7 @@ import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
 from dragoman.model.claims import link_plugins
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, Route, json_key
@@ -58,11 +58,20 @@ _SYSCTLS = {"interfaceSysctlIPv4": "IPv4", "interfaceSysctlIPv6": "IPv6"}
 _LOCKED = "is locked by the device class and cannot be changed by the claim"
 
 
+class _Leaf(NamedTuple):
+    """An innermost value of the parameters, in a form that can be compared as a member of a set."""
+
+    name: str
+    """Its dotted name, which has no list indexes."""
+    path: tuple[schema.Segment, ...]
+    text: str
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Limit:
     """The values that a claim may choose: those in ``values``, from ``min`` to ``max``, or ``within`` a prefix.
 
-    Without any of these, every value. ``required``: class or claim must set the parameter.
+    Without any of these, it may choose every value. With ``required``, the class or the claim must set the parameter.
     """
 
     values: tuple[Any, ...] | None = None
@@ -97,7 +106,8 @@ class Limit:
             choices.append(f"at least {self.min}" if self.max is None else f"{self.min} to {self.max}")
         elif self.max is not None:
             choices.append(f"at most {self.max}")
-        return " or ".join([*choices, *(f"addresses within {prefix}" for prefix in self.within or ())]) or "no value"
+        choices += (f"addresses within {prefix}" for prefix in self.within or ())
+        return " or ".join(choices) or "no value"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -135,9 +145,10 @@ def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObj
     ``of_class`` and ``merged`` are the normalised parameters without and with the claim. ``own`` are the classes that
     define parameters besides the common ones.
     """
-    faults = _violations(policies, of_class, merged, own)
+    if not _violations(policies, of_class, merged, own):
+        return []
     # A claim's route may differ from the class's in spelling alone. So after a refusal, compare again by meaning.
-    return faults and _violations(policies, _by_meaning(of_class), _by_meaning(merged), own)
+    return _violations(policies, _by_meaning(of_class), _by_meaning(merged), own)
 
 
 def _by_meaning(parameters: JsonObject) -> JsonObject:
@@ -164,31 +175,45 @@ def _violations(
         # class need not list these parameters, because older agents do not know them and would refuse the class.
         allowed.update(_MOVE_DEFAULT)
 
-    # Locked parameters must keep the class's values. So must those that a rule for another parameter locks too.
-    changed = list(_changes(of_class, merged)) if policies else []
+    # Locked parameters must keep the class's values.
     faults = [Fault(name, _LOCKED) for name in sorted(locked) if _values(merged, name) != _values(of_class, name)]
-    unruled = [name for name in changed if not _covered(name, allowed | locked)]
-    faults += [Fault(name, reason) for name in unruled if (reason := _implied_lock(name, allowed | locked))]
+
+    # So must a parameter without a rule of its own, if a rule for another parameter locks it too.
+    ruled = allowed | locked
+    changed = _changes(of_class, merged) if policies else ()
+    for name in changed:
+        if not _covered(name, ruled) and (reason := _implied_lock(name, ruled)):
+            faults.append(Fault(name, reason))
 
     for name, limit in limits:
         faults += _outside(name, limit, _values(of_class, name), _values(merged, name))
 
     # Reserved values (see ``CLASS_ONLY``) need the class's consent, even if the class has no rules at all.
     for name, reserved in _class_only([*own, Parameters], merged):
-        faults += [
-            Fault(path, f"can be {json.dumps(value)} only if the device class sets it or lists {name} under allowed")
-            for path, value in _values(merged, name).items()
-            if value in reserved or (EVERYTHING in reserved and value != {})
-            if name not in allowed and value not in _values(of_class, name).values()
-        ]
+        if name not in allowed:
+            faults += _reserved_without_consent(name, reserved, of_class, merged)
     return faults
+
+
+def _reserved_without_consent(
+    name: str, reserved: Sequence[Any], of_class: JsonObject, merged: JsonObject
+) -> Iterator[Fault]:
+    """Yield an error for each ``reserved`` value of a parameter that the claim sets and the class does not."""
+    for path, value in _values(merged, name).items():
+        # An empty object asks for nothing, so ``*`` does not reserve it.
+        is_reserved = value in reserved or (EVERYTHING in reserved and value != {})
+        if is_reserved and value not in _values(of_class, name).values():
+            message = f"can be {json.dumps(value)} only if the device class sets it or lists {name} under allowed"
+            yield Fault(path, message)
 
 
 def _leaves_routes_open(limits: Sequence[tuple[str, Limit]], locked: Iterable[str]) -> bool:
     """Return whether the class explicitly allows any routes, without a limit or a lock on a part of them."""
     of_routes = [(name, limit) for name, limit in limits if _covered(name, ["routes"])]
-    is_locked = any(_covered(name, ["routes"]) for name in locked)
-    return bool(of_routes) and not is_locked and all(rule == ("routes", Limit()) for rule in of_routes)
+    if not of_routes or any(_covered(name, ["routes"]) for name in locked):
+        return False
+    unlimited = Limit()
+    return all(name == "routes" and limit == unlimited for name, limit in of_routes)
 
 
 def link_plugin_violations(
@@ -261,15 +286,20 @@ def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
         return _LOCKED
 
     # A parameter is locked if it belongs to a group in which some rule names a member, a part of a member, or an
-    # object that contains a member.
+    # object that contains a member. One that derives routes forms a group with ``routes`` and ``rules``.
     groups = [("routes", "rules", name)] if name in _DERIVE_ROUTES else _ALTERNATIVES
     for group in groups:
-        rules = sorted(
-            rule for rule in ruled if _covered(rule, group) or any(_covered(member, [rule]) for member in group)
-        )
-        if rules and _covered(name, group):
-            return f"is locked because the device class restricts {rules[0]}; the class can list it under allowed"
+        if not _covered(name, group):
+            continue
+        if rules := [rule for rule in ruled if _concerns(rule, group)]:
+            return f"is locked because the device class restricts {min(rules)}; the class can list it under allowed"
     return None
+
+
+def _concerns(rule: str, group: Sequence[str]) -> bool:
+    is_within_member = _covered(rule, group)
+    contains_member = any(_covered(member, [rule]) for member in group)
+    return is_within_member or contains_member
 
 
 def _outside(name: str, limit: Limit, of_class: JsonObject, merged: JsonObject) -> Iterator[Fault]:
@@ -307,25 +337,26 @@ def _values(parameters: JsonObject, name: str) -> JsonObject:
 def _changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
     """Yield the dotted names of the innermost values that differ."""
 
-    def leaves(value: Any, name: str, path: tuple[schema.Segment, ...]) -> Iterator[tuple[str, object, str]]:
-        """Yield each innermost value as its dotted name (without list indexes), its full path and its text."""
+    def leaves(value: Any, name: str, path: tuple[schema.Segment, ...]) -> Iterator[_Leaf]:
         if isinstance(value, list):
             for index, item in enumerate(value):
                 yield from leaves(item, name, (*path, index))
-        elif isinstance(value, Mapping) and (value or not path):
+        elif isinstance(value, Mapping) and (value or not path):  # An empty object is a leaf, except at the top.
             for key, item in value.items():
                 yield from leaves(item, schema.below(name, str(key)), (*path, key))
         elif value is not None:
-            yield name, path, repr(value)
+            yield _Leaf(name, path, repr(value))
 
-    def settings(parameters: JsonObject) -> set[tuple[str, object, str]]:
+    def all_leaves(parameters: JsonObject) -> set[_Leaf]:
+        found = set(leaves(parameters, name="", path=()))
         # Give each link plugin of ``before`` that is still named a leaf of its own. Then removing the plugin is a
         # change whichever parameters it has, and adding a parameter to an empty entry changes only that parameter.
-        kept = link_plugins.named(before).keys() & link_plugins.named(parameters)
-        bare: list[JsonObject] = [{link_plugins.KEY: {name: {}}} for name in kept]
-        return {leaf for values in (parameters, *bare) for leaf in leaves(values, "", ())}
+        for plugin in link_plugins.named(before).keys() & link_plugins.named(parameters):
+            found.update(leaves({link_plugins.KEY: {plugin: {}}}, name="", path=()))
+        return found
 
-    yield from sorted({name for name, _, _ in settings(before) ^ settings(after)})
+    in_only_one = all_leaves(before) ^ all_leaves(after)
+    yield from sorted({leaf.name for leaf in in_only_one})
 
 
 def _covered(name: str, rules: Iterable[str]) -> bool:
@@ -336,23 +367,33 @@ def _covered(name: str, rules: Iterable[str]) -> bool:
 def _mistakes(policy: Policy, schemas: Sequence[type]) -> Iterator[Fault]:
     """Yield the errors in the class's rules themselves."""
     for index, name in enumerate(policy.locked):
-        if name != EVERYTHING and isinstance(resolved := _resolve(name, schemas), str):
-            yield Fault(f"locked[{index}]", resolved)
+        if name == EVERYTHING:
+            continue
+        types_or_error = _resolve(name, schemas)
+        if isinstance(types_or_error, str):
+            yield Fault(f"locked[{index}]", types_or_error)
 
     for name, limit in policy.allowed.items():
-        path, resolved = schema.dotted(["allowed", name]), _resolve(name, schemas)
-        if isinstance(resolved, str):
-            yield Fault(path, resolved)
+        path = schema.dotted(["allowed", name])
+        types_or_error = _resolve(name, schemas)
+        if isinstance(types_or_error, str):
+            yield Fault(path, types_or_error)
         elif _covered(name, policy.locked):
             yield Fault(path, "is also in locked: remove one of the two")
-        elif limit.has_range and not {int, float, Any} & set(resolved):
-            yield Fault(path, f"min and max need a number, which {name} is not: use values")
-        elif limit.within is not None and not {str, Any} & set(resolved):
-            yield Fault(path, f"within needs an address, which {name} is not")
-        # Last, for a parameter of a simple type, check that the listed values have that type.
-        elif set(resolved) <= {bool, int, str, type(None)}:
-            wrong = [value for value in limit.values or () if type(value) not in resolved]
-            yield from (Fault(f"{path}.values", f"{json.dumps(value)} has the wrong type") for value in wrong)
+        else:
+            yield from _limit_mistakes(path, name, limit, types_or_error)
+
+
+def _limit_mistakes(path: str, name: str, limit: Limit, types: Sequence[Any]) -> Iterator[Fault]:
+    """Yield how a limit does not fit the ``types`` of its parameter."""
+    type_set = set(types)
+    if limit.has_range and type_set.isdisjoint({int, float, Any}):
+        yield Fault(path, f"min and max need a number, which {name} is not: use values")
+    elif limit.within is not None and type_set.isdisjoint({str, Any}):
+        yield Fault(path, f"within needs an address, which {name} is not")
+    elif type_set <= {bool, int, str, type(None)}:  # Only for simple types are the listed values checked.
+        wrong = [value for value in limit.values or () if type(value) not in types]
+        yield from (Fault(f"{path}.values", f"{json.dumps(value)} has the wrong type") for value in wrong)
 
 
 def _resolve(name: str, schemas: Sequence[type]) -> list[Any] | str:
@@ -375,7 +416,9 @@ def _resolve(name: str, schemas: Sequence[type]) -> list[Any] | str:
 def _items(hint: Any) -> list[Any]:
     """Return the item types of a list type, and any other type as it is."""
     is_mapping = bool(schema.types_at(hint, ["key"]))  # a mapping has a type for any key, so "key" is arbitrary
-    return [hint] if is_mapping else schema.types_at(hint, [0]) or [hint]
+    if is_mapping:
+        return [hint]
+    return schema.types_at(hint, [0]) or [hint]
 
 
 def _class_only(hints: Iterable[Any], merged: JsonObject, parent: str = "") -> Iterator[tuple[str, list[Any]]]:
@@ -383,18 +426,20 @@ def _class_only(hints: Iterable[Any], merged: JsonObject, parent: str = "") -> I
 
     The search follows the parameters and not the classes, because a class may contain itself.
     """
+    # The types of each parameter at this level that has a value, by its dotted name. They are searched next.
     nested: dict[str, list[Any]] = defaultdict(list)
-    """The types of each parameter at this level that has a value, by its dotted name. They are searched next."""
     classes: Iterable[Any] = dict.fromkeys(filter(dataclasses.is_dataclass, hints))
     for cls in classes:
         for class_field in dataclasses.fields(cls):
             key = json_key(class_field.name)
             name = schema.below(parent, key)
             # At the top level, a manager's own parameter hides the common one of that name, whose class comes later.
-            if _values(merged, name) and (parent or name not in nested):
-                if CLASS_ONLY in class_field.metadata:
-                    yield name, [_normalise_item(cls, key, value) for value in class_field.metadata[CLASS_ONLY]]
-                nested[name] += [item for hint in schema.types_at(cls, [key]) for item in _items(hint)]
+            is_hidden = not parent and name in nested
+            if is_hidden or not _values(merged, name):
+                continue
+            if CLASS_ONLY in class_field.metadata:
+                yield name, [_normalise_item(cls, key, value) for value in class_field.metadata[CLASS_ONLY]]
+            nested[name] += [item for hint in schema.types_at(cls, [key]) for item in _items(hint)]
 
     for name, inner in nested.items():
         yield from _class_only(inner, merged, name)

@@ -88,7 +88,8 @@ class LinkUsage:
     def add(self, device: Device) -> None:
         """Count a device as in use."""
         # If the device's link is in a pod and a new host link has got its name, the device does not take the new one.
-        for name in _taken_over(device) if _name_was_reused(device, self._topology) else taken(device):
+        taken_links = _taken_over(device) if _name_was_reused(device, self._topology) else taken(device)
+        for name in taken_links:
             self._taken_by.setdefault(self._topology.primary_name(name), set()).add(device.name)
         for name in self._topology.with_lower(_needed(device)):
             self._needed_by.setdefault(name, set()).add(device.name)
@@ -106,7 +107,9 @@ class LinkUsage:
         for name in map(self._topology.primary_name, taken(device)):
             if users := self._needed_by.get(name, set()) - {device.name}:
                 return Rival(min(users), name, takes=False)
-        for name in sorted(self._topology.with_lower(_needed(device))) if self._taken_by else ():
+        if not self._taken_by:  # This saves the walk through the topology.
+            return None
+        for name in sorted(self._topology.with_lower(_needed(device))):
             if users := self._taken_by.get(name, set()) - {device.name}:
                 return Rival(min(users), name, takes=True)
         return None
@@ -130,7 +133,9 @@ def conflict(device: Device, in_use: Iterable[Device], topology: Topology) -> st
 
 def needs_topology(device: Device, in_use: Iterable[Device]) -> bool:
     """Return False if there can be no conflict whatever the topology is, which saves reading it."""
-    return bool(taken(device)) or (bool(_needed(device)) and any(map(taken, in_use)))
+    if taken(device):
+        return True
+    return bool(_needed(device)) and any(map(taken, in_use))
 
 
 def dependency_problem(device: Device, topology: Topology) -> Problem | None:
@@ -160,8 +165,10 @@ def _dead_ports(link: HostLink, topology: Topology) -> list[HostLink]:
 
 def as_prepared(device: Device, target: Target) -> Device:
     """Return the device with the host link that attach will really move, whatever its manager declared."""
+    if not isinstance(target, Link):
+        return device
     # An identity that begins with "tag:" is that of a link that was created for the claim, not of a host link.
-    if not isinstance(target, Link) or (device.link is None and target.identity.startswith("tag:")):
+    if device.link is None and target.identity.startswith("tag:"):
         return device
     # A shareable device lists in ``takes_over`` every link that a share may get. This share takes only its own.
     picked = device.allow_multiple_allocations and target.name in device.takes_over

@@ -51,7 +51,7 @@ class MergedInventory:
 
 
 def listing_error(listing: Inventory) -> str:
-    """Return why a manager's list is unusable as a whole, or "". Other wrong values cost only their device."""
+    """Return why a manager's list is unusable as a whole, or "". Any other wrong value affects only its own device."""
     for device in listing.devices:
         if not isinstance(device, Device) or not isinstance(device.name, str) or not _is_text(device.link):
             return f"{device!r} is not a device with a name and a link"
@@ -73,7 +73,9 @@ def merge(lists: Mapping[str, Inventory], rows: Iterable[AllocationRow], topolog
 
     def checked(item: NodeDevice) -> NodeDevice:
         """Apply the host-link rule to a device that is not held, and note a problem with a link that it depends on."""
-        withheld = item.withheld or ("" if item.device.name in held else _link_conflict(item.device, usage))
+        withheld = item.withheld
+        if not withheld and item.device.name not in held:
+            withheld = _link_conflict(item.device, usage)
         problem = dependency_problem(item.device, topology) if topology else None
         return replace(item, withheld=withheld, link_problem=problem) if withheld or problem else item
 
@@ -85,9 +87,11 @@ def merge(lists: Mapping[str, Inventory], rows: Iterable[AllocationRow], topolog
 
 
 def merge_one(name: str, lists: Mapping[str, Inventory], rows: Iterable[AllocationRow]) -> MergedInventory:
-    """Merge for one device only, without the host-link rule: prepare applies that to a fresh topology."""
+    """Merge for one device only, for a prepare. That applies the host-link rule itself, to a fresh topology."""
+    # Only the devices with the same name, identity or link can decide who owns this one.
     named = [device for listing in lists.values() for device in listing.devices if device.name == name]
-    identities, links = {device.identity for device in named}, {device.link for device in named} - {None}
+    identities = {device.identity for device in named}
+    links = {device.link for device in named} - {None}
 
     def is_related(device: Device) -> bool:
         return device.name == name or device.identity in identities or device.link in links
@@ -117,7 +121,8 @@ def _resolve_owners(lists: Mapping[str, Inventory], held: Mapping[str, Allocatio
     for manager, listing in lists.items():
         for device in listing.devices:
             owner = by_name.get(device.name) or held.get(device.name)
-            if owner and (owner.manager != manager or device.name in by_name):
+            is_listed_already = device.name in by_name
+            if owner and (is_listed_already or owner.manager != manager):
                 yield NodeDevice(device=device, manager=manager, withheld=_name_collision(owner.manager, manager))
             else:
                 by_name[device.name] = NodeDevice(device=device, manager=manager)
@@ -129,17 +134,25 @@ def _resolve_owners(lists: Mapping[str, Inventory], held: Mapping[str, Allocatio
         item = _as_held(listed, row, lists.get(row.manager))
         # Reserve the link's name only while the manager still lists the device. Once the link is in a pod, another
         # link may get that name.
-        owners |= dict.fromkeys(_hardware(row.device, moved_link(listed.device) if listed else None), item)
+        link = moved_link(listed.device) if listed else None
+        owners |= dict.fromkeys(_hardware(row.device, link), item)
         yield item
 
     for item in by_name.values():
-        # ``setdefault`` makes this device the owner of hardware that has none yet.
-        rivals = (owners.setdefault(key, item) for key in _hardware(item.device, moved_link(item.device)))
-        if rival := next((other for other in rivals if other.manager != item.manager), None):
+        if rival := _claim_hardware(item, owners):
             reason = f"manager {rival.manager} offers the same hardware as {rival.device.name}; select it in only one"
             yield replace(item, withheld=reason)
         else:
             yield item
+
+
+def _claim_hardware(item: NodeDevice, owners: dict[tuple[str, str], NodeDevice]) -> NodeDevice | None:
+    """Enter a device in ``owners`` for its hardware. Stop and return the owner if another manager has some of it."""
+    for key in _hardware(item.device, moved_link(item.device)):
+        owner = owners.setdefault(key, item)
+        if owner.manager != item.manager:
+            return owner
+    return None
 
 
 def _hardware(device: Device, link: str | None) -> Iterator[tuple[str, str]]:
@@ -164,12 +177,16 @@ def _held(rows: Iterable[AllocationRow]) -> dict[str, AllocationRow]:
 
 
 def _as_held(listed: NodeDevice | None, row: AllocationRow, listing: Inventory | None) -> NodeDevice:
-    """Keep a device as it was recorded: while it is in a pod, its manager sees less of it or nothing."""
-    # A shared device stays on the host, so its manager's list is accurate. For others, take only what may change.
-    if listed and row.key.share_id:
+    """Return a held device as it was recorded, because its manager sees less of it or nothing while it is in a pod.
+
+    ``listed`` is the device as its manager lists it now, if it does. From that, only health and taints and the links
+    that it depends on are taken.
+    """
+    if listed and row.key.share_id:  # A shared device stays on the host, so its manager's list is accurate.
         return listed
 
-    live, unhealthy = (listed.device, listed.device.unhealthy) if listed else (row.device, "")
+    live = listed.device if listed else row.device
+    unhealthy = listed.device.unhealthy if listed else ""
     # The API rejects a device that consumes from a counter set which is no longer published.
     published_sets = {counter_set.name for counter_set in listing.counter_sets} if listing else set()
     counters = tuple(consumed for consumed in row.device.counters if consumed.counter_set in published_sets)

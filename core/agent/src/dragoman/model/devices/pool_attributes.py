@@ -34,12 +34,14 @@ class PoolAttribute:
     """How text is read; by default as a string. Attributes match only if they have the same type."""
 
     def __post_init__(self) -> None:
-        if (self.value is None) == (self.from_node_label is None):
+        has_value = self.value is not None
+        has_label = self.from_node_label is not None
+        if has_value == has_label:
             raise InvalidConfig.at("", "needs either value or fromNodeLabel")
         if self.from_node_label is not None and not limits.is_label_key(self.from_node_label):
             raise InvalidConfig.at("fromNodeLabel", f"{self.from_node_label!r} is not the key of a label")
         try:
-            self.resolve({})
+            self.resolve(labels={})  # checks a fixed value
         except ValueError as error:
             raise InvalidConfig.at("value", str(error)) from None
 
@@ -75,7 +77,8 @@ def with_pool_attributes(
     device: Device, wanted: Mapping[str, PoolAttribute], *, labels: Mapping[str, str], driver: str, warn: Warn
 ) -> Device:
     """Add a pool's attributes. They never replace one that the device has, nor crowd it out."""
-    attributes, added = dict(device.attributes), []
+    attributes = dict(device.attributes)
+    added = []
     for name, attribute in sorted(wanted.items()):
         bare = name.removeprefix(f"{driver}/")
         try:
@@ -109,7 +112,7 @@ def _parse(text: str, type_: str) -> AttributeValue | None:
             return None if BOOLEAN.error(text) else BOOLEAN.parse(text)
         case "version":
             return Version(text) if limits.is_semver(text) else None
-    return text if limits.cut(text) == text else None
+    return text if limits.cut(text) == text else None  # ``cut`` shortens what is too long for an attribute.
 
 
 def _is_full(attributes: Mapping[str, AttributeValue], capacities: int) -> bool:

@@ -83,11 +83,12 @@ class Publishing:
     server: Server = field(default_factory=Server)
     labels: Mapping[str, str] = field(default_factory=dict)
     own_pools: Callable[[Device, str], Sequence[PoolConfig]] | None = None
-    """Given a device and its manager, returns the pools that replace ``pools`` for it, if any."""
+    """Given a device and its manager, returns the pools of the ConfigFragment that the device comes from, if any."""
 
     def pools_for(self, item: NodeDevice) -> Sequence[PoolConfig]:
         """Return the pools that a device can be in."""
-        return (self.own_pools and self.own_pools(item.device, item.manager)) or self.pools
+        own = self.own_pools(item.device, item.manager) if self.own_pools else ()
+        return own or self.pools
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,7 +126,10 @@ def publication(
     ``pinned`` has the device pools in which claims hold a device, which stays in its pool until it is free. ``taints``
     has the taints of unhealthy devices. Both are by device name.
 
-    Every claim causes publications. With the same ``cache`` each time, only devices that changed are decided again.
+    ``amend`` may replace or withhold devices once all are decided.
+
+    Each prepared or freed claim causes a publication. With the same ``cache`` each time, only the devices that have
+    changed are decided again.
     """
     cache = {} if cache is None else cache
     for name in cache.keys() - {item.device.name for item in merged.devices}:
@@ -180,7 +184,8 @@ class _PublicationBuilder:
 
     def decide(self, item: NodeDevice, cache: DecisionCache) -> Decision:
         """Return the decision for a device, from the cache if its inputs are unchanged."""
-        name, warnings_before = item.device.name, len(self.warnings)
+        name = item.device.name
+        warnings_before = len(self.warnings)
         of_manager = self.sets.get(item.manager), self._partition_types.get(item.manager)
         inputs = (item, self._rules, self._pinned.get(name), self._taints.get(name), of_manager)
 
@@ -204,7 +209,8 @@ class _PublicationBuilder:
 
     def _decide(self, item: NodeDevice) -> Decision:
         """Assign a device to its pool, add the attributes, and fit it to the API's limits."""
-        device, rules, pools = item.device, self._rules, self._rules.pools_for(item)
+        device, rules = item.device, self._rules
+        pools = rules.pools_for(item)
         if item.withheld:
             return self._refuse(item, item.withheld)
 
@@ -215,7 +221,7 @@ class _PublicationBuilder:
         if assignment.refusal:
             # Having no pool is normal, except for a device that a claim holds.
             is_held = bool(self._pinned.get(device.name))
-            return self._refuse(item, assignment.refusal, None if is_held else Intended.NO_POOL)
+            return self._refuse(item, assignment.refusal, intended=None if is_held else Intended.NO_POOL)
 
         pool = next((config for config in pools if config.name == assignment.pool), PoolConfig(name=""))
         warn = partial(self._warn, device.name)
@@ -231,7 +237,7 @@ class _PublicationBuilder:
             driver=rules.driver,
             server=rules.server,
             sets=self.sets.get(item.manager, {}),
-            first=self._spellings(item.manager),
+            first=self._partition_type_names(item.manager),  # These attributes are the last to be dropped.
             taint=self._taints.get(device.name),
         )
         self.warnings += fitted.warnings
@@ -248,7 +254,7 @@ class _PublicationBuilder:
         wanted = self._partition_types.get(decision.manager)
         if wanted is None or not device.counters:
             return Placed(device=device)
-        values = [device.attributes.get(name) for name in self._spellings(decision.manager)]
+        values = [device.attributes.get(name) for name in self._partition_type_names(decision.manager)]
         if any(isinstance(value, str) for value in values):
             return Placed(device=device, partition_type=wanted)
         self._warn(device.name, "partition type", f"the device has no string attribute {wanted}")
@@ -275,7 +281,7 @@ class _PublicationBuilder:
         self._warn("", f"partition type of {manager}", f"{attribute!r} cannot be the name of an attribute; dropped")
         return ""
 
-    def _spellings(self, manager: str) -> tuple[str, ...]:
+    def _partition_type_names(self, manager: str) -> tuple[str, ...]:
         """Return the names under which a device may have its manager's partition type attribute."""
         name = self._partition_types.get(manager)
         if name is None:

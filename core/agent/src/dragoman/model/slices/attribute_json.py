@@ -23,9 +23,9 @@ def attribute_of_json(item: JsonObject) -> AttributeValue:
     ((kind, value),) = item.items()
     if kind in _TYPES:
         return cast("AttributeValue", _read(kind, value))
-    return cast(
-        "AttributeValue", tuple(_read(kind.removesuffix("s"), member) for member in msgspec.convert(value, list))
-    )
+    # The key of a list is the plural of its members' type, as in "strings".
+    member_kind = kind.removesuffix("s")
+    return cast("AttributeValue", tuple(_read(member_kind, member) for member in msgspec.convert(value, list)))
 
 
 _TYPES: dict[str, type[bool | int | str]] = {"bool": bool, "int": int, "version": str, "string": str}

@@ -27,7 +27,8 @@ def amount(text: object) -> Quantity:
     if not isinstance(text, str):
         raise InvalidQuantity(f"{text!r} is not a quantity: a quantity is a text such as '4' or '1.5Gi'")
     quantity = parse_text(text)
-    if quantity.decimal[1] > _MOST_ZEROS:  # the power of ten
+    _, power_of_ten = quantity.decimal
+    if power_of_ten > _MOST_ZEROS:
         raise InvalidQuantity(f"{text!r} is not a quantity that a device can have")
     return quantity
 
@@ -109,15 +110,20 @@ def _range_error(value: Quantity, default: Quantity, policy: RequestPolicy) -> s
         return "a range needs a minimum"
 
     minimum = amount(policy.minimum)
-    # The maximum and the step are optional, so each is a list of one value or none.
-    maximum_if_set = [] if policy.maximum is None else [amount(policy.maximum)]
-    step_if_set = [] if policy.step is None else [amount(policy.step)]
-    ascending = [minimum, default, *maximum_if_set, value]
+    maximum = None if policy.maximum is None else amount(policy.maximum)
+    step = None if policy.step is None else amount(policy.step)
+    above_minimum = [default] if maximum is None else [default, maximum]
+
+    ascending = [minimum, *above_minimum, value]
     if sorted(ascending) != ascending:
         return "minimum, default, maximum and capacity do not ascend"
-    if _is_too_fine([minimum, default, *maximum_if_set, *step_if_set]):
+
+    numbers = [minimum, *above_minimum]
+    if step is not None:
+        numbers.append(step)
+    if _is_too_fine(numbers):
         return "beside a fraction, every number of a range is a whole number of thousandths below 2^63"
-    return _step_error(value, minimum, step_if_set[0], [default, *maximum_if_set]) if step_if_set else ""
+    return "" if step is None else _step_error(value, minimum, step, stops=above_minimum)
 
 
 def _is_too_fine(numbers: Sequence[Quantity]) -> bool:

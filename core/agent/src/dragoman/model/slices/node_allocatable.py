@@ -1,4 +1,8 @@
-"""Checks a device's node-allocatable resources, its cost in CPU and memory, as Kubernetes 1.37's API server would."""
+"""Checks a device's node-allocatable resources, its cost in CPU and memory, as Kubernetes 1.37's API server would.
+
+The cost in one resource has two parts, of which at least one must be set. The *mapping* is an amount for each device,
+or for each unit of one of its capacities. The *overhead* is an amount for each pod or container that uses the device.
+"""
 
 from __future__ import annotations
 
@@ -38,11 +42,14 @@ def node_allocatable_error(resource: str, entry: NodeAllocatable, capacity: Coll
 
 
 def _mapping_error(mapping: NodeAllocatableMapping, capacity: Collection[str] | None) -> str:
-    if (mapping.capacity_key is None) != (mapping.capacity_multiplier is None):
+    is_per_capacity = mapping.capacity_key is not None
+    is_per_device = mapping.device_multiplier is not None
+    has_capacity_multiplier = mapping.capacity_multiplier is not None
+    if is_per_capacity != has_capacity_multiplier:
         return "a capacity key and its multiplier need each other"
-    if (mapping.capacity_key is None) == (mapping.device_multiplier is None):
+    if is_per_capacity == is_per_device:
         return "a mapping has either a capacity key with its multiplier or a device multiplier"
-    if mapping.capacity_key is not None and capacity is not None and mapping.capacity_key not in capacity:
+    if is_per_capacity and capacity is not None and mapping.capacity_key not in capacity:
         return f"the device has no capacity of the name {mapping.capacity_key}, spelt exactly so"
     if amount(mapping.capacity_multiplier or mapping.device_multiplier or "").sign <= 0:
         return "a multiplier must be larger than 0"

@@ -54,5 +54,7 @@ class Interleaving:
     def _groups(self, device: Device) -> list[_Group]:
         """Return the device's resource and entry, or its pool if it has neither."""
         attributes = {name.removeprefix(f"{self.driver}/"): value for name, value in device.attributes.items()}
-        names = [name for name in ("resourceName", entries.ATTRIBUTE) if attributes.get(name)] or ["pool"]
+        names = [name for name in ("resourceName", entries.ATTRIBUTE) if attributes.get(name)]
+        if not names:
+            names = ["pool"]
         return [_Group(name, str(attributes.get(name))) for name in names]

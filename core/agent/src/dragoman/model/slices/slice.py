@@ -2,6 +2,9 @@
 
 Up to 64 devices share one slice. More are spread over several slices by a hash of their names, so a change of one
 device rewrites only one slice. All slices are rewritten when their number changes.
+
+*Counter sets*, the budgets that several devices draw on, go into slices of their own. A slice can name one attribute as
+its devices' *partition type*, so devices that differ in that go into different slices.
 """
 
 from __future__ import annotations
@@ -58,7 +61,7 @@ def split(
     counter_sets: Iterable[CounterSet] = (),
     interleaving: Interleaving | None = None,
 ) -> PoolSpec:
-    """Spread a pool over slices within the limits of the API; without devices there is none.
+    """Spread a pool over slices within the limits of the API. A pool without devices has no slices.
 
     The result depends neither on the order of the arguments nor on an earlier split, so a restarted agent finds what
     it wrote. Adding, changing or removing a device changes one slice, unless the number of slices doubles or halves.
@@ -83,13 +86,17 @@ def _buckets(devices: Sequence[Device], interleaving: Interleaving | None) -> Se
     # Devices that have to go first get the hash 0, which is in the first bucket for any number of buckets.
     hashes = [0 if interleaving and interleaving.goes_first(device) else _hash(device.name) for device in devices]
     count = 2
-    while len(devices) > count * _AVERAGE_DEVICES or max(Counter(h % count for h in hashes).values()) > _MAX_DEVICES:
+    while len(devices) > count * _AVERAGE_DEVICES or _fullest_bucket(hashes, count) > _MAX_DEVICES:
         count *= 2
 
     buckets: list[list[Device]] = [[] for _ in range(count)]
     for device, number in zip(devices, hashes, strict=True):
         buckets[number % count].append(device)
     return buckets
+
+
+def _fullest_bucket(hashes: Iterable[int], count: int) -> int:
+    return max(Counter(number % count for number in hashes).values())
 
 
 def _hash(name: str) -> int:
