@@ -1,4 +1,8 @@
-"""The arguments of the hooks of address providers."""
+"""The arguments of the hooks of address providers.
+
+A *lease* (``AddressLease``) stands for the addresses of one allocated device. The agent stores it in the ledger, and
+passes it to every hook, from the assignment of the addresses until their release.
+"""
 
 from __future__ import annotations
 
@@ -19,14 +23,14 @@ class RecoverAddresses:
     """The API server, with the agent's rights; None if there is none."""
     unrecorded: Callable[[], Collection[str]] = tuple
     """Returns the IP addresses that pods on this node have although the ledger does not know them, as after a loss of
-    state. They are in use, and leave the result when their pod ends. Any thread may call it."""
+    state. Treat them as in use. An address is no longer returned once its pod has ended. Any thread may call it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AssignAddresses:
-    """The lease to fill, and who it is for.
+    """The lease that needs addresses, and the device and pod that it is for.
 
-    The last three fields name addresses that are not free, with or without a prefix length.
+    ``in_use``, ``gateways`` and ``host_addresses`` name addresses that are not free, with or without a prefix length.
     """
 
     lease: AddressLease
@@ -38,9 +42,9 @@ class AssignAddresses:
     pod_uid: str = ""
     """That pod's UID, or empty."""
     in_use: Sequence[str] = ()
-    """The addresses that the node's devices have from any source but this provider."""
+    """The addresses that the node's devices have from elsewhere than this provider."""
     gateways: Sequence[str] = ()
-    """The gateways in these devices' ``routes``."""
+    """The gateways in the parameter ``routes`` of those devices."""
     host_addresses: Callable[[], Sequence[str]] = tuple
     """Reads the node's own addresses and default gateways in canonical form, or raises ``DeviceError``."""
 
@@ -76,6 +80,6 @@ class DetachAddresses:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckStandby:
-    """A lease whose addresses were assigned as ``shared``."""
+    """A lease whose addresses another link still has on purpose: the provider has assigned them as ``shared``."""
 
     lease: AddressLease

@@ -31,6 +31,7 @@ def api_path(
 
 def field_selector(fields: Mapping[str, str]) -> str:
     """Return the selector for objects with all these field values, which may be any text."""
+    # A backslash escapes the characters that have a meaning in a selector: itself, the comma and the equals sign.
     return ",".join(name + "=" + re.sub(r"[\\,=]", r"\\\g<0>", value) for name, value in fields.items())
 
 

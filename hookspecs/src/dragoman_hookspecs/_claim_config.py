@@ -14,21 +14,27 @@ from dragoman_hookspecs.allocations import JsonObject
 def select_parameters(
     config: Iterable[JsonObject], driver: str, request: str
 ) -> tuple[list[JsonObject], list[JsonObject]]:
-    """Return the parameters in ``status.allocation.devices.config`` that reach a request: the class's, and the claim's.
+    """Return the parameters that apply to one request, as two lists: those from the class, and those from the claim.
 
-    ``request`` is that of an allocation result. An entry for a request covers its sub-requests, and one that names
-    none covers all (resource.k8s.io, DeviceAllocationConfiguration).
+    ``config`` is the claim's ``status.allocation.devices.config``. ``request`` is named as in an allocation result, so
+    it may be ``request/subrequest``. An entry for a request also covers its subrequests, and an entry that names no
+    request covers all (resource.k8s.io, DeviceAllocationConfiguration).
     """
     request_names = {request, request.partition("/")[0]}
     of_class: list[JsonObject] = []
     of_claim: list[JsonObject] = []
     for entry in config:
         opaque = entry.get("opaque") or {}
-        if opaque.get("driver") == driver and request_names.intersection(entry.get("requests") or request_names):
-            if entry["source"] == "FromClass":
-                of_class.append(opaque["parameters"])
-            else:
-                of_claim.append(opaque["parameters"])
+        if opaque.get("driver") != driver:
+            continue
+        covered = entry.get("requests")
+        if covered and request_names.isdisjoint(covered):
+            continue
+
+        if entry["source"] == "FromClass":
+            of_class.append(opaque["parameters"])
+        else:
+            of_claim.append(opaque["parameters"])
     return of_class, of_claim
 
 
@@ -39,12 +45,13 @@ def merge_parameters(parameters: Iterable[JsonObject]) -> JsonObject:
     """
     merged: JsonObject = {}
     for layer in parameters:
-        pending = [(merged, layer)]  # no recursion: a tenant chooses the depth
+        pending = [(merged, layer)]  # no recursion, because a claim's author can nest objects to any depth
         while pending:
             base, overlay = pending.pop()
             for key, value in overlay.items():
-                if isinstance(base.get(key), dict) and isinstance(value, dict) and key != "addressFrom":
-                    base[key] = dict(base[key])
+                both_are_objects = isinstance(base.get(key), dict) and isinstance(value, dict)
+                if both_are_objects and key != "addressFrom":
+                    base[key] = dict(base[key])  # a copy, so that the caller's objects stay unchanged
                     pending.append((base[key], value))
                 else:
                     base[key] = value

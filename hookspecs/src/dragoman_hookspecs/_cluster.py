@@ -76,13 +76,13 @@ class RunController:
     cluster: Cluster
     """The API server."""
     stopped: threading.Event
-    """Return soon after it is set."""
+    """Set when the controller is to stop. Return soon after that."""
     metrics: Callable[[Callable[[], str]], None] = lambda _: None
-    """``metrics(function)`` registers a function that returns Prometheus text. It is called, from any thread, for each
-    request to ``/metrics``, and replaces an earlier one."""
+    """``metrics(function)`` registers a function that returns Prometheus text, in place of an earlier one. The function
+    is called, from any thread, for each request to ``/metrics``."""
     ready: Callable[[Callable[[], str]], None] = lambda _: None
-    """``ready(function)`` does the same for ``/readyz``: the function returns why the controller is not ready, or ""
-    once it is. Without one, a controller is ready as soon as it runs."""
+    """``ready(function)`` does the same for ``/readyz``. The function returns why the controller is not ready, or ""
+    once it is. A controller that registers none is ready as soon as it runs."""
     check_settings: Callable[[JsonObject], Sequence[Fault]] = lambda _: ()
     """``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig or
     ClusterConfig."""

@@ -1,4 +1,9 @@
-"""The arguments of the hooks that extend the ``dragoman`` program."""
+"""The arguments of the hooks with which plugins extend the ``dragoman`` program.
+
+Such a hook is called once, and its argument has functions to register things with: new commands
+(``RegisterCommands``), checks of files for ``dragoman config check`` (``RegisterChecks``), and files for a support
+bundle (``RegisterBundle``). A ``Fault`` is one error in an object, with the path of the field.
+"""
 
 from __future__ import annotations
 
@@ -26,8 +31,9 @@ def _nowhere(
 class CheckParameters(Protocol):
     """Checks a ``resource.k8s.io/v1`` ResourceClaim's parameters for ``driver``, by the agent's rules.
 
-    ``classes`` are those of its DeviceClasses that are known; an allocation in its status takes precedence.
-    ``managers`` has, by request name, the types of managers whose devices the request can get, where that is known.
+    ``classes`` are the claim's DeviceClasses, as far as they are known. If the claim is allocated, the copy of their
+    parameters in its status counts instead. ``managers`` maps a request's name to the types of the managers whose
+    devices the request can get. It leaves out the requests for which that is not known.
     """
 
     def __call__(
@@ -44,8 +50,9 @@ class RegisterCommands:
     """``add(command)`` adds one ``click.Command`` to the ``dragoman`` program."""
     connect: Connect = _nowhere
     """``connect(kubeconfig, context)`` is a context manager that yields a ``Connection``. If both are None, it uses the
-    settings, the environment or the pod's service account, and raises ``DragomanError`` if none is usable.
-    ``request_timeout`` limits each request, in seconds. One that takes more than five is reported on standard error."""
+    settings, the environment or the pod's service account, and raises ``DragomanError`` if none is usable. Its
+    argument ``request_timeout`` limits each request, in seconds. A request that takes more than five seconds is
+    reported on standard error."""
     check_parameters: CheckParameters = lambda *_, **__: ParameterFindings()
     """``check_parameters(claim, classes, driver=, managers=)`` returns ``ParameterFindings``; see
     ``CheckParameters``."""
@@ -61,9 +68,10 @@ CheckObjects = Callable[[Sequence[JsonObject]], Iterable[Iterable[Fault]]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reference:
-    """A name in an object, which ``dragoman config check`` looks for in its input. Since 0.1.5.
+    """A name with which one object refers to another, such as the class that a claim names. Since 0.1.5.
 
-    The command warns if the input has the name only nearly, in another namespace, or as another kind.
+    ``dragoman config check`` looks for the target in the files that it was given. It warns if they have only a similar
+    name, or have the name only in another namespace or for another kind.
     """
 
     path: str
@@ -71,11 +79,12 @@ class Reference:
     name: str
     """The name. An empty one is ignored."""
     kinds: tuple[str, ...]
-    """What may have that name: a kind of object, ``container port``, or ``KEY label`` for a label of pods."""
+    """What the target may be: a kind of object, ``container port``, or ``KEY label`` for a value of the pod label
+    ``KEY``."""
     namespace: str = ""
     """Where the target must be; empty for anywhere."""
     mistaken_for: tuple[tuple[str, str], ...] = ()
-    """Kinds that users name here by mistake, each with advice that continues "to use that,"."""
+    """Pairs of a kind that users name here by mistake, and advice. The advice follows the words "to use that,"."""
     effect: str = ""
     """What happens without the target, if users would not notice it."""
 
@@ -84,39 +93,46 @@ class Reference:
 class RegisterChecks:
     """The functions with which a plugin adds checks to ``dragoman config check``.
 
-    ``check(objects)`` gets all its objects in the given files, unvalidated, and returns a list of ``Fault`` for each,
-    in the same order. Objects that differ may share a name, as in overlays. A ``ConfigWarning`` in the list is shown,
-    but does not fail the command. A plugin's checks run in the order in which it added them, so a later one can use
-    the objects of an earlier one.
+    A check is a function ``check(objects)``. It gets, unvalidated, all objects in the given files that it was
+    registered for. It returns a list of ``Fault`` for each, in the same order. Objects that differ may share a name, as
+    in overlays. A ``ConfigWarning`` in the list is shown, but does not fail the command. A plugin's checks run in the
+    order in which it added them, so a later check can use objects that an earlier one has kept.
     """
 
     add: Callable[[str, str, CheckObjects], None]
-    """``add(api_version, kind, check)`` registers a check; call it once for each version of the kind. The command
-    itself reports other versions. ``add("*", "*", check)`` registers a check of pods and of workloads of any kind."""
+    """``add(api_version, kind, check)`` registers a check of one kind of object. Call it once for each version of the
+    kind; the command itself reports other versions. ``add("*", "*", check)`` registers a check of pods and of
+    workloads of any kind."""
     add_matching: Callable[[str, CheckObjects], None] = lambda *_: None
-    """``add_matching(pattern, check)`` registers a check of the documents in whose text a regular expression is found.
-    They may be of any kind or of none, as a chart's values are. The pattern must match both the file and the JSON."""
+    """``add_matching(pattern, check)`` registers a check of the documents whose text matches a regular expression. They
+    may be of any kind, or have none, like a chart's values. The pattern must be found both in the file as it is written
+    and in the document as JSON."""
     add_references: Callable[[Callable[[JsonObject], Iterable[Reference]]], None] = lambda _: None
-    """``add_references(find)``, since 0.1.5, makes the command look up the names in objects. After the checks,
-    ``find(object)`` gets each object of any kind, unvalidated, and returns a ``Reference`` for each name in it."""
+    """``add_references(find)`` makes the command warn of misspelt names of other objects. After the checks,
+    ``find(object)`` gets each object of any kind, unvalidated, and returns a ``Reference`` for each name in it. Since
+    0.1.5."""
     add_settings: Callable[[str, Callable[[Sequence[JsonObject]], None]], None] = lambda *_: None
-    """``add_settings(key, receive)``, since 0.1.6: before the checks, ``receive(sections)`` gets the section ``key`` of
-    ``pluginConfigs`` from each valid set of settings that has one, such as the chart's values of each cluster."""
+    """``add_settings(key, receive)`` lets checks depend on a plugin's settings. The files may hold several sets of
+    settings, such as the chart's values of each cluster. Before the checks, ``receive(sections)`` gets the section
+    ``pluginConfigs.<key>`` of each valid set that has one. Since 0.1.6."""
     add_addresses: Callable[[str, Callable[[str, str], Sequence[AssignedAddresses]]], None] = lambda *_: None
-    """``add_addresses(type, assign)``, since 0.1.6, has routes checked against an address provider's subnets. After the
-    checks, ``assign(source, namespace)`` returns an ``AssignedAddresses`` for each given version of the source, with an
-    address of each of its subnets. It raises ``DragomanError`` to refuse the namespace, which is "" if unknown."""
+    """``add_addresses(type, assign)`` lets the command check routes against the subnets of the address provider
+    ``type``. After the checks, ``assign(source, namespace)`` is called for a claim with ``addressFrom: {type:
+    source}``. It returns one ``AssignedAddresses`` for each version of that source in the files, with an address from
+    each subnet. It raises ``DragomanError`` if the namespace may not use the source. An unknown namespace is "". Since
+    0.1.6."""
     add_notes: Callable[[Callable[[], Iterable[str]]], None] = lambda _: None
-    """``add_notes(notes)``, since 0.1.6: after the checks, ``notes()`` returns a line for each thing that they could
-    not check. Notes do not fail the command, even with ``--strict``."""
+    """``add_notes(notes)`` registers a function that is called after the checks. It returns a line for each thing that
+    they could not check. Notes do not fail the command, even with ``--strict``. Since 0.1.6."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegisterBundle:
     """The function with which a plugin adds files to the support bundle of a cluster.
 
-    ``collect(cluster, driver)`` returns the objects for a file, each with its ``apiVersion`` and ``kind``, so that
-    commands can read it with ``-f``. It has the rights of the user. Values that look like secrets are replaced.
+    ``collect(cluster, driver)`` returns the objects for a file. Each has its ``apiVersion`` and ``kind``, so that
+    commands can read the file with ``-f``. ``cluster`` has the rights of the user. In the file, values that look like
+    secrets are replaced.
     """
 
     add: Callable[[str, Callable[[Cluster, str], Sequence[JsonObject]]], None]

@@ -11,8 +11,9 @@ from typing import Literal
 class DeviceNode:
     """A device node for the container (CDI ``deviceNodes``).
 
-    The runtime copies the host's node at ``host_path``, by default ``path``. With ``type`` (character or block),
-    ``major`` and ``minor``, the host needs no such node, except for a pod with ``hostUsers: false``.
+    The runtime creates the node at ``path`` as a copy of the host's node at ``host_path``, which defaults to ``path``.
+    If ``type`` (character or block), ``major`` and ``minor`` are given, the host needs no such node, except for a pod
+    with ``hostUsers: false``.
     """
 
     path: str

@@ -1,4 +1,9 @@
-"""The arguments of the hooks of device managers, and of those that all plugins have."""
+"""The arguments of the hooks of device managers, and of the hooks that all plugins have.
+
+Each class is named after its hook: ``SetupDevice`` is the argument of ``setup_device``. An ``Allocation`` is one device
+of one claim, with its parameters. A ``Record`` is what the ledger holds about an allocation: that, and the results of
+the manager's earlier hooks. A *watch* is a hook that runs on its own thread until it is told to stop.
+"""
 
 from __future__ import annotations
 
@@ -16,8 +21,8 @@ from dragoman_hookspecs.results import HealthReport
 class Start:
     """What a plugin learns when it starts.
 
-    After a lost ledger the records are incomplete, so delete nothing before ``recover_devices`` is called with
-    ``complete``.
+    If the ledger was lost, the records are incomplete. So delete nothing until ``recover_devices`` is called with
+    ``complete`` set.
     """
 
     records: Sequence[Record] = ()
@@ -43,7 +48,7 @@ class WatchDevices:
     changed: Callable[[], None]
     """Call it from any thread to request a scan."""
     stopped: threading.Event
-    """Return soon after it is set."""
+    """Set when the watch is to end. Return soon after that."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,7 +60,7 @@ class CheckConfig:
     allocation: Allocation
     """Its ``parameters`` are the configuration to check."""
     siblings: Sequence[Allocation] = ()
-    """The claim's other devices of this driver, whichever manager they have, except for admin access."""
+    """The claim's other devices of this driver, whichever manager they have. Those with admin access are left out."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,8 +70,8 @@ class PlanDevice:
     allocation: Allocation
     """The device, with its claim and parameters."""
     others: Sequence[Record] = ()
-    """This manager's other allocations, held or only planned so far (then ``prepared`` is None). A manager plans one
-    allocation at a time, so a resource that is in none of their plans is free."""
+    """This manager's other allocations. In those that are only planned so far, ``prepared`` is None. A manager plans
+    one allocation at a time, so a resource that is in none of these plans is free."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -81,10 +86,13 @@ class SetupDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttachDevice:
-    """A device and the pod that gets it. To wait for one of ``record.siblings``, raise ``AttachPending``."""
+    """A device and the pod that gets it.
+
+    If another device of the claim (``record.siblings``) must be attached first, raise ``AttachPending``.
+    """
 
     record: Record
-    """The device, with the snapshot of the link's host side."""
+    """The device. ``record.snapshot`` has the link's state on the host, from before the move."""
     netns: Netns
     """The pod's network namespace."""
     pod_name: str = ""
@@ -116,7 +124,7 @@ class RecoverDevices:
     records: Sequence[Record]
     """Prepared records of this manager."""
     complete: bool = False
-    """Whether these are all its records. Only then may leftovers be deleted."""
+    """Whether these are all its records. Only then may it delete what it has created and no record names."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -134,7 +142,7 @@ class WatchHealth:
     report: Callable[[Sequence[HealthReport]], None]
     """Takes the health of one or more devices. Any thread may call it."""
     stopped: threading.Event
-    """Return soon after it is set."""
+    """Set when the watch is to end. Return soon after that."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -55,15 +55,16 @@ class ExplainSubject:
     unmatched: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """By DeviceClass, the nodes on which a stuck subject finds no device of that class at all."""
     is_sandbox: bool = False
-    """The cluster is ``dragoman sandbox``, so advise neither kubectl nor a command that needs real nodes."""
+    """Whether the cluster is ``dragoman sandbox``. Then advise neither kubectl nor a command that needs real nodes."""
     nearby_objects: ObjectReader | None = None
-    """The reader behind ``nearby``; None stands for ``objects``. Since 0.1.4."""
+    """The reader that the property ``nearby`` returns. If it is None, that returns ``objects``. Since 0.1.4."""
 
     @property
     def nearby(self) -> ObjectReader:
-        """Like ``objects``, but cheap in a large cluster, since 0.1.4. It may leave out the Events of other objects.
+        """A reader like ``objects`` that is cheap in a large cluster, because it reads less. Since 0.1.4.
 
-        For a pod on a node, it may also leave out other pods' claims, and other Nodes with their slices and reports.
+        It may leave out the Events of other objects than the subject. If the subject is a pod on a node, it may also
+        leave out other pods' claims, and other Nodes with their slices and reports.
         """
         return self.nearby_objects or self.objects
 
@@ -82,14 +83,15 @@ class Cause:
     nodes: Sequence[str] = ()
     """The nodes that it explains; empty for all."""
     reason: str = ""
-    """The reason of a node's problem or event which it explains, and which is then not shown again. Since 0.1.4."""
+    """If this cause explains a node's problem or event, the ``reason`` of that. The command then does not show the
+    problem or event too. Since 0.1.4."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Origin:
-    """What the user wrote that an object was generated from.
+    """The source of a generated object, such as the Multus definition from which a class was generated.
 
-    ``explain`` shows it instead of the object's name, and never advises changing the object.
+    ``explain`` shows the source instead of the object's name, and never advises changing the object.
     """
 
     kind: str
@@ -99,7 +101,8 @@ class Origin:
     text: str
     """What the user wrote, such as ``network default/storage``."""
     how_to_enable: Mapping[str, str] = field(default_factory=dict, hash=False)
-    """By boolean parameter of a class, the advice that replaces "set it to true". Since 0.1.4."""
+    """For a generated class: how the user turns each boolean parameter on in the source. That advice replaces "set it
+    to true". Since 0.1.4."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,14 +128,15 @@ class ExplainStatus:
     node: str = ""
     """The name of one node, or empty for the whole cluster."""
     is_local: bool = False
-    """The command runs beside the node's agent and may share its memory limit, so list no pods or claims."""
+    """Whether the command runs beside the node's agent. It may then share the agent's memory limit, so list no pods or
+    claims."""
     pod_events: Callable[[], Sequence[JsonObject]] = tuple
     """Returns the controller's Events about the pods that have devices now, and none if ``is_local``."""
     running_pods: Callable[[str], Sequence[JsonObject] | None] = lambda _: None
     """Returns the running pods of the node or cluster that match a label selector, also if ``is_local``. It returns
     None if the user may not list pods. Since 0.1.4."""
     nearby_objects: ObjectReader | None = None
-    """The reader behind ``nearby``; None stands for ``objects``. Since 0.1.4."""
+    """The reader that the property ``nearby`` returns. If it is None, that returns ``objects``. Since 0.1.4."""
 
     @property
     def nearby(self) -> ObjectReader:
@@ -157,7 +161,8 @@ class NetworkSummary:
 StatusExplainer = Callable[[ExplainStatus], Iterable[NetworkSummary | Problem | Cause]]
 """Returns what a plugin knows about the cluster. A ``Cause`` is advice, and is shown as a note.
 
-A ``Problem`` makes ``status`` exit with 3. It is left out if an agent or the controller reports one of that reason.
+A ``Problem`` makes ``status`` exit with 3. It is left out if an agent or the controller already reports a problem with
+the same ``reason``.
 """
 
 

@@ -1,4 +1,9 @@
-"""What a link plugin learns about a link, and the requests of its hooks."""
+"""What a link plugin learns about a link, and the arguments of its hooks.
+
+Most hooks get an ``Attachment``, which describes one link in one pod. Its ``Record`` is what the ledger holds about the
+device: the allocation with its parameters, and the results of the manager's hooks. A plugin's *steps* are its hooks
+before and after an attach or detach.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +27,7 @@ class Pod:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attachment:
-    """One link in one pod, or on its way in or out, as one link plugin sees it."""
+    """One link in one pod, as one link plugin sees it. The link may still be entering the pod, or be leaving it."""
 
     id: str
     """32 hexadecimal digits. It is the same in all hooks and after a restart, and differs for each sandbox."""
@@ -35,15 +40,19 @@ class Attachment:
     manager: str
     """The type of the link's device manager."""
     record: Record
-    """What that manager knows."""
+    """The device, as the ledger has it."""
     parameters: Any = None
-    """An instance of the descriptor's ``parameters`` class, or None if the claim does not name the plugin."""
+    """The link plugin's own parameters, as an instance of its descriptor's ``parameters`` class. None if the claim does
+    not name the plugin."""
     plan: JsonObject = field(default_factory=dict)
     """The result of ``plan_link``."""
 
     @property
     def network(self) -> str:
-        """The network's name: ``namespace/name`` of a Multus definition, another ``reportAs``, or the device class."""
+        """The network's name: that of the parameter ``reportAs`` if there is one, otherwise that of the device class.
+
+        For a Multus definition, ``reportAs`` has its ``namespace/name``.
+        """
         allocation = self.record.allocation
         return allocation.parameters.report_as.name if allocation.parameters.report_as else allocation.device_class
 
@@ -144,9 +153,12 @@ class DescribeClaim:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceDescription:
-    """Result of ``describe_claim`` for one device. Where a name is taken, the value of the device's manager stays."""
+    """Result of ``describe_claim`` for one device.
+
+    If the device's manager has an attribute or variable of the same name, the manager's value stays.
+    """
 
     attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
-    """Added to the device's metadata, while that has fewer than 32."""
+    """Added to the device's metadata, up to a total of 32 attributes."""
     env: Mapping[str, str] = field(default_factory=dict)
     """Variables for the containers that have the device. They replace a container's own of the same name."""

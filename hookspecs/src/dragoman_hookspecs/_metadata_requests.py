@@ -14,7 +14,8 @@ class MetadataClaim:
     """The claim that a writer writes for.
 
     ``pod_claim_name`` is the name under ``pod.spec.resourceClaims`` for a claim made from a template, else None.
-    It is a DNS label: core refuses anything else before it gets here.
+    It is always a DNS label, because core refuses anything else. ``shared`` is true if the claim is reserved for
+    several pods.
     """
 
     uid: str
@@ -28,8 +29,9 @@ class MetadataClaim:
 class MetadataDevice:
     """One device of the claim, with its metadata.
 
-    ``request`` includes the subrequest, if any. ``attributes`` are the published ones, including ``pool`` and
-    ``deviceManager``, overridden by those of ``device_metadata``. Unqualified names are in the driver's domain.
+    ``request`` is ``request`` or ``request/subrequest``. ``attributes`` are those of the ResourceSlice, including
+    ``pool`` and ``deviceManager``, overridden by those that the manager's hook ``device_metadata`` returns. An
+    attribute's name without a domain is in the driver's domain.
     """
 
     request: str
@@ -48,10 +50,10 @@ class WriteMetadata:
     claim: MetadataClaim
     """The claim's identity."""
     devices: Sequence[MetadataDevice]
-    """All its devices, in the order of the allocation. Attribute values are in API form."""
+    """All its devices, in the order of the allocation. Attribute values have the form that they have in the API."""
     accepts_edits: bool = False
-    """Whether the writer may return ``edits`` instead of writing a CDI spec. It is the same at every call for a
-    prepared claim."""
+    """Whether the writer may return its container edits, such as mounts, in ``WrittenMetadata.edits``. Otherwise it
+    must write a CDI spec of its own. The value is the same at every call for a prepared claim."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -90,6 +92,7 @@ class ReportPod:
     netns: Netns | None
     """The pod's network namespace, or None if the runtime reports none."""
     devices: Sequence[PodDevice]
-    """Those of its devices that have the parameter ``reportAs``, by claim name and then as allocated."""
+    """The pod's devices that have the parameter ``reportAs``, sorted by claim name and then in the order of the
+    allocation."""
     cluster: Cluster
     """The API server, with the agent's rights."""

@@ -8,7 +8,7 @@ from dragoman_hookspecs.errors import DragomanError
 
 
 class NoCluster:
-    """A ``Cluster`` that never answers, which a plugin must handle anyway."""
+    """A ``Cluster`` whose API server never answers. A plugin has to handle that error anyway."""
 
     def _fail(self, *_arguments: object, **_keywords: object) -> NoReturn:
         raise DragomanError(

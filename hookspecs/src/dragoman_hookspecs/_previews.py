@@ -38,7 +38,7 @@ class PlannedNodeConfig:
     spec: JsonObject | None
     """Its settings, or None if the controller would delete the object."""
     origin: str = ""
-    """What the user wrote, such as ``ClusterConfig workers``."""
+    """The object that the user wrote and that the settings come from, such as ``ClusterConfig workers``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

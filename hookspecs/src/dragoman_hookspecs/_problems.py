@@ -8,14 +8,15 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Problem:
-    """Something that an operator should fix. Programs decide by its reason and facts, and only show its sentences.
+    """Something that an operator should fix.
 
-    Raises ``ValueError``.
+    ``message`` and ``advice`` are sentences for people. Programs only show them, and decide by ``reason`` and by the
+    *facts*, which are the other fields. The constructor raises ``ValueError`` for an invalid field.
     """
 
     reason: str
     """A CamelCase constant of up to 63 characters. It may become a metric label and the reason of an event, so it never
-    holds a name."""
+    contains the name of a device or object."""
     message: str
     """What is wrong and where."""
     advice: str = ""
@@ -23,16 +24,16 @@ class Problem:
     links: tuple[str, ...] = ()
     """The host links that are at fault."""
     entries: tuple[str, ...] = ()
-    """The named entries of the manager's settings that lack a device because of it."""
+    """The names of the entries in the manager's settings that lack a device because of this problem."""
     device: str = ""
     """The device that is not offered, if the message names one."""
     evidence: str = ""
-    """What was found, as a clause without the device or entry, such as ``link br0 is not a bridge``. Others put it into
-    sentences about what the user wrote."""
+    """What was found, as a clause that names neither the device nor the entry, such as ``link br0 is not a bridge``.
+    Commands build it into their own sentences about what the user wrote."""
     pod_uids: tuple[str, ...] = ()
     """The pods that a node's problem concerns. ``dragoman explain`` shows it for those pods."""
     addresses: tuple[str, ...] = ()
-    """Names such pods by their IP addresses, without a prefix length."""
+    """Another way to name those pods: by their IP addresses, without a prefix length."""
 
     def __post_init__(self) -> None:
         if not all(isinstance(text, str) for text in (self.reason, self.message, self.advice)) or not self.message:
@@ -43,7 +44,8 @@ class Problem:
         facts = (*self.links, *self.entries, *self.pod_uids, *self.addresses, self.device, self.evidence)
         if not all(isinstance(fact, str) for fact in facts):
             raise ValueError("the facts of a problem must be text")
-        "".join((self.message, self.advice, *facts)).encode()  # a lone surrogate could not be sent to the API server
+        # This raises for a lone surrogate, which could not be sent to the API server.
+        "".join((self.message, self.advice, *facts)).encode()
 
         if not re.fullmatch(r"[A-Z][A-Za-z0-9]{0,62}", self.reason):
             raise ValueError(f"the reason of a problem must be one CamelCase word such as LinkDown: {self.reason!r}")

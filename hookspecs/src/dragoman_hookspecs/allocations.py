@@ -3,6 +3,9 @@
 An ``Allocation`` is what the scheduler chose, with the ``Parameters`` of the class and the claim. A manager's hooks add
 ``Prepared`` and then ``Attached``, and an address provider adds ``AssignedAddresses``. A ``Record`` holds them all: the
 agent stores it in the ledger, and passes it to later hooks.
+
+The metadata ``class_only`` of a parameter lists the values that only a class may set, and a claim may not. ``"*"``
+stands for every value.
 """
 
 from __future__ import annotations
@@ -34,7 +37,8 @@ JsonObject = dict[str, Any]
 
 SCOPES = one_of("global", "link", "host")
 INHERITED = one_of("addresses", "neighbours", "routes")
-_MAIN_TABLE, _IPV6_METRIC = 254, 1024
+_MAIN_TABLE = 254
+_DEFAULT_IPV6_METRIC = 1024
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,15 +74,18 @@ class Route:
 
         Raises ``ValueError``.
         """
-        network, gateway = self.network, _specified(self.gateway)
+        network = self.network
+        gateway = _specified(self.gateway)
+        is_ipv6 = network.version == 6
+        default_metric = _DEFAULT_IPV6_METRIC if is_ipv6 else 0
+        default_scope = "global" if gateway else "link"
         return Route(
             destination=str(network),
             gateway=gateway,
             source=_specified(self.source),
-            metric=None if self.metric in (0, _IPV6_METRIC if network.version == 6 else 0) else self.metric,
+            metric=None if self.metric in (0, default_metric) else self.metric,
             table=None if self.table in (0, _MAIN_TABLE) else self.table,
-            # IPv6 routes have no scope.
-            scope=None if network.version == 6 or self.scope == ("global" if gateway else "link") else self.scope,
+            scope=None if is_ipv6 or self.scope == default_scope else self.scope,  # IPv6 routes have no scope
             mtu=self.mtu or None,
             advmss=self.advmss or None,
         )
@@ -92,9 +99,9 @@ def _specified(text: str | None) -> str | None:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IpamClaim:
-    """Names the IPAMClaim, in the claim's namespace, for which the address provider keeps the addresses.
+    """The IPAMClaim for which the address provider keeps the addresses. It is in the namespace of the ResourceClaim.
 
-    ``network`` is the ``spec.network`` that it must have; by default the name of the source in ``addressFrom``.
+    The IPAMClaim's ``spec.network`` must be ``network``, which defaults to the name of the source in ``addressFrom``.
     """
 
     # Such addresses outlive the claim, so a quota for claims does not limit them.
@@ -108,8 +115,9 @@ class Parameters:
 
     JSON names are camelCase (``podIfName``, ``interfaceSysctlIPv4``). Values have their normal form (see ``values``).
 
-    From ``setup_device`` on, ``pod_if_name`` has its number (see ``link_names``), and with ``keep_cluster_routes``
-    or ``confine_routes``, ``cluster_networks`` also has those that the agent found.
+    From ``setup_device`` on, two fields are completed. ``pod_if_name`` is the final name, with the number that tells
+    several links apart (see ``link_names``). With ``keep_cluster_routes`` or ``confine_routes``, ``cluster_networks``
+    also has the networks that the agent has found.
     """
 
     pod_if_name: str | None = None
@@ -136,7 +144,7 @@ class Parameters:
     gso_ipv4_max_size: int | None = None
     gro_ipv4_max_size: int | None = None
     tx_queue_length: int | None = None
-    # Only a class may turn it on: a stacked link passes it on to its parent.
+    # Only a class may turn it on, because a link such as a macvlan passes it on to its parent.
     promiscuous: bool | None = field(default=None, metadata={"class_only": (True,)})
     all_multicast: bool | None = None
     rate_limit: RateLimit | None = None
@@ -145,7 +153,7 @@ class Parameters:
     forwarding: bool | None = None
     dhcp: bool = False
     dhcp_default_route: Literal["preferred", "fallback"] | None = None
-    # A tenant chooses its pods' names, and so could take any name in the network's DNS.
+    # A claim's author chooses the pods' names, and so could take any name in the network's DNS.
     dhcp_send_hostname: bool = field(default=False, metadata={"class_only": (True,)})
     detect_conflicts: bool = False
     # The programs may enforce the node's network policy, and detaching them cannot be undone.
@@ -157,9 +165,9 @@ class Parameters:
     """An instance of the descriptor's ``parameters`` class, or None if it has none."""
 
     def enables(self, feature: Literal["parent_rdma", "vlan_trunk", "need_vhost_net"]) -> bool:
-        """Return whether ``own`` turns on a feature that other plugins must know of.
+        """Return whether the manager's own parameters turn on a feature that other plugins must know of.
 
-        A manager that has such a feature declares it by giving the field of its parameter this name.
+        A manager declares such a feature by giving a field of its ``parameters`` class one of these names.
 
         ``parent_rdma``: the pod opens an RDMA device that it shares with the node, past any filter on its link.
         ``vlan_trunk``: the pod sends frames with VLAN tags.
@@ -185,7 +193,9 @@ class Allocation:
     device: Device
     """The device as it was at prepare."""
     share_id: str | None = None
-    """Set for a share. Use it to recognise one, because the device's sharing flag may have changed since."""
+    """Set if the allocation is a share of a shared device. Use this to recognise one, and not
+    ``device.allow_multiple_allocations``,
+    which may have changed since."""
     consumed_capacity: Mapping[str, str] = field(default_factory=dict)
     """What the share consumes, as qualified names to quantities."""
     parameters: Parameters = field(default_factory=Parameters)
@@ -209,22 +219,23 @@ class Companion:
 class Link:
     """The prepared device is a link for the pod, normally a host interface that will be moved there.
 
-    A link that is created in the pod has no snapshot, and is attached after the claim's other devices and detached
-    before them. Whenever one of those is attached again, core verifies this link.
+    A link that is ``created_in_pod`` has no snapshot of a state on the host. It is attached after the claim's other
+    devices, and detached before them. Whenever one of those devices is attached again, core verifies this link.
     """
 
     name: str
     """The link's name on the host now."""
     identity: str
-    """Compared with the kernel before every move."""
+    """The link's ``Device.identity``, such as its PCI address. It is compared with the kernel's before every move."""
     companions: tuple[Companion, ...] = ()
-    """They enter the pod after the link and return before it; for IPoIB the order is the reverse."""
+    """What moves with the link. Companions enter the pod after the link, and return before it. For IPoIB the order is
+    the reverse."""
     created_in_pod: bool = False
-    """The link is never on the host. ``attach_device`` creates it inside the pod with this ``identity``, and
-    ``detach_device`` deletes it."""
+    """Whether the link is never on the host. ``attach_device`` then creates it inside the pod with this ``identity``,
+    and ``detach_device`` deletes it."""
     redundant_ports: tuple[str, ...] = ()
-    """Requests of the claim, of whose devices a link that is created in the pod needs only one. While the link and one
-    of them are in the pod, containers can start without the others."""
+    """For a link that is created in the pod, such as a bond: the claim's requests whose devices are its ports. It needs
+    only one of those devices, so containers can start once the link and one port are in the pod."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -274,8 +285,8 @@ class Attached:
     state: JsonObject = field(default_factory=dict)
     """The manager's own JSON about the attachment."""
     autoconfigured: tuple[str, ...] = ()
-    """Up to 16 further IPv6 addresses from router advertisements, which ``verify_devices`` reports. Any host on the
-    link can cause those, so they are not published like ``ips``. Network policy lets them in."""
+    """Up to 16 further IPv6 addresses from router advertisements, which ``verify_devices`` reports. They are not
+    published like ``ips``, because any host on the link can cause them. Network policy lets traffic to them in."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -285,19 +296,20 @@ class AssignedAddresses:
     addresses: tuple[str, ...] = ()
     """Each with a prefix length (``192.0.2.17/24``)."""
     routes: tuple[Route, ...] = ()
-    """Added to the parameter ``routes``, which wins for the same destination and table."""
+    """Added to the parameter ``routes``. For the same destination and table, the parameter's route wins."""
     detect_conflicts: bool = False
     """Turns the parameter ``detectConflicts`` on."""
     needs_link: bool = False
-    """The addresses can only be obtained over the link in the pod, so core calls ``attach_addresses``."""
+    """Whether the addresses can only be obtained over the link in the pod. Core then calls ``attach_addresses``."""
     gateways: tuple[IpAddress, ...] = ()
     """The routers of the addresses' subnets. They add no route, except in the table of ``sourceRouting``."""
     state: JsonObject = field(default_factory=dict)
     """The provider's own JSON; it also appears in the claim's status, so it must hold no secret."""
     mac: str | None = None
-    """A MAC address for a link that has one of its own (``DeviceManager.own_mac``) and no parameter ``mac``."""
+    """A MAC address for the link. It is used if the link has a MAC of its own (``DeviceManager.own_mac``), and the
+    parameter ``mac`` is not set."""
     shared: bool = False
-    """Another link has the addresses on purpose, so this one neither probes nor announces them."""
+    """Whether another link has the same addresses on purpose. This link then neither probes nor announces them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -327,8 +339,8 @@ class AddressLease:
 class Record:
     """A device in the ledger, with everything that its manager needs, also after a restart.
 
-    A snapshot without ``attached`` means that an attach is unfinished or could not be undone, so the device may be in a
-    pod. A link that is ``created_in_pod`` never has a snapshot, and may be in a pod whenever ``netns`` is set.
+    If ``snapshot`` is set and ``attached`` is not, an attach is unfinished or could not be undone, so the device may be
+    in a pod. A link that is ``created_in_pod`` never has a snapshot, and may be in a pod whenever ``netns`` is set.
     """
 
     allocation: Allocation
@@ -336,9 +348,10 @@ class Record:
     plan: JsonObject = field(default_factory=dict)
     """The result of ``plan_device``."""
     prepared: Prepared | None = None
-    """The result of ``setup_device``. None until setup has returned, so free must work from the plan alone."""
+    """The result of ``setup_device``. It is None until that has returned, so ``free_device`` must be able to work from
+    the plan alone."""
     state_version: str = ""
-    """The version of the distribution that wrote the state."""
+    """The version of the manager's package that wrote the state."""
     snapshot: JsonObject | None = None
     """The link's state on the host before the move; None while the device is detached."""
     attached: Attached | None = None
@@ -348,8 +361,9 @@ class Record:
     netns: Netns | None = None
     """The network namespace of the device's pod, which may have ended."""
     siblings: Sequence[Record] = field(default=(), compare=False, repr=False)
-    """The claim's other devices as in ``CheckConfig``, each with its own manager's ``parameters.own``. Those in a pod
-    have ``attached`` set. It is filled for ``attach_device``, ``verify_devices`` and ``recover_devices``."""
+    """The claim's other devices, as in ``CheckConfig``. Each has the ``parameters.own`` of its own manager, and has
+    ``attached`` set if it is in a pod. The list is filled only for ``attach_device``, ``verify_devices`` and
+    ``recover_devices``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -366,7 +380,10 @@ class HeldDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NetworkData:
-    """``networkData`` of claim status and metadata; limits: 256 bytes, 128 bytes, 16 addresses."""
+    """The ``networkData`` of a claim's status and of device metadata.
+
+    The API allows 256 bytes for the name, 128 bytes for the hardware address, and 16 IP addresses.
+    """
 
     interface_name: str | None = None
     hardware_address: str | None = None

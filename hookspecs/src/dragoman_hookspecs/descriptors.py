@@ -29,7 +29,8 @@ Schema = type[Any]
 HOST_ONLY = MappingProxyType({"host_only": True})
 """Metadata of a settings field that names a host path, a program or a credential: ``field(metadata=HOST_ONLY)``.
 
-Only the node's settings files and environment can set it, never a NodeConfig. Fields of type ``Path`` always are.
+Only the node's settings files and environment can set such a field, never a NodeConfig. A field of type ``Path`` is
+host-only without this metadata.
 """
 
 COMMON_PARAMETERS = frozenset(
@@ -50,7 +51,10 @@ This set never grows: a manager that configures links itself would silently igno
 """
 
 LINK_PARAMETERS = frozenset(json_key(parameter.name) for parameter in fields(Parameters)) - {"vlan", "own"}
-"""Every parameter that the kit applies to a moved link. It grows with the API; use it with ``NetdevManager``."""
+"""Every parameter that the kit applies to a link that is moved into a pod. This set grows with the API.
+
+Use it as ``DeviceManager.applies`` if the manager leaves attaching to the kit's class ``NetdevManager``.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,10 +74,11 @@ class HostPaths:
 class Context:
     """The agent's information and services for a plugin, which ``create`` gets.
 
-    A node plugin's problems show on its node and in the cluster's status. A controller's show in the cluster's status
-    while it holds the Lease. Both also become events and metrics, and neither affects readiness.
+    A *node plugin* is one that runs in the agent. The problems that it reports show on its node and in the cluster's
+    status. A controller's problems show in the cluster's status while it holds the Lease. Both kinds also become events
+    and metrics, and neither affects readiness.
 
-    ``cluster`` and ``metrics`` serve node plugins in the agent. Anywhere else ``cluster`` raises ``DragomanError`` and
+    ``cluster`` and ``metrics`` work only for node plugins. Anywhere else ``cluster`` raises ``DragomanError``, and
     ``metrics`` does nothing.
     """
 
@@ -96,12 +101,13 @@ class Context:
     """The API server, with the agent's rights. It works from the hook ``start`` until ``stop`` has returned; then its
     watches end with an error."""
     metrics: Callable[[Callable[[], str]], None] = lambda _: None
-    """Registers a function that returns Prometheus text, and replaces an earlier one. Another thread calls it for each
-    scrape while the plugin runs."""
+    """Registers a function that returns Prometheus text, in place of an earlier one. While the plugin runs, another
+    thread calls the function for each scrape."""
     kubelet_root: Path = Path("/var/lib/kubelet")
     """The kubelet's root folder. The chart mounts its ``plugins_registry`` and ``pod-resources``."""
     device_metrics: Callable[[Callable[[Sequence[HeldDevice]], str]], None] = lambda _: None
-    """Like ``metrics``, and in its place. The function gets the node's ``HeldDevice`` of all managers."""
+    """An alternative to ``metrics``, whose function gets a ``HeldDevice`` for each prepared device of any manager. A
+    plugin has one such function, so each of the two replaces what the other has registered."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -121,14 +127,15 @@ class Descriptor:
     """A frozen dataclass. Its field names in camelCase are the keys (see ``naming.json_key``), an unknown key is
     refused, and ``__post_init__`` may raise ``InvalidConfig``."""
     strict_settings: bool = False
-    """An invalid section stops the start of the agent instead of leaving this plugin out."""
+    """Whether an invalid section stops the start of the agent. Otherwise the agent starts without this plugin."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceManager(Descriptor):
     """Descriptor of a device manager.
 
-    The fields from ``attributes`` on let ``explain`` and ``config check`` reason about devices that are not there.
+    The fields from ``attributes`` on describe the manager's devices in advance. They are for commands such as
+    ``explain`` and ``config check``, which run where those devices do not exist.
     """
 
     type: str
@@ -137,36 +144,37 @@ class DeviceManager(Descriptor):
     """The common parameters (JSON names, ``vlan`` among them) that this kind of device takes."""
     parameters: Schema | None = None
     """A frozen dataclass with the parameters that this manager adds, or None. Its keys cannot be ``vlan`` or in
-    ``COMMON_PARAMETERS``; they win over any other common parameter of the same name."""
+    ``COMMON_PARAMETERS``. A key with the name of any other common parameter replaces that parameter."""
     concurrent: int = 1
     """How many calls on different devices may overlap; scans have a thread of their own in any case."""
     in_place: bool = False
-    """Its devices use an interface that the pod already has, which ``podIfName`` selects."""
+    """Whether its devices use an interface that the pod already has. ``podIfName`` then selects that interface."""
     check_parameters: Callable[[Parameters], Iterable[Fault]] | None = None
-    """A pure function that returns the errors which hold for any device of this manager. ``dragoman config check`` uses
-    it and ``in_place``, because it has no device for ``check_config``. A ``ConfigWarning`` among them is shown as a
-    warning."""
+    """A pure function that returns the errors that parameters have for any device of this manager. ``dragoman config
+    check`` uses this function and ``in_place``, because it has no device for the hook ``check_config``. A
+    ``ConfigWarning`` among the errors is shown as a warning."""
     own_mac: Callable[[Allocation], bool] | None = None
     """Returns whether an allocation's link has a MAC that is neither a NIC's nor its parent's. An address provider may
-    then choose it, and the manager gets it as the parameter ``mac``."""
+    then choose the MAC, and the manager gets it as the parameter ``mac``."""
     health_from_scans: bool = False
-    """Scans and ``depends_on`` decide health although the manager has ``watch_health``. That hook then reports only the
-    claimed devices that scans do not list, such as a NIC in a pod."""
+    """For a manager with the hook ``watch_health``: whether its scans and the links in ``depends_on`` still decide the
+    devices' health. The hook then reports only the claimed devices that scans do not list, such as a NIC in a pod."""
 
     attributes: frozenset[str] | None = None
-    """The names without a domain of all attributes that its devices can have. None means unknown."""
+    """The names of all attributes that its devices can have, without a domain. None means unknown."""
     reach: Literal["pod", "node", "network"] = "network"
     """How far a link's traffic is sure to get, and so where its addresses must be unique. It is ``pod`` for a link
     without a wire, and ``node`` for one whose network may end there."""
     device_nodes: Callable[[Mapping[str, object], JsonObject], Iterable[str]] | None = None
-    """A pure function that returns the paths or folders of a device's nodes. It gets the values of those of the
-    manager's attributes that are known, and the parameters as unchecked JSON."""
+    """A pure function that returns the paths or folders of a device's nodes in ``/dev``. Its arguments are the device's
+    attributes from this manager, as far as they are known, and the parameters as unchecked JSON."""
     device_names: Callable[[Any], Iterable[str] | None] | None = None
     """A pure function that gets the manager's settings, and returns the names of all devices that they can offer, or
-    None if that depends on the node. ``dragoman config diff`` then knows which devices go. Since 0.1.4."""
+    None if that depends on the node. ``dragoman config diff`` then knows which devices a change removes. Since
+    0.1.4."""
     request_lists: tuple[str, ...] = ()
-    """Its parameters that list other requests of the claim. ``dragoman config check`` then finds a name that no request
-    has. Since 0.1.5."""
+    """The manager's parameters whose values are lists of other requests of the claim, such as a bond's members.
+    ``dragoman config check`` then reports a listed name that no request has. Since 0.1.5."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -176,19 +184,22 @@ class LinkPlugin(Descriptor):
     type: str
     """Its key under ``linkPlugins``: letters and digits in camelCase, like any parameter's name."""
     parameters: Schema = NoSettings
-    """A frozen dataclass with the keys of the object under that key."""
+    """A frozen dataclass that describes the object ``linkPlugins.<type>``."""
     all_links: bool = False
-    """The plugin also acts on links whose parameters do not name it."""
+    """Whether the plugin also acts on links whose parameters do not name it."""
     protective: bool = False
-    """No container starts in a pod while a repair of the plugin's work fails."""
+    """Whether the plugin's work protects the pod. If that work has to be repaired and the repair fails, no container
+    starts in the pod."""
     order: int = 0
-    """Steps run from the lowest order to the highest, then by type, and are undone in reverse."""
+    """The link plugins act on a link from the lowest order to the highest, then by type. They undo that in reverse."""
     concurrent: int = 1
     """How many calls for different links may overlap."""
     locked: bool = False
-    """A claim cannot drop the entry that its class has, and changes only what ``allowed`` names inside it."""
+    """Whether a class's entry for this plugin binds the claim. The claim then cannot drop the entry, and can change
+    only those of its keys that the class lists under ``allowed``."""
     needs_link: bool = True
-    """A claim is refused if a device without a link names the plugin. Otherwise that device gets no steps."""
+    """Whether a claim is refused if a device without a link names the plugin. Otherwise the plugin is not called to
+    attach or detach that device."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -200,7 +211,8 @@ class AddressProvider(Descriptor):
     concurrent: int = 1
     """How many calls for different leases may overlap."""
     check_source: Callable[[str], str | None] | None = None
-    """Returns why no source can have a name, or None; ``dragoman config check`` shows that as a warning."""
+    """Gets the name of a source, and returns why no source can have that name, or None. ``dragoman config check`` shows
+    the reason as a warning."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

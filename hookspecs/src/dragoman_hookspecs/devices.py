@@ -138,36 +138,37 @@ class LinkSource(enum.Enum):
 class Device:
     """A device as its manager advertises it.
 
-    Core never hands out a device that would take a link that the host uses, or a link that a device in use depends on.
+    Core withholds a device if using it would take away a link that the host uses, or a link on which another device in
+    use depends.
 
-    Core adds the attributes ``pool`` and ``deviceManager`` and owns these two names. It also adds those that the
-    settings give to the device's pool.
+    Core adds the attributes ``pool`` and ``deviceManager``, so a manager cannot use these two names. It also adds the
+    attributes that the settings give to the device's pool.
     """
 
     name: str
     """A DNS label, unique on the node; it need not be a kernel name."""
     identity: str
-    """What survives rename and re-index (PCI address, permanent MAC, or the tag of a link that Dragoman creates). It is
-    verified before every move and restore."""
+    """Identifies the link even after its name or index has changed: a PCI address, a permanent MAC, or the tag of a
+    link that Dragoman creates. It is verified before every move and restore."""
     attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
     """What CEL selectors see."""
     capacity: Mapping[str, Capacity] = field(default_factory=dict)
     """Named amounts, from which each allocation of a shared device consumes."""
     allow_multiple_allocations: bool = False
-    """The device is shared, so several claims can have it at once."""
+    """Whether the device is shared, so that several claims can have it at once."""
     counters: tuple[CounterConsumption, ...] = ()
     """What it takes from the inventory's counter sets while it is allocated."""
     taints: tuple[Taint, ...] = ()
     """Published with the device, to keep away claims that do not tolerate them."""
     node_allocatable: Mapping[str, NodeAllocatable] = field(default_factory=dict)
-    """Node resource name (``cpu``, ``memory``, ...) to mapping and overhead."""
+    """What the device consumes of the node's resources, by their names (``cpu``, ``memory``, ...)."""
     binding_conditions: tuple[str, ...] = ()
     """Conditions in the claim's device status that must all be true before a pod is bound."""
     binding_failure_conditions: tuple[str, ...] = ()
     """Conditions there, any of which makes the scheduler give up that binding."""
     filter_values: Mapping[str, FilterValue] = field(default_factory=dict)
-    """Answers to the pool filter fields ``ifNames``, ``pfNames``, ``parentIfNames``, ``pciAddrs``, ``vendorIDs``,
-    ``deviceIDs`` and ``drivers``; a field that is absent here never matches."""
+    """The device's values for the fields of a pool's filter: ``ifNames``, ``pfNames``, ``parentIfNames``, ``pciAddrs``,
+    ``vendorIDs``, ``deviceIDs`` and ``drivers``. A field that is absent here never matches."""
     link: str | None = None
     """The existing host interface that is moved into the pod, if any."""
     link_source: LinkSource | None = None
@@ -183,13 +184,13 @@ class Device:
     """A JSON object for the manager's own hooks, which get it back in ``allocation.device``. It is in no ResourceSlice
     or metadata file, but is part of the recovery data in the claim's status, so keep secrets out of it."""
     selected_by_name: bool = False
-    """The settings give the exact name or PCI address of the link that the device takes. Only then may it take a link
-    with a default route that the node does not depend on."""
+    """Whether the settings select the device's link by its exact name or PCI address. Only then is the device offered
+    although that link has a default route, provided that the node does not depend on the route."""
     pool_attributes: tuple[str, ...] = ()
     """The names of the attributes that come from the pool's settings. Managers leave it empty."""
     cause: Problem | None = None
-    """The reason, facts and advice behind ``unhealthy``. Set both through ``with_cause``: a cause counts only while its
-    message is ``unhealthy``."""
+    """The reason, facts and advice behind ``unhealthy``. Set both fields through ``with_cause``, because a cause is
+    ignored unless its message equals ``unhealthy``."""
 
     def with_cause(self, cause: Problem | None) -> Device:
         """Return the device as unhealthy for this cause, or unchanged for None."""

@@ -19,8 +19,8 @@ class Fault:
     message: str
     """What is wrong there."""
     location: str = field(default="", kw_only=True, compare=False, repr=False)
-    """A path that may go on into JSON within a string (``spec.config.mtu``), or end with the offset of a character in a
-    string (``spec.config@17``)."""
+    """A more exact path, for finding the line. It may continue into JSON within a string (``spec.config.mtu``), or end
+    with the offset of a character in a string (``spec.config@17``)."""
 
     def __str__(self) -> str:
         return f"{self.path}: {self.message}" if self.path else self.message

@@ -92,7 +92,10 @@ class Dns:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReportAs:
-    """What plugins that report a pod's networks say about a device's. Only a class can set it, so it can be trusted."""
+    """The name and DNS settings under which writers report a device's network, as in a pod's ``network-status``.
+
+    Only a class can set this parameter, so its values can be trusted.
+    """
 
     name: str
     dns: Dns | None = None

@@ -25,16 +25,22 @@ def series(name: str, count: int) -> list[str]:
 
     stem = name.rstrip("0123456789")
     first = name.removeprefix(stem) or "1"
-    return [f"{stem}{int(first) + offset:0{len(first)}}" for offset in range(count)]
+    width = len(first)  # leading zeros stay: net01, net02
+    return [f"{stem}{int(first) + offset:0{width}}" for offset in range(count)]
 
 
 def resolve(links: Sequence[tuple[str, str]], taken: Iterable[str]) -> list[str]:
-    """Return the final name for each pair of request and ``podIfName``. ``taken``: the pod's other links."""
+    """Return the final name of each link. ``links`` has a pair of request and ``podIfName`` for each.
+
+    ``taken`` has the names of the pod's other links.
+    """
+    # First number the links of each request.
     series_by_link = {}
     for (request, name), count in Counter(links).items():
         series_by_link[request, name] = iter(series(name, count))
     names = [next(series_by_link[link]) for link in links]
 
+    # Then fill in each ``{n}``.
     used = {*taken, *names}
     for index, name in enumerate(names):
         if NUMBER in name:
@@ -45,7 +51,10 @@ def resolve(links: Sequence[tuple[str, str]], taken: Iterable[str]) -> list[str]
 
 def may_become(pattern: str, name: str) -> bool:
     """Return whether ``resolve`` can turn a name with ``{n}`` into this one."""
-    return NUMBER in pattern and bool(re.fullmatch("[1-9][0-9]*".join(map(re.escape, pattern.split(NUMBER))), name))
+    if NUMBER not in pattern:
+        return False
+    fixed_parts = map(re.escape, pattern.split(NUMBER))
+    return bool(re.fullmatch("[1-9][0-9]*".join(fixed_parts), name))
 
 
 def _numbered(pattern: str) -> Iterator[str]:

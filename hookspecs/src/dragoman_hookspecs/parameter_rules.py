@@ -39,6 +39,8 @@ MIN_RATE, MAX_RATE = 8000, 10**15
 _U32 = 0xFFFFFFFF
 _MAX_OFFLOAD_BYTES = 8 * 65535  # GSO_MAX_SIZE and GRO_MAX_SIZE in netdevice.h
 _MAIN_TABLE = 254
+_IPV6_SUBNET_METRIC = 256
+"""The metric of the route that the kernel adds for the subnet of an IPv6 address."""
 _ETHTOOL_NAME = re.compile(r"[ -~]{1,32}")
 
 
@@ -48,9 +50,11 @@ def check_parameters(parameters: Parameters, *, complete: bool = False) -> list[
     With ``complete``, these are all the parameters that the device will get: no other config and no manager adds any.
     Then it is also an error if a parameter lacks another that it needs, or a gateway lacks an address in its subnet.
     """
-    return check_values(parameters) or [
+    if faults := check_values(parameters):
+        return faults
+    return [
         *_faults(_combinations(parameters)),
-        *_faults(_requests(parameters, complete=complete)),
+        *_faults(_prerequisites(parameters, complete=complete)),
         *_route_conflicts(parameters, complete=complete),
     ]
 
@@ -151,8 +155,7 @@ def _routing_values(parameters: Parameters) -> _Findings:
 def _rate_values(limit: RateLimit) -> _Findings:
     directions = (("ingress", limit.ingress, limit.ingress_burst), ("egress", limit.egress, limit.egress_burst))
     for key, rate, burst in directions:
-        # ``_between`` returns a message if the rate is out of range. That is replaced by one that names the unit.
-        if _between(rate, MIN_RATE, MAX_RATE):
+        if rate is not None and not MIN_RATE <= rate <= MAX_RATE:
             yield f"rateLimit.{key}", f"must be bits per second from 8k to 1P, such as 100M, not {rate}"
         yield f"rateLimit.{key}Burst", _between(burst, 1, _U32)
         if burst and rate is None:
@@ -187,7 +190,7 @@ def _unicast(text: str) -> str | None:
     return f"{text} is not a unicast address that a link can have" if unusable else None
 
 
-def _requests(parameters: Parameters, *, complete: bool) -> _Findings:
+def _prerequisites(parameters: Parameters, *, complete: bool) -> _Findings:
     """Check the parameters that ask for something which only works together with another parameter."""
     if parameters.confine_routes and complete and not parameters.source_routing:
         yield "confineRoutes", "needs sourceRouting: true"
@@ -210,8 +213,9 @@ def _requests(parameters: Parameters, *, complete: bool) -> _Findings:
 
 def _combinations(parameters: Parameters) -> _Findings:
     """Check for values that contradict each other, except among the routes."""
-    # DHCP adds one address.
-    count = len(set(parameters.addresses)) + parameters.dhcp
+    count = len(set(parameters.addresses))
+    if parameters.dhcp:
+        count += 1
     if count > MAX_ADDRESSES:
         yield "addresses", f"a link has at most {MAX_ADDRESSES} addresses (the limit of a claim's status), not {count}"
     if parameters.dhcp and 4 in _versions(parameters.addresses):
@@ -224,7 +228,9 @@ def _combinations(parameters: Parameters) -> _Findings:
 
     macs: dict[object, str] = {}
     for index, neighbour in enumerate(parameters.neighbours):
-        if macs.setdefault(ip_address(neighbour.address), neighbour.mac.lower()) != neighbour.mac.lower():
+        mac = neighbour.mac.lower()
+        first_mac = macs.setdefault(ip_address(neighbour.address), mac)
+        if mac != first_mac:
             yield f"neighbours[{index}]", f"{neighbour.address} is listed before with another MAC"
 
     yield from _sysctl_conflicts(parameters)
@@ -246,22 +252,25 @@ def _versions(texts: Iterable[str | None]) -> set[int]:
 
 
 def _sysctl_conflicts(parameters: Parameters) -> _Findings:
-    ipv6 = parameters.interface_sysctl_ipv6
+    ipv6_sysctls = parameters.interface_sysctl_ipv6
     in_routes = (text for route in parameters.routes for text in (route.destination, route.gateway, route.source))
     in_neighbours = (neighbour.address for neighbour in parameters.neighbours)
     uses_ipv6 = 6 in _versions((*parameters.addresses, *in_routes, *in_neighbours))
 
-    if (uses_ipv6 or ipv6) and parameters.mtu is not None and parameters.mtu < rules.MTU_MIN_IPV6:
+    is_too_small_for_ipv6 = parameters.mtu is not None and parameters.mtu < rules.MTU_MIN_IPV6
+    if is_too_small_for_ipv6 and (uses_ipv6 or ipv6_sysctls):
         yield "mtu", f"IPv6 needs {rules.MTU_MIN_IPV6} or more, not {parameters.mtu}"
-    if uses_ipv6 and ipv6.get("disable_ipv6", "0").strip() != "0":
+    if uses_ipv6 and ipv6_sysctls.get("disable_ipv6", "0").strip() != "0":
         yield "interfaceSysctlIPv6.disable_ipv6", "turns IPv6 off, but addresses, routes or neighbours use it"
-    if ipv6.get("mtu", "").isdecimal():
-        yield "interfaceSysctlIPv6.mtu", _between(int(ipv6["mtu"]), rules.MTU_MIN_IPV6, parameters.mtu or rules.MTU_MAX)
+    if ipv6_sysctls.get("mtu", "").isdecimal():
+        link_mtu = parameters.mtu or rules.MTU_MAX
+        yield "interfaceSysctlIPv6.mtu", _between(int(ipv6_sysctls["mtu"]), rules.MTU_MIN_IPV6, link_mtu)
 
-    for family, sysctls in (("IPv4", parameters.interface_sysctl_ipv4), ("IPv6", ipv6)):
-        # They contradict each other if the parameter is true and the sysctl is 0, or false and the sysctl is not 0.
-        if "forwarding" in sysctls and parameters.forwarding == (sysctls["forwarding"].strip() == "0"):
-            yield "forwarding", f"contradicts interfaceSysctl{family}.forwarding"
+    for family, sysctls in (("IPv4", parameters.interface_sysctl_ipv4), ("IPv6", ipv6_sysctls)):
+        if "forwarding" in sysctls and parameters.forwarding is not None:
+            sysctl_forwards = sysctls["forwarding"].strip() != "0"
+            if parameters.forwarding != sysctl_forwards:
+                yield "forwarding", f"contradicts interfaceSysctl{family}.forwarding"
 
 
 def _route_conflicts(parameters: Parameters, *, complete: bool) -> Iterator[Fault]:
@@ -273,12 +282,16 @@ def _route_conflicts(parameters: Parameters, *, complete: bool) -> Iterator[Faul
     routes = [route.normalised() for route in parameters.routes]
     on_link = subnets + [route.network for route in routes if route.gateway is None]
     # With addresses from elsewhere, only the node knows which gateways are reachable.
-    subnets_known = (subnets or complete) and not (parameters.dhcp or parameters.inherit or parameters.address_from)
-    # The gateway of each route so far, by destination, table and metric. It starts with the routes that the kernel adds
-    # for the link's subnets, which can collide too. In IPv6 they have the metric 256.
-    gateways: dict[object, str | None] = {
-        (net, None, None if net.version == 4 else 256): None for net in subnets if net.num_addresses > 1
-    }
+    gets_more_addresses = parameters.dhcp or parameters.inherit or parameters.address_from
+    subnets_known = (subnets or complete) and not gets_more_addresses
+
+    # The gateway of each route so far, by destination, table and metric; None stands for a default. It starts with the
+    # routes that the kernel adds for the link's subnets, which can collide too.
+    gateways: dict[object, str | None] = {}
+    for subnet in subnets:
+        if subnet.num_addresses > 1:
+            metric = _IPV6_SUBNET_METRIC if subnet.version == 6 else None
+            gateways[subnet, None, metric] = None
 
     for index, (written, route) in enumerate(zip(parameters.routes, routes, strict=True)):
         path = f"routes[{index}]"
@@ -286,9 +299,11 @@ def _route_conflicts(parameters: Parameters, *, complete: bool) -> Iterator[Faul
             yield Fault(path, message)
             continue
 
-        if gateways.setdefault((route.network, route.table, route.metric), route.gateway) != route.gateway:
+        first_gateway = gateways.setdefault((route.network, route.table, route.metric), route.gateway)
+        is_subnet_route = not route.table and route.network in subnets
+        if route.gateway != first_gateway:
             yield Fault(path, f"the link already has another route to {route.network}; set a different metric")
-        elif (route.mtu or route.advmss) and not route.table and route.network in subnets:
+        elif is_subnet_route and (route.mtu or route.advmss):
             yield Fault(path, f"the kernel's route to {route.network} comes first; set the link's mtu instead")
 
         if not subnets_known or route.gateway is None:

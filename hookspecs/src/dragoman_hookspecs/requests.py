@@ -1,4 +1,7 @@
-"""The requests: each hook takes one frozen dataclass as its argument. Later versions may add fields."""
+"""The requests: each hook takes one frozen dataclass as its argument. Later versions may add fields.
+
+This module only gathers them from the modules that define them, one for each kind of plugin.
+"""
 
 from __future__ import annotations
 

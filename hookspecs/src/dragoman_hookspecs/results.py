@@ -1,6 +1,7 @@
-"""What hooks return about health, recovery, verification and written metadata.
+"""What hooks return about health, recovery, verification and written metadata, and the result of a parameter check.
 
-The results of a scan are in ``devices``, and those of setup and attach in ``allocations``.
+A *record* is what the ledger holds about a prepared device. The results of a scan are in the module ``devices``, and
+those of setup and attach in ``allocations``.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ import enum
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from dragoman_hookspecs._problems import Problem as Problem  # noqa: PLC0414 - a released path
+from dragoman_hookspecs._problems import Problem as Problem  # noqa: PLC0414 - plugins may import it from here
 from dragoman_hookspecs.allocations import Attached, ContainerEdits, Prepared
 from dragoman_hookspecs.errors import Fault
 
@@ -37,7 +38,8 @@ class HealthReport:
     cause: Problem | None = None
     """The reason, facts and advice behind the ``message`` of an unhealthy device."""
     missed_outages: int = 0
-    """How many outages since the last report were too short to show. They count towards flapping."""
+    """How many outages began and ended since the last report, so that no report shows them. A device that fails often
+    is reported as flapping, and these outages count towards that."""
 
 
 class Recovery(enum.Enum):
@@ -65,11 +67,12 @@ class Verified:
     """Result of ``verify_devices`` for one record. With all fields empty, the device matches the record."""
 
     lost: str = ""
-    """Why the device is no longer what was prepared or attached. It is gone, has another driver or other device nodes,
-    or its lease has ended. Core holds new containers back, detaches it, recovers it and attaches it again."""
+    """Why the device is no longer what was prepared or attached. For example, it is gone, has another driver or other
+    device nodes, or its DHCP lease has ended. Core then keeps new containers of the pod from starting, while it
+    detaches the device, recovers it and attaches it again."""
     drift: tuple[str, ...] = ()
-    """The host-side settings that differ from the parameters, such as ``vlan is 0, not 100``. Core calls
-    ``recover_devices`` with the device where it is, verifies again, and reports the differences that remain."""
+    """The host-side settings that differ from the parameters, such as ``vlan is 0, not 100``. Core then calls
+    ``recover_devices`` without detaching the device, verifies again, and reports the differences that remain."""
     attached: Attached | None = None
     """What the pod sees now, if the manager has changed it since the attach, as a new DHCP lease does."""
     problems: tuple[Problem, ...] = ()
@@ -79,19 +82,26 @@ class Verified:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WrittenMetadata:
-    """Result of ``write_metadata``, by top-level request name."""
+    """Result of ``write_metadata``: how the files that a writer has written get into the claim's containers.
+
+    The runtime learns of mounts and variables from CDI specs. A writer either writes such a spec itself and returns
+    ``cdi_devices``, or returns ``edits`` and leaves the spec to the agent. The keys of both mappings are the names of
+    the claim's requests, without a ``/subrequest``.
+    """
 
     cdi_devices: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
-    """The ids of the CDI devices in the writer's own specs."""
+    """The IDs of the CDI devices in the specs that the writer has written."""
     edits: Mapping[str, ContainerEdits] = field(default_factory=dict)
-    """What the agent is to add to its spec, which saves the runtime a file. Only with ``accepts_edits``."""
+    """Mounts, variables and device nodes that the agent is to add to its own CDI spec. The runtime then has one file
+    less to read. This is only allowed if the hook's request has ``accepts_edits`` set."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ParameterFindings:
-    """What a check of a claim's parameters has found."""
+    """What a check of a claim's parameters has found. Commands get it from ``RegisterCommands.check_parameters``."""
 
     errors: Sequence[Fault] = ()
-    """They make the agent refuse the claim."""
+    """Mistakes for which the agent on any node would refuse the claim."""
     warnings: Sequence[Fault] = ()
-    """They do not make it refuse the claim, or that depends on the plugins that nodes have."""
+    """Findings that do not make the agent refuse the claim. Findings that make only some nodes refuse it, depending on
+    their plugins, are warnings too."""

@@ -1,7 +1,8 @@
 """Pure checks of single names and values, by the rules of the kernel and the Kubernetes API.
 
-Each function returns None for a valid value, otherwise a short message to print after the field's path. They take
-the normal form, which can go to the kernel as it is; ``values`` reads the other spellings.
+Each function returns None for a valid value, otherwise a short message to print after the field's path. The functions
+accept only a value's normal form, which can go to the kernel as it is. The module ``values`` converts other spellings,
+such as a MAC address with hyphens, into that form.
 """
 
 from __future__ import annotations
@@ -80,11 +81,12 @@ def mac_address(address: str) -> str | None:
     """Check a MAC address for a link: six bytes with colons, unicast, not zero."""
     if message := values.MAC.error(address):
         return message
-    if (normal := values.MAC.parse(address)) != address.lower():
+    normal = values.MAC.parse(address)
+    if normal != address.lower():
         return f"{address!r} must be written {normal}"
-    if int(address[:2], 16) & 1:
+    if int(address[:2], 16) & 1:  # the lowest bit of the first byte
         return f"{address!r} is a multicast address"
-    if not int(address.replace(":", ""), 16):
+    if int(address.replace(":", ""), 16) == 0:
         return f"{address!r} is the zero address"
     return None
 

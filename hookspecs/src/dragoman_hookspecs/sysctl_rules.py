@@ -44,27 +44,35 @@ def check_pod_sysctl(name: str, value: str) -> str | None:
     if not re.fullmatch(POD_SYSCTL, name):
         return "must be the name of a network sysctl with dots, such as net.core.somaxconn"
     match name.split("."):
-        case ["net", "ipv4" | "ipv6" as family, "conf", _, leaf] if leaf in KNOWN_SYSCTLS[f"IPv{family[-1]}"]:
-            return check_sysctl(f"IPv{family[-1]}", leaf, value)
+        # An interface's sysctl, such as net.ipv4.conf.net1.rp_filter, gets the stricter check if its name is known.
+        case ["net", "ipv4" | "ipv6" as protocol, "conf", _, leaf]:
+            family = "IPv4" if protocol == "ipv4" else "IPv6"
+            if leaf in KNOWN_SYSCTLS[family]:
+                return check_sysctl(family, leaf, value)
     return rules.sysctl_value(value)
 
 
 def check_sysctl(family: str, name: str, value: str) -> str | None:
     """Return what is wrong with one sysctl of ``family`` (``IPv4`` or ``IPv6``), or None."""
-    if message := rules.sysctl_leaf(name) or (rules.sysctl_value(value) if value else "has an empty value"):
+    if message := rules.sysctl_leaf(name):
         return message
+    if message := rules.sysctl_value(value):
+        return message if value else "has an empty value"
+
     if name not in KNOWN_SYSCTLS[family]:
         return _mistaken_name(family, name)
     if name == "mc_forwarding":
         return "is read-only"
     if name == "stable_secret":
-        return rules.ip_address(value)
+        return rules.ip_address(value)  # the kernel reads this secret in the form of an IPv6 address
     return None if _INTEGER.fullmatch(value) else f"must be a whole number such as 0 or 1, not {value!r}"
 
 
 def check_sysctl_name(family: str, name: str) -> str | None:
     """Return what is wrong with the name of a sysctl of ``family``, or None."""
-    return None if name in KNOWN_SYSCTLS[family] else rules.sysctl_leaf(name) or _mistaken_name(family, name)
+    if name in KNOWN_SYSCTLS[family]:
+        return None
+    return rules.sysctl_leaf(name) or _mistaken_name(family, name)
 
 
 def _mistaken_name(family: str, name: str) -> str | None:

@@ -47,9 +47,11 @@ class Format(Generic[T]):
             with contextlib.suppress(ValueError):
                 return self.convert(text)
 
-        advice = self.advice(value) or (quote_advice(value) if text is None and not self.types else "")
-        # The semicolon is only added if there is advice to follow it.
-        raise ValueError(f"must be {self.expected}, not {_shown(value)}{advice and '; '}{advice}")
+        advice = self.advice(value)
+        if not advice and text is None and not self.types:
+            advice = quote_advice(value)  # this format takes only text
+        message = f"must be {self.expected}, not {_shown(value)}"
+        raise ValueError(f"{message}; {advice}" if advice else message)
 
     def normalise(self, value: Any) -> Any:
         """Return the normal form, or a value that has none unchanged."""
@@ -78,8 +80,11 @@ class Format(Generic[T]):
                 return value
             case bool():
                 return json.dumps(value) if "boolean" in self.types else None
-            case int() | float() if "number" in self.types or ("integer" in self.types and value % 1 == 0):
-                return format(Decimal(str(int(value) if value % 1 == 0 else value)), "f")
+            case int() | float() if "number" in self.types or "integer" in self.types:
+                if value % 1 == 0:
+                    return str(int(value))
+                if "number" in self.types:
+                    return format(Decimal(str(value)), "f")  # without an exponent
         return None
 
 
@@ -107,9 +112,10 @@ def one_of(*names: str) -> Format[str]:
     def convert(text: str) -> str:
         if text in names:
             return text
-        # The unpacking raises ValueError if the text matches several names that differ only in case.
-        (name,) = [name for name in names if name.lower() == text.lower()]
-        return name
+        matches = [name for name in names if name.lower() == text.lower()]
+        if len(matches) != 1:
+            raise ValueError(text)
+        return matches[0]
 
     return Format(expected=f"one of {', '.join(names)}", pattern=any_case(*names), convert=convert, choices=names)
 
@@ -180,12 +186,16 @@ _HEX = "[0-9a-fA-F]"
 
 def _hardware_address(expected: str, *lengths: int) -> Format[str]:
     """Return the format of addresses of these lengths in bytes: hex digits in pairs, in fours or without separators."""
-    # A template for ``str.format``, in which doubled braces stand for those of the regular expression. For six bytes,
-    # its three alternatives match 02:00:00:00:00:01, 0200.0000.0001 and 020000000001.
-    forms = "{h}{{2}}([:-]{h}{{2}}){{{pairs}}}|{h}{{4}}([.:-]{h}{{4}}){{{quads}}}|(0x)?{h}{{{digits}}}"
+
+    def spellings(length: int) -> str:
+        in_pairs = f"{_HEX}{{2}}([:-]{_HEX}{{2}}){{{length - 1}}}"  # 02:00:00:00:00:01
+        in_fours = f"{_HEX}{{4}}([.:-]{_HEX}{{4}}){{{length // 2 - 1}}}"  # 0200.0000.0001
+        unbroken = f"(0x)?{_HEX}{{{length * 2}}}"  # 020000000001
+        return f"{in_pairs}|{in_fours}|{unbroken}"
+
     return Format(
         expected=expected,
-        pattern="|".join(forms.format(h=_HEX, pairs=n - 1, quads=n // 2 - 1, digits=n * 2) for n in lengths),
+        pattern="|".join(map(spellings, lengths)),
         convert=lambda text: ":".join(re.findall(f"{_HEX}{{2}}", text)).lower(),
     )
 
@@ -303,11 +313,9 @@ VLANS = Format(
 
 _MEGA = 10**6
 _AMOUNT = "[+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?"
-_DECIMAL_SUFFIXES = {suffix.strip(): Decimal(1000) ** power for power, suffix in enumerate("num kMGTPE", -3)}
-"""The factor of each decimal suffix of a Kubernetes quantity.
-
-Each character of the string is one suffix, from ``n`` (1000 to the power of -3) to ``E``. The space means no suffix.
-"""
+_POWERS_OF_1000 = {"n": -3, "u": -2, "m": -1, "": 0, "k": 1, "M": 2, "G": 3, "T": 4, "P": 5, "E": 6}
+_DECIMAL_SUFFIXES = {suffix: Decimal(1000) ** power for suffix, power in _POWERS_OF_1000.items()}
+"""The factor of each decimal suffix of a Kubernetes quantity."""
 _BINARY_SUFFIXES = {f"{suffix}i": Decimal(1024) ** power for power, suffix in enumerate("KMGTPE", 1)}
 _SUFFIXES = _DECIMAL_SUFFIXES | _BINARY_SUFFIXES
 _QUANTITY = f"(?P<amount>{_AMOUNT})(?P<suffix>{'|'.join(_SUFFIXES)})"
@@ -325,23 +333,29 @@ def bits_per_second(quantity: str) -> int:
 
 def _bits(text: str) -> int:
     """Return a rate in bits per second."""
-    quantity = re.sub(f" |{_BITS}$", "", text)
-    # Kubernetes reads a final m as milli. Before a unit, as in tc's 100mbit, it is mega. A milli value that comes to
-    # less than 1M is refused, because it was probably meant as mega.
-    if not text.endswith("m"):
-        # Spell the prefix as Kubernetes does: in upper case (M, G, Ki), except for the decimal kilo, which is k.
-        quantity = re.sub("K$", "k", re.sub("[kmgt]", lambda prefix: prefix[0].upper(), quantity))
-    elif bits_per_second(quantity) < _MEGA:
-        raise ValueError(text)
-    return bits_per_second(quantity)
+    quantity = re.sub(f" |{_BITS}$", "", text)  # without spaces and without the unit
+    if text.endswith("m"):
+        # Kubernetes reads a final m as milli. A value that comes to less than 1M is refused, because it was probably
+        # meant as mega.
+        if bits_per_second(quantity) < _MEGA:
+            raise ValueError(text)
+        return bits_per_second(quantity)
+
+    # Any other m is mega, as in tc's 100mbit. Kubernetes spells prefixes in upper case (M, G, Ki), except the decimal
+    # kilo, which is k.
+    in_upper_case = re.sub("[kmgt]", lambda prefix: prefix[0].upper(), quantity)
+    return bits_per_second(re.sub("K$", "k", in_upper_case))
 
 
 def _rate(text: str) -> str:
     """Return a rate as a Kubernetes quantity, with the largest suffix that leaves a whole number."""
     bits = _bits(text)
-    suffixes = _BINARY_SUFFIXES if bits % 1000 else _DECIMAL_SUFFIXES
-    exact = [(bits // int(size), name) for name, size in suffixes.items() if 1 <= size <= bits and not bits % int(size)]
-    amount, suffix = min(exact, default=(bits, ""))
+    suffixes = _DECIMAL_SUFFIXES if bits % 1000 == 0 else _BINARY_SUFFIXES
+    spellings = []
+    for suffix, factor in suffixes.items():
+        if 1 <= factor <= bits and bits % int(factor) == 0:
+            spellings.append((bits // int(factor), suffix))
+    amount, suffix = min(spellings, default=(bits, ""))
     return f"{amount}{suffix}"
 
 
@@ -370,7 +384,7 @@ RATE = Format(
 )
 """Bits per second. The normal form is a Kubernetes quantity."""
 BIT_RATE = Format(expected=RATE.expected, pattern=_RATE, convert=_bits, types=("number",), advice=_rate_advice)
-"""Bits per second as a number, so that a rule that limits a parameter's values can give a numeric range."""
+"""Bits per second as a number, so that a class can limit the values that claims may choose by a numeric range."""
 MEGABITS = Format(
     expected="whole Mbit/s such as 500 or 10Gbit",
     pattern=f"{INTEGER.pattern}|{_DECIMAL} ?([kKMgGtT]{_BITS}?|m?{_BITS})",

@@ -4,8 +4,8 @@ Hooks are ordinary blocking methods that run on the plugin's own threads. An imp
 Every call has a timeout. While a timed-out call is still running, other calls for its device fail at once, except
 detach and free, which wait for it.
 
-Plans and states must be JSON, because they are stored in the ledger. An exception that is not from
-``dragoman_hookspecs.errors`` is reported as a bug in the plugin.
+The plans and states that hooks return must be JSON, because they are stored in the ledger. An exception that is not
+from ``dragoman_hookspecs.errors`` is reported as a bug in the plugin.
 """
 
 from __future__ import annotations

@@ -1,6 +1,8 @@
 """Hooks of an address provider.
 
-An ``AddressProvider`` needs ``recover_addresses``, ``assign_addresses`` and ``release_addresses``.
+An ``AddressProvider`` needs ``recover_addresses``, ``assign_addresses`` and ``release_addresses``. A *lease* stands for
+the addresses of one allocated device, and is stored in the ledger. Under "May already be true", each hook lists the
+situations that an implementation must expect.
 """
 
 from __future__ import annotations
@@ -20,7 +22,7 @@ def recover_addresses(request: req.RecoverAddresses) -> None:
     How often: any number of times.
     May already be true: the previous run was killed at any point; the API server is unreachable.
     Never: change or release the addresses of a given lease.
-    Raises: anything fails this provider's assignments until a later call succeeds.
+    Raises: after any error, this provider's assignments fail until a later call succeeds.
     """
 
 
@@ -32,7 +34,7 @@ def assign_addresses(request: req.AssignAddresses) -> AssignedAddresses:  # type
     How often: once per lease; again after ``release_addresses`` if the attempt failed or was interrupted.
     May already be true: the claim had other addresses in an earlier attempt.
     Never: return an address that another lease holds, on any node.
-    Raises: anything fails the claim with its message; core then calls ``release_addresses``.
+    Raises: any error fails the claim with its message. Core then calls ``release_addresses``.
     """
 
 
@@ -44,7 +46,7 @@ def release_addresses(request: req.ReleaseAddresses) -> None:
     How often: until it succeeds. An unknown lease is a success.
     May already be true: ``assign_addresses`` never ran or its answer was lost; ``recover_addresses`` has not run yet.
     Never: release an address that has since gone to another lease.
-    Raises: anything keeps the ledger row, and the call is retried.
+    Raises: after any error the ledger row stays, and the call is retried.
     """
 
 
@@ -56,29 +58,30 @@ def attach_addresses(request: req.AttachAddresses) -> AssignedAddresses:  # type
     How often: once per sandbox; again after ``detach_addresses`` if an attempt failed.
     May already be true: an earlier sandbox had addresses under this lease.
     Never: change another interface of the pod.
-    Raises: after ``AttachPending`` the call is repeated. Anything else undoes the attachment, which is retried.
+    Raises: after ``AttachPending`` the call is repeated. Any other error undoes the attachment, which is retried.
     """
 
 
 @hook_of(AddressProvider)
 def detach_addresses(request: req.DetachAddresses) -> None:
-    """Return what ``attach_addresses`` obtained. Optional.
+    """Give up the addresses that ``attach_addresses`` obtained. Optional.
 
     When: before ``detach_device``, if ``assign_addresses`` set ``needs_link``.
     How often: at least once per attempt to attach.
     May already be true: ``attach_addresses`` never ran; the link or the namespace is gone.
     Never: move or delete the link.
-    Raises: anything is logged, and the device is detached regardless.
+    Raises: any error is logged, and the device is detached regardless.
     """
 
 
 @hook_of(AddressProvider)
 def check_standby(request: req.CheckStandby) -> bool:  # type: ignore[empty-body]
-    """Return whether another link still serves the addresses. Until that ends, core mutes this link. Optional.
+    """Return whether another link still serves the same addresses. Optional.
 
-    When: before ``attach_device``, if ``assign_addresses`` set ``shared``.
+    When: before ``attach_device``, if ``assign_addresses`` set ``shared``. Core mutes this link for as long as the
+    answer is True.
     How often: again every few seconds until it returns False, and after a restart.
     May already be true: ``recover_addresses`` has not run yet. Return True while the answer is unknown.
-    Never: wait for the network, or return True after the link has taken over.
-    Raises: anything is logged, and counts as True.
+    Never: wait for the network, or return True after this link has taken over.
+    Raises: any error is logged, and counts as True.
     """

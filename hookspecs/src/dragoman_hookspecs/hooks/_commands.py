@@ -1,6 +1,7 @@
 """Hooks of a command plugin.
 
-A ``Commands`` plugin needs one of these.
+A ``Commands`` plugin needs one of these. Each hook only registers functions, which the ``dragoman`` program calls
+later.
 """
 
 from __future__ import annotations
@@ -54,6 +55,6 @@ def register_explainers(request: RegisterExplainers) -> None:
     When: either command starts, on any machine that has the plugin.
     How often: once.
     May already be true: another plugin explains the same subject. All causes are shown, in the order of plugin names.
-    Never: guess a cause from objects that are unknown, or advise changing a generated object.
+    Never: guess a cause from objects that could not be read, or advise changing a generated object.
     Raises: any error leaves the plugin's explainers out, with a warning. An error in an explainer becomes a note.
     """

@@ -19,5 +19,5 @@ def run_controller(request: req.RunController) -> None:
     May already be true: a previous leader did half of the work. Leader election can be off, so every write
     must tolerate a second controller (use a resourceVersion, a UID or server-side apply).
     Never: outlive ``request.stopped`` by more than a second.
-    Raises: anything is logged and the controller is started again.
+    Raises: any error is logged, and the controller is started again.
     """

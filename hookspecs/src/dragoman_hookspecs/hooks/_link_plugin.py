@@ -1,6 +1,8 @@
 """Hooks of a link plugin.
 
-A ``LinkPlugin`` needs ``before_attach`` or ``after_attach``.
+A ``LinkPlugin`` needs ``before_attach`` or ``after_attach``. These two are its *steps*, which ``after_detach`` and
+``before_detach`` undo. If ``verify_links`` finds that the work of the steps is missing, core runs them again on the
+link in the pod. That is a *repair*.
 """
 
 from __future__ import annotations
@@ -38,9 +40,10 @@ def check_link(request: CheckLink) -> InvalidConfig | None:
 
 @hook_of(LinkPlugin)
 def admit_device(request: AdmitDevice) -> None:
-    """Refuse a device that would escape the plugin, such as one under vfio. Optional, for a plugin for all links.
+    """Refuse a device on which the plugin could not act, such as one under vfio. Optional.
 
-    When: during prepare, after ``setup_device``, for every device with or without a link, except for admin access.
+    When: only for a plugin with ``all_links``. It is called during prepare, after ``setup_device``, for every device
+    with or without a link, except those with admin access.
     How often: once per prepare attempt.
     May already be true: nothing.
     Never: change anything.
@@ -55,7 +58,8 @@ def plan_link(request: AttachLink) -> JsonObject:  # type: ignore[empty-body]
     When: before any plugin's ``before_attach``, with the link on the host. The plan is stored before the steps run.
     How often: once per attempt to attach.
     May already be true: the link is in its pod, because the plugin was installed or enabled later.
-    Never: change anything, or return a secret or more than a few hundred bytes: the claim's status holds a copy.
+    Never: change anything. Nor return a secret or more than a few hundred bytes, because the claim's status holds a
+    copy of the plan.
     Raises: after ``AttachPending`` the link stays where it is, and the call is repeated every second. Any other error
     fails the attempt. The pod's containers wait meanwhile.
     """
@@ -65,8 +69,8 @@ def plan_link(request: AttachLink) -> JsonObject:  # type: ignore[empty-body]
 def before_attach(request: AttachLink) -> None:
     """Prepare the pod or the host for a link that is about to enter. Optional.
 
-    When: before ``attach_device``. Use it for what must hold from the link's first packet, because a restored link
-    returns to running containers.
+    When: before ``attach_device``. Use it for what must hold from the link's first packet. ``after_attach`` can be too
+    late for that, because a link that was lost and is restored enters a pod whose containers already run.
     How often: once per attempt to attach, and again for each repair.
     May already be true: the work is done, or a part of it. In a repair the link is in the pod and in use.
     Never: move, rename or delete the link.
@@ -91,8 +95,8 @@ def describe_claim(request: DescribeClaim) -> Sequence[DeviceDescription]:  # ty
     """Return, for each device in order, further metadata and variables for its containers. Optional.
 
     When: whenever a claim's files are written: at prepare, after an attach or a change of addresses, and at start. It
-    is called for every claim, whether or not that names the plugin. For a new pod with device nodes and several claims
-    it is called once more, to warn of variables that those claims set differently.
+    is called for every claim, even one that does not name the plugin. If a new pod has device nodes and several claims,
+    it is called once more, so that core can warn of variables that those claims set differently.
     How often: any number of times.
     May already be true: the containers run. They see new metadata at once, and new variables when they restart.
     Never: change anything.
@@ -108,19 +112,20 @@ def before_detach(request: DetachLink) -> None:
     How often: until the whole detach succeeds.
     May already be true: ``after_attach`` did not run or finish; the link has left; the namespace is gone.
     Never: raise because something is gone.
-    Raises: the link returns to the host regardless. The detach is retried, and the device is not freed before.
+    Raises: the link returns to the host regardless. The detach is retried, and the device is not freed until it
+    succeeds.
     """
 
 
 @hook_of(LinkPlugin)
 def after_detach(request: DetachLink) -> None:
-    """Undo ``before_attach``, and every change that the link has taken back to the host. Optional.
+    """Undo ``before_attach``, and every change to the link that has outlasted its return to the host. Optional.
 
     When: after ``detach_device``, in the reverse order of the plugins. A link that still exists is on the host.
     How often: until the whole detach succeeds.
     May already be true: no step ran or finished; the link was destroyed; the namespace is gone.
     Never: raise because something is gone, or remove what another link still needs.
-    Raises: the detach is retried, and the device is not freed before.
+    Raises: the detach is retried, and the device is not freed until it succeeds.
     """
 
 
@@ -139,7 +144,7 @@ def verify_links(request: VerifyLinks) -> Sequence[str]:  # type: ignore[empty-b
 
 @hook_of(LinkPlugin)
 def sweep_links(request: SweepLinks) -> None:
-    """Remove what the plugin keeps on the host for any link but these. Optional.
+    """Remove what the plugin keeps on the host for links that are not in ``request.links``. Optional.
 
     When: soon after ``start``, once the ledger has been compared with the pods, and with each periodic sweep. None of
     the plugin's steps runs meanwhile.
@@ -155,7 +160,7 @@ def check_takeover(request: CheckTakeover) -> None:
     """Stop an upgrade if this agent could not keep up what the old one does for running pods. Optional; since 0.1.4.
 
     When: in a new agent beside the old one, before ``start``, and without ``context.cluster``.
-    How often: before each request for the node.
+    How often: each time before the new agent asks the old one to hand over.
     May already be true: the old agent is of any release, and is changing links. A namespace may be gone.
     Never: change anything in a pod, on the host or in the state folder.
     Raises: any error is shown as ``UpgradeBlocked``, and the old agent goes on serving.

@@ -1,7 +1,9 @@
 """Hooks of a device manager.
 
 A ``DeviceManager`` needs ``discover_devices``, ``setup_device``, ``free_device`` and ``recover_devices``. It may have
-``attach_device`` and ``detach_device`` only as a pair.
+``attach_device`` and ``detach_device`` only as a pair. A *scan* is a call of ``discover_devices``. A *record* is what
+the ledger holds about an allocated device, including the results of earlier hooks. Its *snapshot* is the state that a
+link had on the host before it was moved.
 """
 
 from __future__ import annotations
@@ -100,7 +102,7 @@ def detach_device(request: req.DetachDevice) -> JsonObject:  # type: ignore[empt
     How often: until it succeeds.
     May already be true: the link is back, was never moved, or was destroyed with the namespace.
     Never: touch a link with another identity, or raise because the link is gone for good.
-    Raises: any error keeps the record and its snapshot for a retry. The device is not freed before.
+    Raises: after any error the record and its snapshot stay for a retry. The device is not freed until that succeeds.
     """
 
 
@@ -111,7 +113,7 @@ def free_device(request: req.FreeDevice) -> None:
     When: at unprepare, and after a failed or interrupted prepare.
     How often: until it succeeds.
     May already be true: setup did not run or finish (``record.prepared`` is None), or the device is free or gone.
-    Never: delete a link without this allocation's tag.
+    Never: delete a link that is not tagged as created for this allocation.
     Raises: any error keeps the record for a retry.
     """
 
@@ -125,8 +127,8 @@ def recover_devices(request: req.RecoverDevices) -> Sequence[Recovered]:  # type
     How often: any number of times.
     May already be true: a reboot removed every link and renumbered the device nodes. A record with ``snapshot`` or
     ``attached`` may be in a pod, where it cannot be seen; recreating it would duplicate it.
-    Never: switch to another device, share or parameters, or reset a device that a pod may be using. Write only those of
-    its settings again that can change live.
+    Never: switch to another device, share or parameters, or reset a device that a pod may be using. For such a device,
+    restore only the settings that can change while it is in use.
     Raises: any error is logged, and the records are kept.
     """
 
@@ -137,17 +139,18 @@ def verify_devices(request: req.VerifyDevices) -> Sequence[Verified]:  # type: i
 
     When: every few seconds with all prepared records, and with single records before and after a repair. Core itself
     checks that a link is in its pod.
-    How often: any number of times, concurrently with other hooks. Read what the records share, such as a PF, once.
+    How often: any number of times, concurrently with other hooks. If records share something, such as a PF, read it
+    only once.
     May already be true: a record is being attached, detached or freed. Core asks again before it acts on a result.
-    Never: change anything, or report what a pod did to its own link. A link that is ``created_in_pod`` reports as drift
-    a sibling that has to rejoin it.
+    Never: change anything, or report what a pod did to its own link. But if another device of the claim has to rejoin
+    a link that is ``created_in_pod``, as a bond's member does, report that as drift of the link.
     Raises: any error is logged, and the devices stay as they are.
     """
 
 
 @hook_of(DeviceManager)
 def watch_health(request: req.WatchHealth) -> None:
-    """Report device health, and repeat each report before its timeout. Optional: the default uses the scan.
+    """Report device health, and repeat each report before its timeout. Optional: without it, scans decide health.
 
     When: after ``start``, on its own thread. Its reports replace core's check of the links in ``depends_on``, unless
     the descriptor has ``health_from_scans``.

@@ -21,7 +21,7 @@ _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Hook:
-    """A hook's specification, the descriptor whose plugins may implement it, and whether they must."""
+    """A hook's specification, the kind of plugin that may implement it, and whether such a plugin must."""
 
     spec: Callable[..., Any]
     kind: type[Descriptor]

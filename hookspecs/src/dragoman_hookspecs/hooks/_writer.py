@@ -28,10 +28,10 @@ def remove_metadata(request: req.RemoveMetadata) -> None:
     """Remove what ``write_metadata`` wrote for the claim.
 
     When: at unprepare, after the devices were freed.
-    How often: until it succeeds; absent is success.
+    How often: until it succeeds. Files that do not exist count as removed.
     May already be true: the files are gone.
     Never: touch files of another claim.
-    Raises: anything keeps the claim; it is tried again.
+    Raises: after any error the claim stays in the ledger, and the call is retried.
     """
 
 
@@ -43,7 +43,7 @@ def prune_metadata(request: req.PruneMetadata) -> None:
     How often: any number of times.
     May already be true: claims ended while this writer was not loaded, or were lost with the ledger.
     Never: touch the files of a claim in ``request.keep``.
-    Raises: anything is logged.
+    Raises: any error is logged.
     """
 
 
@@ -51,7 +51,8 @@ def prune_metadata(request: req.PruneMetadata) -> None:
 def report_pod(request: req.ReportPod) -> None:
     """Publish a pod's networks, for example on its object. Optional; a writer may have this hook alone.
 
-    When: a sandbox has all its devices with the parameter ``reportAs``, whenever they change, and at start.
+    When: once all devices of a sandbox that have the parameter ``reportAs`` are attached, whenever those devices
+    change, and at start.
     How often: any number of times, but one call at a time for a sandbox. The pod's first container waits for success.
     May already be true: the same was reported before, or the pod is deleted.
     Never: change the pod's links.
