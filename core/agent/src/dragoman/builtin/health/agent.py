@@ -1,4 +1,7 @@
-"""Connects the ``HealthBoard``, which knows the health of every device, to the rest of the agent."""
+"""Connects the ``HealthBoard``, which knows the health of every device, to the rest of the agent.
+
+The agent calls ``extend_agent`` once, and then calls the hooks of the object that it returns.
+"""
 
 from __future__ import annotations
 
@@ -54,6 +57,7 @@ class DeviceHealth:
 
     @hookimpl
     def devices_attached_late(self, devices: Iterable[str]) -> None:
+        # A changed health report makes the kubelet retry the waiting pod at once.
         self.board.touch(devices)
 
     @hookimpl
@@ -65,7 +69,7 @@ class DeviceHealth:
         try:
             context = self._agent.current.engine.context
         except Unavailable:
-            return []
+            return []  # this agent does not serve the node at present
         users = []
         for row in self._agent.ledger.rows():
             if row.key.device == device and is_available(row, context.ledger.attached(row.key)):

@@ -60,6 +60,11 @@ class ReportStore(Protocol):
         """Save them. Raises ``DragomanError``."""
 
 
+class _Key(NamedTuple):
+    manager: str
+    device: str
+
+
 class _Entry(NamedTuple):
     report: HealthReport
     expires: float
@@ -84,18 +89,18 @@ class HealthBoard:
         self._clock = clock
         self._times = times or HealthTimes()
         self._store = last
-        self._saved: Mapping[tuple[str, str], float] = {}
-        """The timeout of each report in the store, by manager and device."""
+        self._saved: Mapping[_Key, float] = {}
+        """The timeout of each report in the store."""
         self._taint = Taint(key=f"{driver}/unhealthy", value="true", effect="NoSchedule")
 
-        self._entries: dict[tuple[str, str], _Entry] = {}
-        """The managers' latest reports, by manager and device."""
+        self._entries: dict[_Key, _Entry] = {}
+        """The latest reports of the managers' watches."""
         self._failed: set[str] = set()
         """The managers whose health watch has failed."""
         self._lost: Mapping[str, str] = {}
         """The devices that are missing from their running pods, each with the reason."""
         self._missed: Counter[tuple[str, str]] = Counter()
-        """The outages that were too short to be reported, by manager and device."""
+        """How many outages were too short to show in a watch's reports, by manager and device."""
 
         self._debouncer = Debouncer(self._times.settle, on_outage)
         self._shown: dict[str, Health] = {}
@@ -124,20 +129,19 @@ class HealthBoard:
             self._update()
             now = self._clock.monotonic()
             deadlines = (*self._debouncer.deadlines(), *(entry.expires for entry in self._entries.values()))
-            await self._changed.wait(
-                self._clock, min((deadline - now for deadline in deadlines if now < deadline < math.inf), default=None)
-            )
+            delays = [deadline - now for deadline in deadlines if now < deadline < math.inf]
+            await self._changed.wait(self._clock, min(delays, default=None))
 
     def receive(self, manager: str, reports: Sequence[HealthReport] | None) -> None:
         """Record a manager's reports. None means that its watch failed, which voids the earlier ones."""
         self._failed.discard(manager)
         if reports is None:
             self._failed.add(manager)
-            self._entries = {key: entry for key, entry in self._entries.items() if key[0] != manager}
+            self._entries = {key: entry for key, entry in self._entries.items() if key.manager != manager}
 
         for received in reports or ():
             report = received if received.timeout > 0 else replace(received, timeout=DEFAULT_TIMEOUT)
-            self._entries[manager, report.device] = _Entry(report, self._clock.monotonic() + report.timeout)
+            self._entries[_Key(manager, report.device)] = _Entry(report, self._clock.monotonic() + report.timeout)
             self._missed[manager, report.device] += max(report.missed_outages, 0)
         self._changed.set()
 
@@ -152,16 +156,18 @@ class HealthBoard:
 
         Each call also records the present state in the debouncer, and may so begin or end an outage.
         """
-        degraded, merged = self._inventory.degraded(), self._inventory.merged()
-        observed = [self._observe(item, degraded.get(item.manager)) for item in merged.devices if not item.withheld]
-        debounced = self._debouncer.update(merged, observed, self._clock.monotonic())
+        degraded = self._inventory.degraded()
+        inventory = self._inventory.merged()
+        observed = [self._observe(item, degraded.get(item.manager)) for item in inventory.devices if not item.withheld]
+        debounced = self._debouncer.update(inventory, observed, self._clock.monotonic())
         self._missed.clear()
 
+        # A device that its pod has lost is unhealthy, whatever the other sources say.
         reports = tuple(
             self._unhealthy(observation.item, self._lost[report.device]) if report.device in self._lost else report
             for observation, report in zip(observed, debounced, strict=True)
         )
-        self._latest = merged, reports
+        self._latest = inventory, reports
         return reports
 
     def taints(self) -> Mapping[str, Taint]:
@@ -194,8 +200,8 @@ class HealthBoard:
                 shortest = min((report.timeout for report in reports), default=DEFAULT_TIMEOUT)
                 await changed.wait(self._clock, min(shortest / 3, self._times.resend))
                 # ``run`` refreshes ``_latest`` after every change, except when the ledger changes the inventory.
-                merged, reports = self._latest
-                if merged is not self._inventory.merged():
+                inventory, reports = self._latest
+                if inventory is not self._inventory.merged():
                     reports = self.reports()
         finally:
             self._watchers.discard(changed)
@@ -207,28 +213,30 @@ class HealthBoard:
     def _observe(self, item: NodeDevice, degraded: Degraded | None) -> Observation:
         """Return a device's health before any delay. ``degraded`` is set while its manager cannot be scanned."""
         try:
-            by_links = self._hooks.health_from_scans(item.manager)
+            scans_decide = self._hooks.health_from_scans(item.manager)
         except PluginMissing as error:
-            return Observation(item, _unknown(item.device.name, str(error)), by_links=False)
-        # A device that scans do not list (``seen``) is taken to be in a pod, where only a watch can check it.
-        in_pod = by_links and not item.seen and self._hooks.has_health(item.manager)
-        report = self._report(item, degraded, by_links=by_links, in_pod=in_pod)
-        missed = self._missed.get((item.manager, item.device.name), 0)
-        return Observation(item, report, by_links=by_links, in_pod=in_pod, missed=missed)
+            return Observation(item, _unknown(item.device.name, str(error)), follows_host_links=False)
 
-    def _report(self, item: NodeDevice, degraded: Degraded | None, *, by_links: bool, in_pod: bool) -> HealthReport:
+        # A device that scans do not list (``seen``) is taken to be in a pod, where only a watch can check it.
+        watched_in_pod = scans_decide and not item.seen and self._hooks.has_health(item.manager)
+        report = self._report(item, degraded, scans_decide=scans_decide, watched_in_pod=watched_in_pod)
+        missed = self._missed.get((item.manager, item.device.name), 0)
+        return Observation(item, report, follows_host_links=scans_decide, in_pod=watched_in_pod, missed_outages=missed)
+
+    def _report(
+        self, item: NodeDevice, degraded: Degraded | None, *, scans_decide: bool, watched_in_pod: bool
+    ) -> HealthReport:
         """Return the device's present health, by the first source that applies.
 
-        ``by_links``: the manager's scans and the host's links decide. ``in_pod``: they would, but the device is inside
-        a pod, so the manager's watch decides.
+        With ``scans_decide``, the manager has no watch, or has ``health_from_scans``.
         """
         name, manager = item.device.name, item.manager
         if item.device.unhealthy:
             return self._unhealthy(item, item.device.unhealthy, current_cause(item.device))
-        if by_links and item.link_problem:
+        if scans_decide and item.link_problem:
             return self._unhealthy(item, item.link_problem.message, item.link_problem)
-        if in_pod or not by_links:
-            return self._last_report(manager, name)
+        if watched_in_pod or not scans_decide:
+            return self._report_of_watch(manager, name)
         if degraded:
             return _unknown(name, f"manager {manager} cannot be scanned: {degraded.reason}")
         if not item.seen:
@@ -240,8 +248,8 @@ class HealthBoard:
             device=item.device.name, health=Health.UNHEALTHY, message=message, cause=cause, timeout=self._times.lease
         )
 
-    def _last_report(self, manager: str, name: str) -> HealthReport:
-        entry = self._entries.get((manager, name))
+    def _report_of_watch(self, manager: str, name: str) -> HealthReport:
+        entry = self._entries.get(_Key(manager, name))
         if entry is None:
             state = "has failed" if manager in self._failed else "has not reported it yet"
             return _unknown(name, f"the health watch of manager {manager} {state}")
@@ -254,7 +262,9 @@ class HealthBoard:
         reports, now = self.reports(), self._clock.monotonic()
         shown = {report.device: report.health for report in reports}
         # Forget the expired reports on devices that are gone.
-        self._entries = {key: entry for key, entry in self._entries.items() if key[1] in shown or now < entry.expires}
+        self._entries = {
+            key: entry for key, entry in self._entries.items() if key.device in shown or now < entry.expires
+        }
         self._save(now)
         if shown == self._shown:
             return
@@ -274,7 +284,7 @@ class HealthBoard:
             if manager == _FLAPPING:
                 self._debouncer.restore(report.device, report.timeout, now)
             else:
-                self._entries.setdefault((manager, report.device), _Entry(report, now + report.timeout))
+                self._entries.setdefault(_Key(manager, report.device), _Entry(report, now + report.timeout))
 
     def _save(self, now: float) -> None:
         """Store the unhealthy and the flapping devices, if they have changed."""
@@ -284,12 +294,12 @@ class HealthBoard:
             if now < expires and (report.health is Health.UNHEALTHY or self._debouncer.is_unhealthy(report.device))
         }
         for name, hold in self._debouncer.flapping(now).items():
-            unhealthy[_FLAPPING, name] = HealthReport(device=name, health=Health.UNHEALTHY, timeout=hold)
+            unhealthy[_Key(_FLAPPING, name)] = HealthReport(device=name, health=Health.UNHEALTHY, timeout=hold)
 
         timeouts = {key: report.timeout for key, report in unhealthy.items()}
         if self._store and timeouts != self._saved:
             try:
-                self._store.save([(key[0], unhealthy[key]) for key in sorted(unhealthy)])
+                self._store.save([(key.manager, unhealthy[key]) for key in sorted(unhealthy)])
                 self._saved = timeouts
             except DragomanError as error:
                 logger.warning("cannot save which devices are unhealthy: {}", error)

@@ -34,12 +34,16 @@ class OutageEvents:
         self._starts: dict[str, _Start] = {}
 
     def report(self, outage: Outage) -> None:
-        """Emit the start or the end of an outage."""
-        device, cause = outage.device, outage.cause[:_MAX_CAUSE].encode(errors="replace").decode()
+        """Emit the start or the end of an outage, for each pod that has had the device since the outage began."""
+        device = outage.device
+        # The round trip through bytes replaces characters that UTF-8 cannot encode.
+        cause = outage.cause[:_MAX_CAUSE].encode(errors="replace").decode()
         pods = {sandbox.pod_uid: sandbox for sandbox in self._users(device)}
+
         start = self._starts.get(device)
         if start is None or start.monotonic != outage.began:
-            start = self._starts[device] = _Start(outage.began, self._time(outage.began), set(pods))
+            start = _Start(outage.began, self._time(outage.began), pod_uids=set(pods))
+            self._starts[device] = start
 
         ended = "" if outage.ended is None else self._time(outage.ended)
         for uid in start.pod_uids & pods.keys():

@@ -89,11 +89,14 @@ class _HealthStreams:
             await asyncio.gather(next_list, stopping, return_exceptions=True)
 
     def _response(self, reports: Sequence[HealthReport]) -> Any:
-        if list(reports) != self._encoded[0]:  # most responses only renew the timestamps
+        cached_reports, encoded = self._encoded
+        if list(reports) != cached_reports:  # most responses only renew the timestamps
             devices = self._messages.NodeWatchResourcesResponse(devices=[self._device(report) for report in reports])
-            self._encoded = list(reports), devices.SerializeToString()
+            encoded = devices.SerializeToString()
+            self._encoded = list(reports), encoded
 
-        response, now = self._messages.NodeWatchResourcesResponse.FromString(self._encoded[1]), int(self._clock.now())
+        response = self._messages.NodeWatchResourcesResponse.FromString(encoded)
+        now = int(self._clock.now())
         for device in response.devices:
             device.last_updated_time = now
         return response

@@ -62,7 +62,8 @@ def host_problems(settings: Settings) -> Iterator[Problem]:
     """Check the folders that the agent writes to, the host's procfs, and that a kubelet uses the root folder."""
     paths, root = settings.paths, settings.paths.kubelet_root
     # A kubelet shows by its own socket, or by the old agent's socket below the same root folder.
-    if not is_listening(root / "pod-resources" / "kubelet.sock") and not has_live_agent(root, settings.driver_name):
+    has_kubelet = is_listening(root / "pod-resources" / "kubelet.sock") or has_live_agent(root, settings.driver_name)
+    if not has_kubelet:
         yield Problem(
             reason="NotRegistered",
             message=f"no kubelet runs in {root}",
@@ -76,8 +77,8 @@ def host_problems(settings: Settings) -> Iterator[Problem]:
         advice = "mount the host's /sys there, or correct paths.sys"
         yield Problem(reason="MountMissing", message=f"{paths.sys} lists no links", advice=advice)
 
-    kubelet = root / "plugins_registry", root / "plugins" / settings.driver_name
-    for folder in (paths.cdi_dir, paths.state_dir, paths.run_dir, *kubelet):
+    kubelet_folders = root / "plugins_registry", root / "plugins" / settings.driver_name
+    for folder in (paths.cdi_dir, paths.state_dir, paths.run_dir, *kubelet_folders):
         if not _can_write(folder):
             advice = "mount the host's folder there, writable"
             yield Problem(reason="MountMissing", message=f"the agent cannot write to {folder}", advice=advice)
@@ -94,8 +95,10 @@ async def api_problems(client: KubeClient, node: str) -> list[Problem]:
         return [Problem(reason="PublishFailed", message=f"the API server cannot be used: {error}", advice=advice)]
 
     denied = [f"{verb} {resource}" for (verb, _, resource), may in zip(_RIGHTS, allowed, strict=True) if not may]
-    message, advice = f"the agent may not {', '.join(denied)}", "bind its account to the agent's ClusterRole"
-    return [Problem(reason="PublishFailed", message=message, advice=advice)] if denied else []
+    if not denied:
+        return []
+    advice = "bind its account to the agent's ClusterRole"
+    return [Problem(reason="PublishFailed", message=f"the agent may not {', '.join(denied)}", advice=advice)]
 
 
 async def _may(client: KubeClient, node: str, verb: str, group: str, resource: str) -> bool:

@@ -2,6 +2,9 @@
 
 As the new agent, it proves that it can serve before it takes the node (``takeover``). As the old agent, it answers the
 new one's questions and shows why that one is held up (``succession``, ``namespace_check``).
+
+After the handover, the old agent stands by in case the new one fails. ``Standby`` ends that once the new pod is
+available. It runs in both agents, and looks again whenever its agent begins or ceases to serve.
 """
 
 from __future__ import annotations
@@ -38,7 +41,7 @@ class _Upgrade:
 
     @hookimpl
     def starting(self, tasks: Background) -> None:
-        if self._agent.live.now.pod_uid:
+        if self._agent.live.now.pod_uid:  # outside a pod there is no rollout to follow
             tasks.start(self._standby.run)
 
     @hookimpl

@@ -25,13 +25,15 @@ class FailedAttempt(msgspec.Struct, frozen=True):
     """How often an agent has taken over without keeping the node, and what ended the last attempt."""
 
     agent: str
+    """Identifies the new agent, by a hash of its settings."""
     count: int
     cause: str
 
     @property
     def pause(self) -> float:
-        """Seconds to wait before the next attempt."""
-        return min(FIRST_PAUSE * 2.0 ** min(self.count - 1, 16), LONGEST_PAUSE)
+        """Seconds to wait before the next attempt. They double with each failure."""
+        doublings = min(self.count - 1, 16)  # a larger power could overflow
+        return min(FIRST_PAUSE * 2.0**doublings, LONGEST_PAUSE)
 
 
 class Attempts:

@@ -1,6 +1,7 @@
 """The checks that a new agent, the *candidate*, runs beside the old one before it takes over.
 
-They cover its driver name, folders, rights and the container runtime, and change nothing on the node.
+They cover its driver name, folders, rights and the container runtime, and change nothing on the node. Throughout,
+``old`` is the old agent's ``Baseline``: its own report on its settings, problems and devices.
 """
 
 from __future__ import annotations
@@ -33,10 +34,11 @@ _SYNC_TIMEOUT = 3.0
 _COMPARED = ("kubelet_root", "cdi_dir", "nri_socket", "runtime_socket", "state_dir")
 """The fields of the settings' ``paths`` that are compared with the old agent's."""
 _FORCE = "or delete the old agent's pod if the change is intended"
+"""The end of an advice."""
 
 
 class _Observer:
-    """A passive implementation of ``Sandboxes``, which only records the running sandboxes and never delays a pod."""
+    """Receives the runtime's NRI events. It only records the running sandboxes, and never delays a pod."""
 
     def __init__(self) -> None:
         self.running: dict[str, Sandbox] = {}
@@ -77,12 +79,12 @@ class CandidateChecks:
         # Check the folder of the namespaces only in a pod. On the host, it is normally missing until a pod starts.
         netns = runtime.netns_folder(config) if "KUBERNETES_SERVICE_HOST" in os.environ else None
         return [
-            *self._identity(old),
+            *self._identity_problems(old),
             *access.capability_problems(Path("/proc/self/status").read_text(errors="replace")),  # noqa: ASYNC240 - no disk
             *access.host_problems(settings),
-            *await self._runtime(),
+            *await self._runtime_problems(),
             *mounts.folder_problems(netns),
-            *await self._cdi(old, config),
+            *await self._cdi_problems(old, config),
             *await access.api_problems(self._client, settings.node),
         ]
 
@@ -91,7 +93,7 @@ class CandidateChecks:
         self._nri = None
         await self._connection.stop()
 
-    def _identity(self, old: Baseline) -> Iterator[Problem]:
+    def _identity_problems(self, old: Baseline) -> Iterator[Problem]:
         """Yield a problem if the driver name or the state folder is not the old agent's."""
         driver, state = self._settings.driver_name, self._settings.paths.state_dir
         # If the old agent has read the new name too, it is only waiting for a restart to apply it. Whether the name
@@ -101,8 +103,12 @@ class CandidateChecks:
             advice = "set it back, or drain the node and delete the old agent's pod"
             yield Problem(reason="DriverChanged", message=message, advice=advice)
 
-        # If the old agent does not report its paths, the sign is that nobody holds the lock in this state folder.
-        if "stateDir" in moved_paths(self._settings.paths, old) or (old.paths is None and self._is_unlocked(state)):
+        if old.paths is None:
+            # The old agent does not report its paths. But it holds the lock in its state folder, wherever that is.
+            has_moved = self._is_unlocked(state)
+        else:
+            has_moved = "stateDir" in moved_paths(self._settings.paths, old)
+        if has_moved:
             message = f"the old agent does not keep its ledger in {state}"
             advice = f"set paths.stateDir (chart: host.stateDir) back, {_FORCE}"
             yield Problem(reason="StateDirChanged", message=message, advice=advice)
@@ -114,9 +120,10 @@ class CandidateChecks:
         finally:
             lock.release()
 
-    async def _runtime(self) -> list[Problem]:
-        """Run the preflight checks over this object's own connection to the runtime."""
-        nri, paths = self._nri or await self._connect(), self._settings.paths
+    async def _runtime_problems(self) -> list[Problem]:
+        """Run the checks that every agent runs on its runtime (``Preflight``), over this object's own connection."""
+        nri = self._nri or await self._connect()
+        paths = self._settings.paths
         if not nri.state.runtime_name:
             message = f"not connected to the runtime: {nri.state.reason}"
             advice = "set paths.nriSocket (chart: host.nriSocket) to the runtime's NRI socket"
@@ -130,13 +137,17 @@ class CandidateChecks:
             report=problems.extend,
             clock=self._clock,
         ).check()
-        # Without a socket, the operator has turned that check off.
-        return [problem for problem in problems if problem.reason != runtime.UNVERIFIED or paths.runtime_socket]
+        if paths.runtime_socket:
+            return problems
+        # Without a socket, the runtime's configuration cannot be verified. The operator has turned that check off.
+        return [problem for problem in problems if problem.reason != runtime.UNVERIFIED]
 
     async def _connect(self) -> NriPlugin:
+        """Connect to the runtime, and wait a while for its list of sandboxes. The plugin's state shows a failure."""
         settings, clock = self._settings, self._clock
         name, index = f"{settings.nri.name}-check", settings.nri.index
-        nri = self._nri = NriPlugin(self._observer, socket=settings.paths.nri_socket, name=name, idx=index, clock=clock)
+        nri = NriPlugin(self._observer, socket=settings.paths.nri_socket, name=name, idx=index, clock=clock)
+        self._nri = nri
         initial = nri.state
         self._connection.start(nri.run)
         with contextlib.suppress(TimeoutError):
@@ -145,7 +156,7 @@ class CandidateChecks:
                 await wait_for(clock, _SYNC_TIMEOUT, nri.wait_for(lambda state: state.synchronized))
         return nri
 
-    async def _cdi(self, old: Baseline, config: Mapping[str, Any]) -> list[Problem]:
+    async def _cdi_problems(self, old: Baseline, config: Mapping[str, Any]) -> list[Problem]:
         """Accept another CDI folder than the old agent's only if the runtime confirms it."""
         paths = self._settings.paths
         moved = "cdiDir" in moved_paths(paths, old)

@@ -60,12 +60,17 @@ class NamespaceCheck(msgspec.Struct, frozen=True):
 
 
 def handlers(namespaces: Namespaces, attachments: Callable[[], Sequence[AttachmentRow]]) -> Mapping[str, Handler]:
-    """Return the control method. ``attachments`` raises ``Unavailable`` while this agent is not active."""
+    """Return the active agent's side of the check: the method ``surroundings`` of its control socket.
+
+    ``attachments`` returns the ledger's rows about devices in pods. It raises ``Unavailable`` unless this agent is
+    active.
+    """
 
     async def surroundings(_: Call) -> object:
+        row_by_namespace = {row.netns: row for row in attachments()}
         living = [
             PodNamespace(row.netns_path, row.netns_cookie, f"{row.pod_namespace}/{row.pod_name}")
-            for row in {row.netns: row for row in attachments()}.values()
+            for row in row_by_namespace.values()
             if await _exists(namespaces, row.netns)
         ]
         return NamespaceCheck(os.getpid(), (await namespaces.own_netns()).cookie, tuple(living))
@@ -129,7 +134,7 @@ async def _exists(namespaces: Namespaces, namespace: Netns) -> bool:
 
 def _not_seen(unseen: Sequence[PodNamespace], pid: int) -> str:
     first = unseen[0]
-    others = f" (and {len(unseen) - 1} more)" if unseen[1:] else ""
+    others = f" (and {len(unseen) - 1} more)" if len(unseen) > 1 else ""
     if first.path.startswith("/proc/"):
         remedy = "run it in the process namespace of the host (hostPID: true)"
     else:

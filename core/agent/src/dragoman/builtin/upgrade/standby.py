@@ -35,6 +35,8 @@ _GRACE: Final = 3.0
 """Seconds that Kubernetes gets to delete the old pod by itself. Its timer is set one second late."""
 _POLL: Final = 10.0
 """Seconds between two looks at the pods."""
+_LONGEST_WAIT: Final = 6 * _POLL
+"""Seconds after which the pods are read again, however long ``minReadySeconds`` is."""
 
 
 class _Pod(Pod, frozen=True, kw_only=True):
@@ -42,7 +44,9 @@ class _Pod(Pod, frozen=True, kw_only=True):
     def daemon_set(self) -> str:
         """The API path of its DaemonSet, or ""."""
         name = self.daemon_set_name
-        return name and api_path("/apis/apps/v1/namespaces", self.metadata.namespace, "daemonsets", name)
+        if not name:
+            return ""
+        return api_path("/apis/apps/v1/namespaces", self.metadata.namespace, "daemonsets", name)
 
 
 class _Spec(Record, frozen=True, kw_only=True):
@@ -105,17 +109,19 @@ class Standby:
         *old, new = pods
         state = self._state()
         is_new_agent = new.metadata.uid == self._pod_uid
-        old_agent_serves = state is (State.PASSIVE if is_new_agent else State.ACTIVE)
+        old_agent_serves = state is State.PASSIVE if is_new_agent else state is State.ACTIVE
         if not old or old_agent_serves:
-            return None  # there is one pod, or the old one serves
+            return None
 
         # A pod is available once it has been ready for ``minReadySeconds``. The kubelet sets the time at which it
         # turned ready, so that time is by this node's clock.
-        since = parse_time(condition(new.status.conditions, "Ready").last_transition_time)
-        if state not in {State.ACTIVE, State.PASSIVE} or not new.ready or since is None:
+        ready_since = parse_time(condition(new.status.conditions, "Ready").last_transition_time)
+        is_changing_roles = state not in {State.ACTIVE, State.PASSIVE}
+        if is_changing_roles or not new.ready or ready_since is None:
             return _POLL
-        if (remaining := since + min_ready + _GRACE - self._clock.now()) > 0:
-            return min(remaining, 6 * _POLL)
+        remaining = ready_since + min_ready + _GRACE - self._clock.now()
+        if remaining > 0:
+            return min(remaining, _LONGEST_WAIT)
 
         logger.info("pod {} is available, so the old agent turns unready for Kubernetes to delete", new.metadata.name)
         self._end()

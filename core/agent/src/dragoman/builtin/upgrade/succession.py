@@ -87,29 +87,34 @@ class Predecessor:
         return cls(await Connection.open(path))
 
     async def baseline(self) -> Baseline:
-        """Return how the old agent serves the node. Raises ``Unavailable`` if it is not active."""
-        status = await self._ask("status", _Status, _Status())
+        """Return the old agent's settings, problems and plugins. Raises ``Unavailable`` if it is not active."""
+        status = await self._ask("status", _Status, default=_Status())
         if status.state != "active":
             raise Unavailable(f"the other agent is {status.state}")
 
-        allocated = await self._ask("allocations", tuple[_Device, ...], ())
-        devices = await self._ask("devices", tuple[_Device, ...], ())
+        allocated = await self._ask("allocations", tuple[_Device, ...], default=())
+        devices = await self._ask("devices", tuple[_Device, ...], default=())
 
-        # The problems that other fields of the status imply, by reason.
-        implied = {
-            "NotRegistered": not status.registered,
-            "RuntimeDisconnected": not status.nri.connected,
-            "PublishFailed": status.published.error,
-            "InvalidSpec": status.settings.error,
-            "Recovering": not status.ready,
-        }
+        # Some problems show only in other fields of the status.
+        reasons = {problem.reason for problem in status.problems}
+        if not status.registered:
+            reasons.add("NotRegistered")
+        if not status.nri.connected:
+            reasons.add("RuntimeDisconnected")
+        if status.published.error:
+            reasons.add("PublishFailed")
+        if status.settings.error:
+            reasons.add("InvalidSpec")
+        if not status.ready:
+            reasons.add("Recovering")
+
         return Baseline(
             driver=status.driver,
             ready=status.ready,
-            reasons=frozenset([*(problem.reason for problem in status.problems), *filter(implied.get, implied)]),
+            reasons=frozenset(reasons),
             need_restart=status.settings.need_restart,
-            paths=(await self._ask("settings", _Settings, _Settings())).values.paths,
-            plugins=await self._ask("plugins", tuple[KnownPlugin, ...], ()),
+            paths=(await self._ask("settings", _Settings, default=_Settings())).values.paths,
+            plugins=await self._ask("plugins", tuple[KnownPlugin, ...], default=()),
             offering=frozenset(device.manager for device in devices if device.published),
             holding=frozenset(device.manager for device in allocated),
         )
@@ -128,7 +133,7 @@ class Predecessor:
         return True
 
     async def _ask(self, method: str, answer: type[T], default: T) -> T:
-        """Call a method of the old agent, and return its answer.
+        """Call a method of the old agent, and return the result as the type ``answer``.
 
         Return the default if the agent lacks the method or fails in it, because a broken agent must be replaceable.
         """

@@ -82,20 +82,26 @@ class _Attempt:
 class Takeover:
     """Asks for the node lock only if this agent is at least as fit as the old one.
 
-    ``run`` starts the agent's ``handover.take``, which calls ``ask`` (as its ``LockRequester``) until it gets the lock.
+    ``run`` starts the agent's ``handover.take``, which keeps calling ``ask`` until it gets the lock. ``ask`` runs the
+    checks, and passes the request on to the old agent once they pass. ``run`` then supervises this agent's start.
     """
 
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._inspector = Inspector(agent)
-        self._live = live = agent.live
-        self._clock = clock = agent.clock
+        live, clock = agent.live, agent.clock
+        self._live = live
+        """The settings. ``live.now`` has those that are in force."""
+        self._clock = clock
         self._checks = CandidateChecks(live.now, agent.clients.kube.client, clock)
         self._socket = wiring.control_socket(live.now)
         self._request = CheckedLockRequest(self._socket, version("dragoman"), agent.clients.links)
         self._attempts = Attempts(live.now.paths.run_dir)
         """The record of failed takeovers, which outlasts this process."""
-        self._started = self._last_contact = self._next_check = clock.monotonic()
+        self._started = clock.monotonic()
+        self._last_contact = self._started
+        """When the old agent last answered all questions."""
+        self._next_check = self._started
         self._backoff = Backoff(1.0, 15.0)
         self._predecessor: Predecessor | None = None
         self._shown: dict[tuple[str, str], Problem] = {}
@@ -131,31 +137,45 @@ class Takeover:
         # The checks are repeated with a backoff. In between, the caller is refused without any check.
         if self._clock.monotonic() >= self._next_check and not self._handed_over.done():
             try:
-                if old_agent := await self._try():
+                if old_agent := await self._check_and_ask():
                     return old_agent
             except DragomanError as error:
-                if not isinstance(error, Refused):
-                    self._disconnect()
-                if self._clock.monotonic() - self._last_contact >= QUIET_PERIOD:
-                    shown = self._show([self._no_handover(error)])
-                    if self._predecessor:  # dragoman status and Prometheus reach only the old agent
-                        await self._predecessor.report(shown)
+                await self._report_failed_request(error)
                 raise
             self._last_contact = self._clock.monotonic()
             self._next_check = self._last_contact + self._backoff.next()
         raise Refused("this agent waits until it can replace that one")
 
-    async def _try(self) -> OldAgent | None:
+    async def _report_failed_request(self, error: DragomanError) -> None:
+        """Report that the old agent does not answer or hand over, unless that has only just begun."""
+        # A refusal is an answer. After any other error, the next attempt connects again.
+        if not isinstance(error, Refused):
+            self._disconnect()
+        if self._clock.monotonic() - self._last_contact >= QUIET_PERIOD:
+            shown = self._show([self._no_handover(error)])
+            if self._predecessor:  # dragoman status and Prometheus reach only the old agent
+                await self._predecessor.report(shown)
+
+    async def _check_and_ask(self) -> OldAgent | None:
         """Run all checks, and ask for the lock if they pass. Return None if a problem prevents the takeover."""
-        predecessor = self._predecessor = self._predecessor or await Predecessor.connect(self._socket)
-        old, identity = await predecessor.baseline(), self._identity()
+        if self._predecessor is None:
+            self._predecessor = await Predecessor.connect(self._socket)
+        predecessor = self._predecessor
+        old = await predecessor.baseline()
+        identity = self._identity()
         failure = self._attempts.last(identity)
 
-        problems = [*self._pause(failure), *self._settings_problems(), *baseline.lost_plugins(old, self._plugins())]
-        problems += baseline.broken_images(old, self._plugins(), image_distributions())
-        problems = self._not_shared(old, [*problems, *await self._checks.problems(old)])
-        # The plugins are asked last, because a missing capability or mount would make them fail too.
-        problems = problems or await self._plugin_objections(predecessor)
+        own_problems = [
+            *self._pause_problems(failure),
+            *self._settings_problems(),
+            *baseline.lost_plugins(old, self._plugins()),
+            *baseline.broken_images(old, self._plugins(), image_distributions()),
+            *await self._checks.problems(old),
+        ]
+        problems = self._not_shared(old, own_problems)
+        if not problems:
+            # The plugins are asked last, because a missing capability or mount would make them fail too.
+            problems = await self._plugin_objections(predecessor)
 
         if not problems:
             # The answer to a report shows whether the old agent's release stays ready after it has handed over.
@@ -165,10 +185,7 @@ class Takeover:
             except NamespaceMismatch as error:
                 problems = [Problem(reason=_NAMESPACES, message=str(error))]
             else:
-                # Give up early if the old agent would turn unready. But if it is unready already or has a failing
-                # plugin, this agent's start may be slow for the same reason, and gets the full time.
-                hurry = not stays_ready and old.ready and all(plugin.state != "degraded" for plugin in old.plugins)
-                timeout = SHORT_START_TIMEOUT if hurry else START_TIMEOUT
+                timeout = _start_timeout(old, stays_ready=stays_ready)
                 count = failure.count + 1 if failure else 1
                 self._begin(_Attempt(old=old, predecessor=predecessor, timeout=timeout, agent=identity, count=count))
                 await self._checks.close()
@@ -195,7 +212,7 @@ class Takeover:
         """
         return hashlib.sha256(json.dumps(self._live.loaded.effective(), sort_keys=True).encode()).hexdigest()
 
-    def _pause(self, failure: FailedAttempt | None) -> Iterator[Problem]:
+    def _pause_problems(self, failure: FailedAttempt | None) -> Iterator[Problem]:
         """Yield a problem while the pause after a failed takeover lasts."""
         if failure and self._clock.monotonic() - self._started < failure.pause:
             message = f"it gave the node back after takeover {failure.count}, because {failure.cause}"
@@ -219,7 +236,7 @@ class Takeover:
         """Watch this agent's start until the old one is gone. Raises ``GaveBack`` if it fails before that."""
         old_agent_gone = asyncio.ensure_future(self._wait_gone(attempt.predecessor))
         try:
-            cause = await self._failure(attempt, taking, old_agent_gone)
+            cause = await self._wait_for_failure(attempt, taking, old_agent_gone)
         except asyncio.CancelledError:
             # This agent is being stopped, which is not a failed takeover.
             self._attempts.clear()
@@ -238,35 +255,38 @@ class Takeover:
             faulthandler.dump_traceback_later(EXIT_TIMEOUT, exit=True)
             raise GaveBack(f"this agent gave the node back to the old one, because {cause}")
 
-    async def _failure(self, attempt: _Attempt, taking: asyncio.Future[None], gone: asyncio.Future[None]) -> str:
+    async def _wait_for_failure(
+        self, attempt: _Attempt, taking: asyncio.Future[None], old_agent_gone: asyncio.Future[None]
+    ) -> str:
         """Return why the node must be given back, or "" once the old agent is gone."""
         clock = self._clock
         deadline = clock.monotonic() + attempt.timeout
-        while not gone.done():
+        while not old_agent_gone.done():
             cause = f"it did not start serving within {attempt.timeout:g} s"
             if taking.done():
-                taking.result()
-                # The agent has started. Each poll without a problem moves the deadline on.
+                taking.result()  # raises if the start has failed
+                # The agent has started. Each poll without a problem moves the deadline on, so a problem is fatal once
+                # it has lasted for ``FAILURE_TIMEOUT``.
                 cause = "; ".join(map(str, self._regressions(attempt.old)))
-                latest = clock.monotonic() + FAILURE_TIMEOUT
-                deadline = min(deadline, latest) if cause else latest
-            if (remaining := deadline - clock.monotonic()) <= 0:
+                renewed = clock.monotonic() + FAILURE_TIMEOUT
+                deadline = min(deadline, renewed) if cause else renewed
+
+            remaining = deadline - clock.monotonic()
+            if remaining <= 0:
                 return cause
 
-            # This watchdog needs neither the event loop nor the interpreter's lock, which a plugin may be holding.
+            # A watchdog that ends the process if this loop does not run again. It needs neither the event loop nor the
+            # interpreter's lock, which a plugin may be holding.
             faulthandler.dump_traceback_later(remaining + EXIT_TIMEOUT, exit=True)
             await clock.sleep(_POLL)
         return ""
 
     def _regressions(self, old: Baseline) -> list[Problem]:
         """Return and report the serious problems of this agent that the old one did not have."""
-        own = [
-            problem
-            for problem in self._inspector.agent_problems()
-            if problem.reason == "PublishFailed" or (problem.blocks_readiness and problem.reason != BLOCKED)
-        ]
+        own = [problem for problem in self._inspector.agent_problems() if _is_serious(problem)]
         regressions = self._not_shared(old, [*own, *baseline.failing_plugins(old, self._plugins())])
-        # Elsewhere these are warnings. Here they must keep the pod unready, or the old one would be deleted.
+        # Some regressions are normally only warnings. ``_show`` makes them keep this pod unready, because Kubernetes
+        # would otherwise delete the old one.
         self._show([problem for problem in regressions if not problem.blocks_readiness])
         return regressions
 
@@ -295,7 +315,8 @@ class Takeover:
         """
         shown = {}
         for problem in problems:
-            key = problem.reason, "" if problem.reason in {"NetnsNotVisible", _NAMESPACES} else problem.message
+            is_about_namespaces = problem.reason in {"NetnsNotVisible", _NAMESPACES}
+            key = (problem.reason, "" if is_about_namespaces else problem.message)
             message = f"the new agent cannot replace the old one: {problem.message}"
             blocking = Problem(reason=BLOCKED, message=message, advice=problem.advice, blocks_readiness=True)
             shown[key] = self._shown.get(key, blocking)
@@ -309,3 +330,16 @@ class Takeover:
         if self._predecessor is not None:
             self._predecessor.connection.close()
             self._predecessor = None
+
+
+def _start_timeout(old: Baseline, *, stays_ready: bool) -> float:
+    """Return the seconds that the new agent gets to start. They are short if the old agent would turn unready."""
+    # If the old agent is unready already or has a failing plugin, the new one may be slow for the same reason.
+    is_old_agent_fit = old.ready and all(plugin.state != "degraded" for plugin in old.plugins)
+    return SHORT_START_TIMEOUT if is_old_agent_fit and not stays_ready else START_TIMEOUT
+
+
+def _is_serious(problem: Problem) -> bool:
+    if problem.reason == BLOCKED:
+        return False  # reported by the takeover itself
+    return problem.blocks_readiness or problem.reason == "PublishFailed"
