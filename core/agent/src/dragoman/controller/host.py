@@ -72,7 +72,8 @@ class ControllerHost:
         self._names = [plugin.status.name for plugin in plugins if plugin.has("run_controller") and plugin.enabled]
         if not self._names:
             reasons = "; ".join(f"{status}: {status.reason}" for status in plugins.statuses if status.reason)
-            raise NoControllers(f"no controller is installed and enabled{f' ({reasons})' if reasons else ''}")
+            detail = f" ({reasons})" if reasons else ""
+            raise NoControllers(f"no controller is installed and enabled{detail}")
 
         self._listen = listen
         self._installed = installed or Installed()
@@ -129,13 +130,13 @@ class ControllerHost:
 
     def _request(self, plugin: str, stopped: threading.Event) -> RunController:
         """Return the request for one plugin's ``run_controller`` hook."""
-        # The plugin counts as ready until it passes a function of its own, which returns why it is not.
+        # The plugin counts as ready until it registers a function of its own, which returns why it is not.
         self._readiness.plugins[plugin] = lambda: ""
         return RunController(
             cluster=self._cluster,
             stopped=stopped,
-            metrics=lambda text: self._metrics.plugins.update({plugin: text}),
-            ready=lambda reason: self._readiness.plugins.update({plugin: reason}),
+            metrics=lambda function: self._metrics.plugins.update({plugin: function}),
+            ready=lambda function: self._readiness.plugins.update({plugin: function}),
             check_settings=lambda document: check_document(document, self._installed).faults,
         )
 
@@ -168,12 +169,13 @@ class ControllerHost:
         if self._election and self._election.error:
             yield Problem(reason="LeaseUnavailable", message=self._election.error)
         yield from broken_plugins(self._hooks.statuses())
-        yield from reported_by_plugins(self._plugins if self._leading else ())
-        for plugin, reason in self._readiness.reasons().items() if self._leading else ():
-            yield Problem(reason="ControllerNotReady", message=f"{plugin}: {reason}")
+        if self._leading:
+            yield from reported_by_plugins(self._plugins)
+            for plugin, reason in self._readiness.reasons().items():
+                yield Problem(reason="ControllerNotReady", message=f"{plugin}: {reason}")
 
     def _publish_problems(self) -> dict[str, str]:
-        """Emit events for the plugins' problems, and return them as an annotation, which each renewal carries."""
+        """Emit events for the plugins' problems, and return them as an annotation for the next write of the Lease."""
         problems = list(reported_by_plugins(self._plugins if self._leading else ()))
         self._problem_events.announce(problems)
         return {PROBLEMS_ANNOTATION: msgspec.json.encode(summary(problems, _MAX_PROBLEMS)).decode()}

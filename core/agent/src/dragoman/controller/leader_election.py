@@ -2,6 +2,8 @@
 
 Clocks of different machines are never compared: a lease has expired once this process has seen it unchanged for its
 whole duration. The leader stops well before that if it cannot renew.
+
+A controller that has no permission to use Leases runs without an election. The election is then *bypassed*.
 """
 
 from __future__ import annotations
@@ -47,12 +49,13 @@ class LeaderElection:
         self._identity = f"{socket.gethostname()}_{uuid.uuid4()}"
         self._seen: JsonObject | None = None
         """The Lease's spec as it was last read."""
-        # The monotonic times at which the spec was seen to change, and at which the last successful renewal began.
-        self._seen_at = self._renewed_at = 0.0
-        self._held = False
+        self._seen_at = 0.0
+        """The monotonic time at which the spec was last seen to change."""
+        self._renewed_at = 0.0
+        """The monotonic time at which the last successful renewal began."""
+        self._has_held = False
         """Whether this process has ever held the lease."""
-        self._forbidden = False
-        """See ``bypassed``."""
+        self._bypassed = False
         self._denied_since: float | None = None
         """When the present series of 403 answers began."""
         self.error = "the leader election has not begun"
@@ -61,7 +64,7 @@ class LeaderElection:
     @property
     def bypassed(self) -> bool:
         """Whether this process runs without election, because it may not use leases."""
-        return self._forbidden
+        return self._bypassed
 
     async def acquire(self) -> None:
         """Return once this process may run the controllers."""
@@ -73,16 +76,21 @@ class LeaderElection:
         while True:
             await asyncio.sleep(self._lease.retry)
             left = self._renewed_at + self._lease.renew_deadline - time.monotonic()
+            if left <= 0:
+                return
+            renewed = await self._try(left)
             # An attempt that fails without an ``error`` has found another holder. After an error, keep trying.
-            if left <= 0 or (not await self._try(left) and not self.error):
+            if not renewed and not self.error:
                 return
 
     async def release(self) -> None:
-        """Let a standby take over at once. Best effort."""
+        """Give the lease up, so that another replica can take over at once. Best effort."""
+        if not self._has_held:
+            return
         with contextlib.suppress(DragomanError, TimeoutError):
             async with asyncio.timeout(self._lease.renew_deadline / 3):
                 # Twice: a renewal that was cancelled may still arrive, and make the first write conflict.
-                for _ in range(2 if self._held else 0):
+                for _ in range(2):
                     current = await self._read()
                     if current and current["spec"].get("holderIdentity") == self._identity:
                         current["spec"]["holderIdentity"] = ""
@@ -96,29 +104,39 @@ class LeaderElection:
             async with asyncio.timeout(seconds):
                 leading = await self._acquire_or_renew()
         except (DragomanError, TimeoutError) as error:
-            if isinstance(error, TimeoutError):  # The client's own timeout is much longer.
+            # The client's own timeout is much longer, so it has not noticed that its connections may be dead.
+            if isinstance(error, TimeoutError):
                 self._client.drop_idle_connections()
             return self._failed(error, started)
 
-        self.error, self._forbidden, self._denied_since = "", False, None
+        self.error = ""
+        self._bypassed = False
+        self._denied_since = None
         if leading:
-            self._held, self._renewed_at = True, started
+            self._has_held = True
+            self._renewed_at = started
         return leading
 
     def _failed(self, error: Exception, started: float) -> bool:
         """Record a failed attempt, and return whether to run without an election."""
         message = f"cannot use Lease {self._lease.namespace}/{self._lease.name}: {str(error) or 'no answer'}"
-        denied = isinstance(error, ApiError) and error.status == HTTPStatus.FORBIDDEN
-        self._denied_since = (self._denied_since or started) if denied else None
+        if isinstance(error, ApiError) and error.status == HTTPStatus.FORBIDDEN:
+            self._denied_since = self._denied_since or started
+            denied_for = started - self._denied_since
+        else:
+            self._denied_since = None
+            denied_for = 0.0
 
         # A service account that was set up for a single replica has no access to leases, and must keep working without
         # an election. But an API server that is starting denies everything too. So go on only after being denied for a
-        # whole lease duration, by when a leader that is denied as well has stopped.
-        denied_for = started - (self._denied_since or started)
-        if denied_for >= self._lease.duration and self._seen is None and not self._held:
-            if not self._forbidden:
+        # whole lease duration. By then, a leader that is denied as well has stopped.
+        never_had_access = self._seen is None and not self._has_held
+        if never_had_access and denied_for >= self._lease.duration:
+            if not self._bypassed:
                 logger.warning("{}; running without leader election, so run only one replica", message)
-            self.error, self._forbidden, self._renewed_at = "", True, started
+            self.error = ""
+            self._bypassed = True
+            self._renewed_at = started
             return True
 
         if not self.error:
@@ -127,6 +145,7 @@ class LeaderElection:
         return False
 
     async def _acquire_or_renew(self) -> bool:
+        """Write the Lease with this process as its holder. Return False instead if another process holds it."""
         current = await self._read()
         spec = (current or {}).get("spec") or {}
         if current and spec != self._seen:

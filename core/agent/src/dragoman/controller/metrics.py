@@ -46,7 +46,8 @@ class Readiness:
 
     def reasons(self) -> dict[str, str]:
         """Return the reasons of the plugins that are not ready."""
-        return {plugin: reason for plugin, ask in self.plugins.copy().items() if (reason := _reason(plugin, ask))}
+        reasons = {plugin: _reason(plugin, ask) for plugin, ask in self.plugins.copy().items()}
+        return {plugin: reason for plugin, reason in reasons.items() if reason}
 
 
 def _plugin_text(plugin: str, render: Callable[[], str]) -> str:

@@ -6,7 +6,8 @@ later. It keeps them compressed, with the first object as zlib's dictionary, bec
 Each plugin decodes its own copy in its own thread. So it may modify the object, and a slow plugin delays no other.
 
 Watches with different selectors have different feeds: a plugin that asks for a few pods must not cause a watch of all.
-The exception are the kinds that some controller reads completely anyway. Their selectors are applied here.
+The exception are collections that some controller reads whole anyway. Each of them has one feed without selectors, and
+each plugin's selectors are applied in this process.
 
 Besides Kubernetes' event types there is ``SYNCED``, which says that all objects that exist have been delivered.
 """
@@ -137,12 +138,12 @@ class _Filter:
             self.shown.remove(key)
 
     def _matches(self, item: JsonObject) -> bool:
-        has_labels = self.labels.items() <= (item["metadata"].get("labels") or {}).items()
+        has_labels = self.labels.items() <= (item["metadata"].get("labels") or {}).items()  # a test for a subset
         return has_labels and (self.driver is None or item["spec"].get("driver") == self.driver)
 
 
 class SharingCluster(KubeCluster):
-    """The ``Cluster`` of the controller's plugins."""
+    """The API client that the controller's plugins get. Only its ``watch`` differs from the base class."""
 
     def __init__(self, client: KubeClient, clock: Clock, loop: asyncio.AbstractEventLoop, *, manager: str) -> None:
         super().__init__(client, clock, loop, manager=manager)
@@ -155,7 +156,7 @@ class SharingCluster(KubeCluster):
         with self._subscription(path) as inbox:
             for event in until_stopped(inbox, stopped):
                 if isinstance(event, Future):
-                    event.result()
+                    event.result()  # the feed's watch has ended, so raise its error
                 else:
                     type_, packed = event
                     changed(type_, packed.unpack())
@@ -169,13 +170,15 @@ class SharingCluster(KubeCluster):
         with self._lock:
             feed = self._feeds.get(path)
             if feed is None or feed.watch.done():
-                feed = self._feeds[path] = _Feed(start)
+                feed = _Feed(start)
+                self._feeds[path] = feed
             inbox = feed.subscribe()
         try:
             yield inbox
         finally:
             with self._lock:
-                if feed.unsubscribe(inbox) and self._feeds.get(path) is feed:
+                was_last = feed.unsubscribe(inbox)
+                if was_last and self._feeds.get(path) is feed:
                     self._feeds.pop(path).watch.cancel()
 
 
@@ -190,7 +193,9 @@ def _widen(path: str, changed: Emit) -> tuple[str, Emit]:
         return path, changed
     labels = _equalities(query.pop("labelSelector", ""))
     fields = _equalities(query.pop("fieldSelector", ""))
-    if query or labels is None or fields is None or fields.keys() - {"spec.driver"}:
+    if query or labels is None or fields is None:
+        return path, changed
+    if any(name != "spec.driver" for name in fields):
         return path, changed
     return collection, _Filter(labels, fields.get("spec.driver"), changed)
 

@@ -86,9 +86,8 @@ class Handover:
     """Both sides of a handover: ``take`` at start, ``hand_over`` when a new agent asks.
 
     ``unfinished`` returns the hook calls that have timed out but still run. They may change a device, so the lock is
-    kept until they return.
-    ``other_agent`` returns whether another agent runs, which then has to be asked even if the lock is free.
-    The defaults of these two, ``tuple`` and ``bool``, return no calls and False.
+    kept until they return. ``other_agent`` returns whether another agent runs. That agent has to be asked even if the
+    lock is free.
     """
 
     def __init__(
@@ -99,8 +98,8 @@ class Handover:
         lock: NodeLock,
         asker: LockRequester,
         clock: Clock,
-        unfinished: Callable[[], Sequence[str]] = tuple,
-        other_agent: Callable[[], bool] = bool,
+        unfinished: Callable[[], Sequence[str]] = lambda: (),
+        other_agent: Callable[[], bool] = lambda: False,
     ) -> None:
         self._node = node
         self._gate = gate
@@ -116,7 +115,7 @@ class Handover:
         """In a new agent: the task that tells the old one that this agent is serving."""
         self._new_agent: NewAgent | None = None
         """In an old agent: the agent that it handed over to."""
-        self._watch: asyncio.Task[None] | None = None
+        self._taking_back: asyncio.Task[None] | None = None
         """The task that takes the lock back."""
         self._draining: asyncio.Task[Any] | None = None
         """The task that runs ``hand_over``, which a shutdown cancels."""
@@ -136,9 +135,10 @@ class Handover:
 
     @property
     def stands_by(self) -> bool:
-        """Whether it is handing over, or has done so and would serve again if the new agent exited.
+        """Whether this agent is handing over, or has done so and would serve again if the new agent exited.
 
-        Such an agent stays ready: the DaemonSet controller deletes an unready one, however the new agent is doing.
+        Such an agent must stay ready, because the DaemonSet controller deletes an unready old pod however the new agent
+        is doing.
         """
         if self._state.state is State.PASSIVE:
             return self._new_agent is not None and not self._new_agent.lost
@@ -162,11 +162,11 @@ class Handover:
         """Acquire the node lock, and return the connection to the agent that released it, if there was one."""
         while self._other_agent() or not self._lock.try_acquire():
             if self._state.state is not State.ASKING:
-                self._state.transition(State.ASKING, self._held())
+                self._state.transition(State.ASKING, self._describe_holder())
             try:
                 old_agent = await self._asker.ask()
             except DragomanError as error:
-                self._state.transition(State.ASKING, f"{self._held()}: {error}")
+                self._state.transition(State.ASKING, f"{self._describe_holder()}: {error}")
                 await self._clock.sleep(RETRY_DELAY)
                 continue
 
@@ -181,7 +181,7 @@ class Handover:
             old_agent.close()
         return None
 
-    def _held(self) -> str:
+    def _describe_holder(self) -> str:
         return f"the lock of the node is held by {self._lock.holder() or 'another process'}"
 
     async def _become_active(self, on_failure: State, old_agent: OldAgent | None = None) -> None:
@@ -234,7 +234,7 @@ class Handover:
             return
         self._lock.release()
 
-    def _check_returned(self) -> None:
+    def _check_no_hook_runs(self) -> None:
         """Raise ``StillRunning`` if a hook call that has timed out is still running."""
         if calls := self._unfinished():
             raise StillRunning(
@@ -253,12 +253,13 @@ class Handover:
         if self._state.state is not State.ACTIVE:
             raise HandoverRefused(f"this agent is {self._state.state} ({self._state.reason}); ask again")
         try:
-            self._check_returned()
+            self._check_no_hook_runs()
         except StillRunning as error:
             raise _refused(name, error) from error
 
         self._state.transition(State.DRAINING, f"handing over to {name}")
-        self._draining, self._drained = asyncio.current_task(), asyncio.Event()
+        self._draining = asyncio.current_task()
+        self._drained = asyncio.Event()
         try:
             await self._drain_and_release(new_agent, name)
         finally:
@@ -271,10 +272,10 @@ class Handover:
         try:
             await self._gate.drain(self._clock, DRAIN_TIMEOUT)
             # Check after each wait, because a hook call may have timed out during it.
-            self._check_returned()
+            self._check_no_hook_runs()
             background_stopped = True
             await self._stop_background()
-            self._check_returned()
+            self._check_no_hook_runs()
             if new_agent.lost:
                 raise HandoverRefused(f"{name} is gone")
         except BaseException as error:
@@ -288,7 +289,7 @@ class Handover:
         await self._release()
         self._state.transition(State.PASSIVE, f"{name} is taking over")
         self._new_agent = new_agent
-        self._watch = asyncio.create_task(self._watch_new_agent(new_agent, name))
+        self._taking_back = asyncio.create_task(self._watch_new_agent(new_agent, name))
 
     async def _stop_background(self) -> None:
         work = asyncio.ensure_future(self._node.become_passive())
@@ -307,7 +308,7 @@ class Handover:
             except Exception as error:  # noqa: BLE001 - whatever it is, the node needs an active agent
                 logger.opt(exception=error).error("this agent cannot resume: {}", error)
                 await self._abort(State.PASSIVE, error)
-                self._watch = asyncio.create_task(self._take_back())
+                self._taking_back = asyncio.create_task(self._take_back())
                 return
         else:
             self._gate.open()
@@ -321,9 +322,10 @@ class Handover:
             self._gate.forward()
 
     def end_standby(self) -> None:
-        """Make the old agent report that it is not ready. This works in either agent.
+        """Make the old agent report that it is not ready, so that Kubernetes deletes its pod.
 
-        The old agent still takes the lock back if it becomes free.
+        This works in either agent: the old one forgets the new one, and the new one closes their connection. The old
+        agent still takes the lock back if it becomes free.
         """
         self._new_agent = None
         if self._old_agent is not None:
@@ -360,8 +362,8 @@ class Handover:
     async def begin_shutdown(self) -> None:
         """Refuse further handovers, and never take the lock back. A handover that is draining may still finish."""
         self._stopping = True
-        if self._watch is not None:
-            await cancel_and_wait(self._watch)
+        if self._taking_back is not None:
+            await cancel_and_wait(self._taking_back)
 
     async def interrupt(self) -> None:
         """For shutdown: cancel a handover that is still draining, and refuse further ones."""
@@ -372,7 +374,7 @@ class Handover:
 
     async def stop(self) -> None:
         """Close the ledger and release the lock. The application has already drained its calls."""
-        await cancel_and_wait(*filter(None, (self._watch, self._notifying)))
+        await cancel_and_wait(*filter(None, (self._taking_back, self._notifying)))
         if self._old_agent is not None:
             self._old_agent.close()
         self._gate.close()

@@ -94,14 +94,19 @@ class Gate:
 
         A nested operation, even in a child task, always passes: a handover is already waiting for the outer one.
         """
-        if not self._is_within() and await self.settled() is Mode.FORWARD:
-            raise NotActive(f"{name}: another agent is the active one of this node")
+        if not self._is_within():
+            mode = await self.settled()
+            if mode is Mode.FORWARD:
+                raise NotActive(f"{name}: another agent is the active one of this node")
         async with self.exclusive(name):
             yield
 
     @asynccontextmanager
     async def exclusive(self, name: str) -> AsyncIterator[None]:
-        """Run the block as an operation whatever the mode is. Recovery uses this before the gate is opened."""
+        """Run the block as an operation whatever the mode is. Recovery uses this before the gate is opened.
+
+        This takes no lock. Recovery runs alone only because the closed gate holds all other operations back.
+        """
         ticket = _Ticket(self, name)
         self._running.add(ticket)
         token = _TICKET.set(ticket)

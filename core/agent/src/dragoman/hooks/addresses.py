@@ -50,17 +50,17 @@ class AddressHooks:
         self._cluster = cluster
         self._leases: dict[str, AddressLease] = {}
         self.complete = False
-        """Whether the ledger is known to have every device that a pod has."""
+        """Whether the ledger is known to have every device that a pod has, and so every lease."""
         self.unrecorded: Callable[[], Collection[str]] | None = tuple
-        """Returns the addresses in pods that no lease has (see ``RecoverAddresses``).
+        """Returns the addresses that pods have without a lease, as after a lost ledger. By default there are none.
 
-        While it is None, the leases count as incomplete.
+        It is None until those addresses are known. The leases then count as incomplete.
         """
         self._released: set[str] = set()
         """Leases released during a rebuild of the ledger. Their rows may still exist when the rebuild ends."""
         self._recovered: dict[str, object] = {}
-        """By provider type: the ``relay`` that identifies the plugin object which has seen the leases. A plugin that is
-        recreated has a new one."""
+        """By provider type: the plugin object that has seen the leases, represented by its ``relay`` attribute. A
+        plugin that is recreated for new settings has another relay, and so is recovered again."""
         self._recovering: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def recover(self, records: Sequence[Record], *, complete: bool) -> None:
@@ -72,22 +72,28 @@ class AddressHooks:
             self.forget_releases()
 
         # An assignment in progress stores its result here before the ledger has it, so keep that result.
-        self._leases = {lease.id: lease if lease.assigned else self._leases.get(lease.id, lease) for lease in leases}
+        known = self._leases
+        self._leases = {lease.id: lease if lease.assigned else known.get(lease.id, lease) for lease in leases}
         self.complete = complete
 
         self._recovered.clear()
-        for type_, calls in self._providers().items() if complete else ():
+        if not complete:
+            return
+        for type_, calls in self._providers().items():
             with contextlib.suppress(DragomanError):  # logged by the call, and retried before the next assignment
                 await self._recover(type_, calls)
 
     def forget_releases(self) -> None:
-        """Trust the ledger alone at the next recovery: after a handover, another agent may assign a lease again."""
+        """Forget which leases were released during a rebuild, so that the next ``recover`` trusts the ledger alone.
+
+        This is also needed at a handover, because the other agent may assign those leases again.
+        """
         self._released.clear()
 
     async def assign(self, allocation: Allocation, in_use: Iterable[str] = (), **more: Any) -> AssignedAddresses | None:
         """Assign addresses to an allocation whose row is on disk, or return None if it asks for none.
 
-        The arguments fill ``AssignAddresses``. Raises ``DragomanError``.
+        ``in_use`` and ``more`` are fields of the hook's request, ``AssignAddresses``. Raises ``DragomanError``.
         """
         if not allocation.parameters.address_from:
             return None
@@ -102,12 +108,16 @@ class AddressHooks:
 
         self._leases.setdefault(lease.id, lease)
         # A provider knows only its own leases, so tell it the addresses that the others have assigned.
-        of_other_providers = (other.assigned for other in self._leases.values() if other.provider != lease.provider)
-        in_use = (*in_use, *(address for answer in of_other_providers if answer for address in answer.addresses))
-        request = AssignAddresses(lease=lease, allocation=allocation, in_use=in_use, **more)
+        taken = list(in_use)
+        for other in self._leases.values():
+            if other.provider != lease.provider and other.assigned:
+                taken += other.assigned.addresses
+
+        request = AssignAddresses(lease=lease, allocation=allocation, in_use=tuple(taken), **more)
         assigned: AssignedAddresses = await calls.call("assign_addresses", request, about=about(allocation))
         self._leases[lease.id] = replace(lease, assigned=assigned)
 
+        # A provider may not support the parameter ``requestedAddresses``.
         hosts = {address.partition("/")[0] for address in assigned.addresses}
         if missing := ", ".join(host for host in allocation.parameters.requested_addresses if host not in hosts):
             raise DeviceError(f"address provider {lease.provider} did not assign {missing}; remove requestedAddresses")
@@ -130,7 +140,7 @@ class AddressHooks:
             await calls.call("release_addresses", request, about=about(record.allocation), wait_for_abandoned=True)
 
     async def attach(self, record: Record, netns: Netns, attached: Attached) -> Attached:
-        """Let a provider that needs the link in the pod configure it, and add its addresses to ``attached``."""
+        """If the provider obtains addresses over the link, as with DHCP, call it, and add them to ``attached``."""
         if record.addresses is None or not record.addresses.needs_link:
             return attached
         lease = _lease(record)
@@ -139,7 +149,8 @@ class AddressHooks:
             raise PluginError(f"{calls.plugin.status} set needs_link but has no attach_addresses")
         request = AttachAddresses(lease=lease, netns=netns, interface=attached.interface)
         assigned: AssignedAddresses = await calls.call("attach_addresses", request, about=about(record.allocation))
-        return replace(attached, ips=tuple(dict.fromkeys((*attached.ips, *assigned.addresses))))
+        without_duplicates = dict.fromkeys((*attached.ips, *assigned.addresses))
+        return replace(attached, ips=tuple(without_duplicates))
 
     async def detach(self, record: Record, netns: Netns | None) -> None:
         """Undo ``attach`` while the link is still in the pod. Never raises: the device must return regardless."""
@@ -152,7 +163,7 @@ class AddressHooks:
             await calls.call("detach_addresses", request, about=about(record.allocation), wait_for_abandoned=True)
 
     async def is_standby(self, record: Record) -> bool:
-        """Return whether another link still serves the record's shared addresses. Never raises.
+        """Return whether the device must stay silent, because another link still serves its addresses. Never raises.
 
         If the provider fails to answer, the result is True.
         """

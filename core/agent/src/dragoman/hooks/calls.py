@@ -155,7 +155,11 @@ class PluginCalls:
     async def call(
         self, hook: str, request: object = None, *, about: About = NOTHING, wait_for_abandoned: bool = False
     ) -> Any:
-        """Call a hook and validate its result. Raises its ``DragomanError``, ``PluginError`` or ``PluginTimeout``."""
+        """Call a hook, and return its validated result.
+
+        If an abandoned call has the key of ``about``, this call fails at once, unless ``wait_for_abandoned`` is set.
+        Raises the hook's own ``DragomanError``, ``PluginError`` or ``PluginTimeout``.
+        """
         bound = logger.bind(plugin=self.plugin.status.name, hook=hook, device=about.device, claim=about.claim)
         began = time.monotonic()
         try:
@@ -186,13 +190,13 @@ class PluginCalls:
     async def _run(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
         plugin, timeout = self.plugin, getattr(self._limits, hook)
         # A hanging plugin must not delay shutdown beyond its stop timeout.
-        queue = timeout if hook == "stop" else self._limits.queue
+        queue_timeout = timeout if hook == "stop" else self._limits.queue
         call = Call(
             lambda: plugin.call(hook, request),
             hook=hook,
             name=f"{hook}{about}",
             timeout=timeout,
-            queue=queue,
+            queue_timeout=queue_timeout,
             key=about.key or hook,
             wait_for_abandoned=wait_for_abandoned,
         )
@@ -205,7 +209,7 @@ class PluginCalls:
             message = f"{what} did not return within {timeout:g} s; what it did is unknown until it returns"
             raise PluginTimeout(message) from None
         except NotStarted as busy:
-            message = f"{what} did not begin within {queue:g} s: the plugin is busy with {busy.args[0]}"
+            message = f"{what} did not begin within {queue_timeout:g} s: the plugin is busy with {busy.args[0]}"
             raise PluginTimeout(message) from None
         except EarlierCallHangs as earlier:
             message = f"{what} must wait: {earlier.args[0]} has not returned yet"

@@ -111,7 +111,7 @@ class Hooks:
         def calls(plugin: LoadedPlugin) -> PluginCalls:
             return PluginCalls(plugin, limits or Limits(), inline=inline)
 
-        self._life = Lifecycle(
+        self._lifecycle = Lifecycle(
             plugins,
             calls,
             inline=inline,
@@ -120,12 +120,14 @@ class Hooks:
             controllers=controllers,
             cluster=cluster,
         )
-        self.link_plugins = LinkHooks(lambda: self._life.served, self._life.not_served, self._life.settled)
-        self.addresses = AddressHooks(lambda: self._life.served, cluster)
+        self.link_plugins = LinkHooks(
+            lambda: self._lifecycle.served, self._lifecycle.not_served, self._lifecycle.settled
+        )
+        self.addresses = AddressHooks(lambda: self._lifecycle.served, cluster)
 
     def managers(self) -> Sequence[ManagerInfo]:
-        """List the loaded device managers by name order of their distributions."""
-        infos = [_info(calls) for calls in self._life.served if isinstance(calls.plugin.descriptor, DeviceManager)]
+        """Return the loaded device managers, sorted by the names of their distributions."""
+        infos = [_info(calls) for calls in self._lifecycle.served if isinstance(calls.plugin.descriptor, DeviceManager)]
         return sorted(infos, key=lambda info: (info.distribution, info.type))
 
     def manager(self, type_: str) -> ManagerInfo:
@@ -134,11 +136,11 @@ class Hooks:
 
     def statuses(self) -> Sequence[PluginStatus]:
         """Return the status of every plugin, loaded or not."""
-        return self._life.statuses()
+        return self._lifecycle.statuses()
 
     def unfinished(self) -> Sequence[str]:
         """Return the abandoned calls that may still change a device or file."""
-        return [call for calls in self._life.served for call in calls.unfinished()]
+        return [call for calls in self._lifecycle.served for call in calls.unfinished()]
 
     def unfinished_of(self, type_: str) -> Sequence[str]:
         """Return the abandoned calls of one manager that may still change something."""
@@ -149,39 +151,39 @@ class Hooks:
 
     def set_records(self, records: Callable[[str], Sequence[Record]]) -> None:
         """Set the function that returns a manager's records for ``start`` and ``apply_settings``."""
-        self._life.records = records
+        self._lifecycle.records = records
 
     async def start(self) -> None:
         """Start every plugin and its watch threads; failures are recorded and retried, never raised."""
-        await self._life.start()
+        await self._lifecycle.start()
 
     async def stop(self) -> None:
         """Stop the plugins in reverse order."""
         self.addresses.forget_releases()
-        await self._life.stop()
+        await self._lifecycle.stop()
 
     async def apply_settings(self, sections: Sections) -> Applied:
-        """Give each plugin its section of new settings, through its hook or by recreating the plugin.
+        """Give each plugin its own part of new settings, through its hook or by recreating the plugin.
 
         A plugin for which that fails keeps its old settings.
         """
-        return await self._life.apply_settings(sections)
+        return await self._lifecycle.apply_settings(sections)
 
     def on_change(self, callback: Callable[[str], None]) -> None:
         """Call back on the event loop, with the manager's type, when it requests a scan."""
-        self._life.on_change.append(callback)
+        self._lifecycle.on_change.append(callback)
 
     def on_late_start(self, callback: Callable[[str], None]) -> None:
         """Call back with a manager's type when a retry has started it. Its devices then need recovery."""
-        self._life.on_late_start.append(callback)
+        self._lifecycle.on_late_start.append(callback)
 
     def on_health(self, callback: Callable[[str, Sequence[HealthReport] | None], None]) -> None:
         """Call back on the event loop with a manager's type and its reports, or None if its watch failed."""
-        self._life.on_health.append(callback)
+        self._lifecycle.on_health.append(callback)
 
     def health_watch_failures(self) -> dict[str, str]:
         """Return why ``watch_health`` keeps failing, by the type of each such manager."""
-        return self._life.health_watch_failures()
+        return self._lifecycle.health_watch_failures()
 
     def has_health(self, type_: str) -> bool:
         """Return whether the manager watches health at all."""
@@ -330,16 +332,16 @@ class Hooks:
 
     async def report_pod(self, request: ReportPod) -> None:
         """Report a pod through each enabled writer that has the hook. Raises the first failure."""
-        for calls in self._life.served:
+        for calls in self._lifecycle.served:
             if calls.plugin.has("report_pod") and calls.plugin.enabled:
                 await calls.call("report_pod", request, about=About(key=request.uid), wait_for_abandoned=True)
 
     def _writers(self) -> list[PluginCalls]:
-        return [calls for calls in self._life.served if calls.plugin.has("write_metadata")]
+        return [calls for calls in self._lifecycle.served if calls.plugin.has("write_metadata")]
 
     def _of(self, type_: str) -> PluginCalls:
         """Return the calls of the manager of this type. Raises ``PluginMissing``."""
-        for calls in self._life.served:
+        for calls in self._lifecycle.served:
             if calls.plugin.status.type == type_ and isinstance(calls.plugin.descriptor, DeviceManager):
                 return calls
 

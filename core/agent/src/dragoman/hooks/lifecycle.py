@@ -119,13 +119,15 @@ class Lifecycle:
 
     async def settled(self, calls: PluginCalls) -> None:
         """Wait while a change of settings stops or starts this plugin."""
+        # A plugin that is neither started nor has failed to start is in between.
         if calls not in self._started and not calls.down:
             async with self._changing:
                 pass
 
     def not_served(self) -> list[tuple[PluginStatus, Descriptor]]:
         """Return the plugins that could not be created, or that another thread has only just created."""
-        refused, served = self._plugins.refused, {id(calls.plugin.descriptor) for calls in self.served}
+        refused = self._plugins.refused
+        served = {id(calls.plugin.descriptor) for calls in self.served}
         new = [(plugin.status, plugin.descriptor) for plugin in self._plugins if id(plugin.descriptor) not in served]
         return [*refused, *new]
 
@@ -172,7 +174,8 @@ class Lifecycle:
                 recreated.append(calls.plugin.status.type)
 
         down = tuple(calls.plugin.status.name for calls in self.served if calls.down)
-        return Applied(down=down, changed=tuple(changed), recreated=tuple(filter(None, recreated)), failures=failures)
+        recreated_managers = tuple(type_ for type_ in recreated if type_)
+        return Applied(down=down, changed=tuple(changed), recreated=recreated_managers, failures=failures)
 
     async def _start_or_retry(self, calls: PluginCalls) -> None:
         if self._loop is None:
@@ -197,7 +200,7 @@ class Lifecycle:
 
         calls.down = ""
         self._started.add(calls)
-        self._watch(calls)
+        self._start_watches(calls)
         return True
 
     async def _retry(self, calls: PluginCalls) -> None:
@@ -230,15 +233,15 @@ class Lifecycle:
         Raises ``DragomanError``. The plugin then keeps its old settings.
         """
         old = calls.plugin
-        enabled, settings = sections.open(old.descriptor)
+        enabled, settings = sections.open(old.descriptor)  # decodes and validates the plugin's section
         if settings == old.settings and enabled == old.enabled:
             return ""
 
         # Recreate a plugin whose hook cannot take the new settings. Also recreate a node service that is enabled or
         # disabled, because it runs only while it is enabled.
-        by_hook = old.has("apply_settings") and calls in self._started
+        has_hook = old.has("apply_settings") and calls in self._started
         is_switched = isinstance(old.descriptor, NodeService) and enabled != old.enabled
-        if is_switched or (settings != old.settings and not by_hook):
+        if is_switched or (settings != old.settings and not has_hook):
             # Create the new object first, so that the old one keeps running if that fails.
             new = await self._in_thread(lambda: self._plugins.recreate(old, sections))
             await self._stop_one(calls)
@@ -254,10 +257,9 @@ class Lifecycle:
         return "changed"
 
     async def _retry_rejected(self, sections: Sections) -> list[PluginCalls]:
-        """Create and start the plugins that can be loaded with the new settings, and return them."""
-        revived = [
-            self._make_calls(plugin) for plugin in await self._in_thread(lambda: self._plugins.retry_rejected(sections))
-        ]
+        """Create, start and return the plugins that were rejected before, and can be loaded with the new settings."""
+        created = await self._in_thread(lambda: self._plugins.retry_rejected(sections))
+        revived = [self._make_calls(plugin) for plugin in created]
         self.served = sorted((*self.served, *revived), key=lambda calls: calls.plugin.status.name)
         for calls in revived:
             await self._start_or_retry(calls)
@@ -267,7 +269,7 @@ class Lifecycle:
         """Run a slow function, which has its own timeout, off the event loop."""
         return function() if self._inline else await asyncio.to_thread(function)
 
-    def _watch(self, calls: PluginCalls) -> None:
+    def _start_watches(self, calls: PluginCalls) -> None:
         """Start a thread for each long-lived hook that the plugin has."""
         plugin, type_ = calls.plugin, calls.plugin.status.type
 
@@ -278,13 +280,16 @@ class Lifecycle:
             plugin.call("watch_devices", request)
 
         def health(stopped: Event) -> None:
-            plugin.call("watch_health", WatchHealth(report=self._reporter(plugin, stopped), stopped=stopped))
+            report = self._health_callback(plugin, stopped)
+            plugin.call("watch_health", WatchHealth(report=report, stopped=stopped))
 
         hooks: dict[str, Callable[[Event], object]] = {"watch_devices": devices, "watch_health": health}
         if self._controllers is not None and plugin.enabled:
             hooks["run_controller"] = self._controller(plugin, self._controllers)
         self._watches[calls] = {
-            hook: Watch(f"{plugin.status.name}-{hook}", function, self._failed(plugin, hook), self._watch_clock)
+            hook: Watch(
+                f"{plugin.status.name}-{hook}", function, self._failure_callback(plugin, hook), self._watch_clock
+            )
             for hook, function in hooks.items()
             if plugin.has(hook)
         }
@@ -303,7 +308,7 @@ class Lifecycle:
 
         return run
 
-    def _reporter(self, plugin: LoadedPlugin, stopped: Event) -> Callable[[Sequence[HealthReport]], None]:
+    def _health_callback(self, plugin: LoadedPlugin, stopped: Event) -> Callable[[Sequence[HealthReport]], None]:
         def report(reports: Sequence[HealthReport]) -> None:
             if errors := report_errors(reports):
                 raise PluginError(f"watch_health of {plugin.status} sent an invalid report: {'; '.join(errors)}")
@@ -312,7 +317,7 @@ class Lifecycle:
 
         return report
 
-    def _failed(self, plugin: LoadedPlugin, hook: str) -> Callable[[str], None]:
+    def _failure_callback(self, plugin: LoadedPlugin, hook: str) -> Callable[[str], None]:
         def failed(reason: str) -> None:
             logger.bind(plugin=plugin.status.name, hook=hook).warning(f"{hook} of {plugin.status} {reason}")
             if hook == "run_controller":

@@ -4,8 +4,8 @@ A plugin acts on a link if the parameter ``linkPlugins`` names it, or if its des
 one of its hooks around an attach or detach. A *sweep* lets it remove what it left behind for links that are gone.
 ``reconcile.link_steps`` decides when each is called.
 
-``named`` are the types of the plugins that a link's ``linkPlugins`` names. A plugin's ``PluginCalls`` (``calls``) runs
-its hooks.
+In this module, ``plugin`` is a link plugin's descriptor, and ``calls`` is the ``PluginCalls`` that runs its hooks.
+``calls.plugin`` is the loaded plugin, with its status. ``named`` are the plugin types in a link's ``linkPlugins``.
 """
 
 from __future__ import annotations
@@ -58,8 +58,8 @@ class LinkHooks:
         self._sweeping = SharedLocks()
         """Steps share their plugin's lock, so a sweep never removes what one of them has just created."""
         self._swept: dict[str, object] = {}
-        """By plugin type: the ``relay`` of the plugin that has swept since ``request_sweeps``. The relay identifies the
-        plugin's object: a plugin that is recreated for new settings has a new relay, and so sweeps again."""
+        """By plugin type: the plugin object that has swept since ``request_sweeps``, represented by its ``relay``
+        attribute. A plugin that is recreated for new settings has another relay, and so sweeps again."""
 
     def installed(self) -> list[LinkPlugin]:
         """Return the descriptors, also of plugins that could not be created."""
@@ -80,10 +80,12 @@ class LinkHooks:
         missing = set(named) - {plugin.type for plugin in wanted}
 
         # A named plugin must be available. One that acts on all links may be disabled, but must not be broken.
-        unavailable = [(calls.plugin.status, plugin) for plugin, calls in self._loaded() if not calls.plugin.enabled]
-        for status, plugin in (*unavailable, *self._refused()):
-            broken = status.state is not PluginState.DISABLED
-            if isinstance(plugin, LinkPlugin) and (plugin.type in missing or (plugin.all_links and broken)):
+        disabled = [(calls.plugin.status, plugin) for plugin, calls in self._loaded() if not calls.plugin.enabled]
+        for status, plugin in (*disabled, *self._refused()):
+            if not isinstance(plugin, LinkPlugin):
+                continue
+            is_broken = status.state is not PluginState.DISABLED
+            if plugin.type in missing or (plugin.all_links and is_broken):
                 raise _unavailable(plugin, status)
 
         if missing:
@@ -93,7 +95,7 @@ class LinkHooks:
         return wanted
 
     def broken(self, type_: str) -> PluginMissing | None:
-        """Return why a plugin is not loaded, unless it was removed or turned off."""
+        """Return why a plugin could not be created. Return None if it is loaded, disabled or not installed."""
         for status, plugin in self._refused():
             if isinstance(plugin, LinkPlugin) and plugin.type == type_ and status.state is not PluginState.DISABLED:
                 return _unavailable(plugin, status)
@@ -112,8 +114,11 @@ class LinkHooks:
         return refusal
 
     async def admit(self, request: Callable[[], AdmitDevice]) -> None:
-        """Let each plugin for all links refuse a device that has been set up. Raises ``DeviceError``."""
-        for plugin in self.wanted(()):
+        """Let each plugin with ``all_links`` refuse a device that has been set up. Raises ``DeviceError``.
+
+        ``request`` builds the hook's argument, and is called only for plugins that have the hook.
+        """
+        for plugin in self.wanted(named=()):
             calls = self._calls(plugin)
             if not calls.plugin.has("admit_device"):
                 continue
@@ -125,12 +130,13 @@ class LinkHooks:
                 raise DeviceError(f"link plugin {plugin.type}: {error}") from error
 
     async def step(self, plugin: LinkPlugin, hook: str, request: AttachLink | DetachLink) -> JsonObject:
-        """Call a hook for one link, and return its plan if it has one. Raises ``DeviceError``."""
+        """Call a hook for one link. Only ``plan_link`` has a result. Raises ``DeviceError``."""
         calls = self._calls(plugin)
         if not calls.plugin.has(hook):
             return {}
 
-        subject, undoes = about(request.link.record.allocation), isinstance(request, DetachLink)
+        subject = about(request.link.record.allocation)
+        undoes = isinstance(request, DetachLink)
         try:
             async with self._sweeping.shared([plugin.type]):
                 await self._settled(calls)
@@ -139,15 +145,20 @@ class LinkHooks:
                     raise PluginTimeout("sweep_links has not returned yet")
                 plan: JsonObject = await calls.call(hook, request, about=subject, wait_for_abandoned=undoes)
         except DragomanError as error:
-            # A step cannot be resumed: only a plan, which changes nothing, may ask to be repeated.
-            waits = hook == "plan_link" and isinstance(error, AttachPending)
-            raise (AttachPending if waits else DeviceError)(f"link plugin {plugin.type}: {error}") from error
+            # A step cannot be resumed, so only ``plan_link``, which changes nothing, may ask to be repeated.
+            message = f"link plugin {plugin.type}: {error}"
+            if hook == "plan_link" and isinstance(error, AttachPending):
+                raise AttachPending(message) from error
+            raise DeviceError(message) from error
         return plan
 
     def describers(self, named: Collection[str]) -> list[LinkPlugin]:
-        """Return the plugins that describe a claim which names these. A disabled one still serves its own claims."""
-        able = ((plugin, calls) for plugin, calls in self._in_order() if calls.plugin.has("describe_claim"))
-        return [plugin for plugin, calls in able if plugin.type in named or calls.plugin.enabled]
+        """Return the plugins whose ``describe_claim`` is to be called for a claim.
+
+        These are all enabled plugins with that hook, and the disabled ones that the claim names.
+        """
+        with_hook = ((plugin, calls) for plugin, calls in self._in_order() if calls.plugin.has("describe_claim"))
+        return [plugin for plugin, calls in with_hook if plugin.type in named or calls.plugin.enabled]
 
     async def describe(self, plugin: LinkPlugin, devices: Sequence[ClaimDevice]) -> Sequence[DeviceDescription]:
         """Return what the plugin adds to each device of one claim. Raises ``DeviceError``."""
@@ -164,7 +175,7 @@ class LinkHooks:
         return descriptions
 
     async def verify(self, plugin: LinkPlugin, links: Sequence[Attachment]) -> Sequence[str]:
-        """Return what differs for each link, or ""."""
+        """Return for each link how it differs from what the plugin has set up, or ""."""
         if not (links and self._calls(plugin).plugin.has("verify_links")):
             return [""] * len(links)
         calls = self._calls(plugin)
@@ -206,9 +217,9 @@ class LinkHooks:
                 self._swept[plugin.type] = instance
 
     def _loaded(self) -> Iterator[tuple[LinkPlugin, PluginCalls]]:
-        return (
-            (plugin, calls) for calls in self._served() if isinstance(plugin := calls.plugin.descriptor, LinkPlugin)
-        )
+        for calls in self._served():
+            if isinstance(calls.plugin.descriptor, LinkPlugin):
+                yield calls.plugin.descriptor, calls
 
     def _in_order(self) -> list[tuple[LinkPlugin, PluginCalls]]:
         return sorted(self._loaded(), key=lambda pair: (pair[0].order, pair[0].type))

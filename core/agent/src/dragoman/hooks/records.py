@@ -11,7 +11,10 @@ from dragoman_hookspecs import Record
 
 
 class LazyRecords(Sequence[Record]):
-    """Converts rows on first use, on the plugin's thread. A node has hundreds, and most managers read none."""
+    """Converts ledger rows to records on first use, on the plugin's thread.
+
+    A node has hundreds of rows, and most managers read none of them.
+    """
 
     def __init__(self, rows: Iterable[AllocationRow], to_record: Callable[[AllocationRow], Record]) -> None:
         self._rows = tuple(rows)

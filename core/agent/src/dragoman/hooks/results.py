@@ -59,7 +59,7 @@ def result_errors(hook: str, request: Any, result: Any) -> list[str]:
 
 def report_errors(reports: object) -> list[str]:
     """Return what is wrong with what a health watch reported."""
-    return [str(fault) for fault in _listed(reports, HealthReport)]
+    return [str(fault) for fault in _list_errors(reports, HealthReport)]
 
 
 def without_secrets(result: Any) -> Any:
@@ -69,8 +69,10 @@ def without_secrets(result: Any) -> Any:
             return [without_secrets(item) for item in result]
         case str():
             result = redact_text(result)
-        case InvalidConfig() if (faults := tuple(map(redact_fault, result.faults))) != result.faults:
-            result = InvalidConfig(faults)
+        case InvalidConfig():
+            faults = tuple(map(redact_fault, result.faults))
+            if faults != result.faults:
+                result = InvalidConfig(faults)
         case Inventory() if any(device.unhealthy for device in result.devices):
             result = replace(result, devices=tuple(without_secrets(result.devices)))
         case Device() if result.unhealthy:
@@ -97,8 +99,8 @@ def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
     if hook in {"recover_devices", "verify_devices"}:
         return _answer_errors(request.records, result, Recovered if hook == "recover_devices" else Verified)
     if hook in _ONE_FOR_EACH:
-        asked, answer = _ONE_FOR_EACH[hook]
-        return _listed(result, answer) or _count_errors(getattr(request, asked), result, asked)
+        list_name, answer_type = _ONE_FOR_EACH[hook]
+        return _list_errors(result, answer_type) or _count_errors(getattr(request, list_name), result, list_name)
 
     expected = _TYPES.get(hook)
     if expected is None:
@@ -141,7 +143,7 @@ def _json_errors(path: str, value: object) -> list[Fault]:
 
 def _answer_errors(records: Sequence[object], result: Any, expected: type) -> Iterator[Fault]:
     """Yield the errors in a result of ``recover_devices`` or ``verify_devices``: one answer for each record."""
-    if faults := _listed(result, expected):
+    if faults := _list_errors(result, expected):
         yield from faults
         return
     yield from _count_errors(records, result, "records")
@@ -158,7 +160,7 @@ def _count_errors(asked: Sequence[object], result: Sequence[object], what: str) 
     return [Fault("", f"has {len(result)} answers for {len(asked)} {what}")] if len(result) != len(asked) else []
 
 
-def _listed(result: object, expected: type) -> Sequence[Fault]:
+def _list_errors(result: object, expected: type) -> Sequence[Fault]:
     """Return the errors in a result that must be a list of ``expected``."""
     if not isinstance(result, (list, tuple)):
         return [Fault("", f"must be a list of {expected.__name__}, not {type(result).__name__}")]

@@ -17,7 +17,7 @@ from dragoman_kit.redaction import described
 
 RETURNED = "returned although it was not stopped"
 _RECOVERY_SECONDS = 5.0
-"""A watch has recovered once it has run this much longer than the last attempt that failed."""
+"""A restarted watch counts as working once it has run for this much longer than the attempt that failed last."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,6 @@
-"""The threads on which one plugin's hooks run, so that a hook may block. Calls have a timeout and run one per device.
+"""The threads on which one plugin's hooks run, so that a hook may block.
+
+Each call has a timeout, and two calls for the same device never run at the same time.
 
 A Python thread cannot be killed, so a call that times out is *abandoned*: its outcome is unknown, and its device and
 thread stay blocked until it returns. The threads are daemons and never keep the process alive.
@@ -45,9 +47,9 @@ class EarlierCallHangs(Exception):
 class Call:
     """One hook call. ``name`` stands for it in messages.
 
-    ``timeout`` limits how long it runs, and ``queue`` how long it waits to start, both in seconds. Calls with the same
-    ``key``, such as those for one device, never overlap. If an abandoned call has that key, this one fails at once,
-    unless ``wait_for_abandoned`` is set.
+    ``timeout`` limits how long it runs, and ``queue_timeout`` how long it waits to start, both in seconds. Calls with
+    the same ``key``, such as those for one device, never overlap. If an abandoned call has that key, this one fails at
+    once. With ``wait_for_abandoned``, it instead waits for that call, for up to ``timeout``.
     """
 
     def __init__(
@@ -57,14 +59,14 @@ class Call:
         hook: str,
         name: str,
         timeout: float,
-        queue: float,
+        queue_timeout: float,
         key: Hashable = None,
         wait_for_abandoned: bool = False,
     ) -> None:
         self.hook = hook
         self.name = name
         self.timeout = timeout
-        self.queue = queue
+        self.queue_timeout = queue_timeout
         self.key = key
         self.wait_for_abandoned = wait_for_abandoned
         self.begun: float | None = None
@@ -96,7 +98,7 @@ class Call:
             self.error = error
 
     def drop(self) -> None:
-        """Release the request: a cancelled call may stay in the queue of a hanging thread."""
+        """Free the function and the arguments that it holds. A cancelled call may stay in a hanging thread's queue."""
         self._function = None
 
     def take_error(self) -> BaseException | None:
@@ -147,13 +149,17 @@ class Worker:
 
     async def _wait_for_turn(self, call: Call) -> None:
         """Wait until no other call with the same key is queued or running. Raises ``EarlierCallHangs``."""
-        deadline = time.monotonic() + (call.timeout if call.wait_for_abandoned else call.queue)
-        while call.key is not None and (earlier := self._by_key.get(call.key)) is not None:
+        timeout = call.timeout if call.wait_for_abandoned else call.queue_timeout
+        deadline = time.monotonic() + timeout
+        while call.key is not None and call.key in self._by_key:
+            earlier = self._by_key[call.key]
             if earlier.abandoned and not call.wait_for_abandoned:
                 raise EarlierCallHangs(earlier.name)
+
+            event = earlier.finished if call.wait_for_abandoned else earlier.settled
             try:
                 async with asyncio.timeout(deadline - time.monotonic()):
-                    await (earlier.finished if call.wait_for_abandoned else earlier.settled).wait()
+                    await event.wait()
             except TimeoutError:
                 raise EarlierCallHangs(earlier.name) from None
 
@@ -178,11 +184,12 @@ class Worker:
                 left = call.begun + call.timeout - now
             else:
                 # Check again within the call's own timeout, because it may have started meanwhile.
-                left = min(queued + call.queue - now, call.timeout)
+                left = min(queued + call.queue_timeout - now, call.timeout)
 
-            if left <= 0 and self._abandon(call):
-                raise TimedOut
             if left <= 0:
+                had_started = self._abandon(call)
+                if had_started:
+                    raise TimedOut
                 raise NotStarted(self._busy_with())
 
             try:

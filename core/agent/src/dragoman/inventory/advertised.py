@@ -19,7 +19,11 @@ from dragoman_hookspecs import Taint
 
 
 class Advertised:
-    """The advertised devices, computed from memory on each call. ``rules`` returns the current settings."""
+    """The advertised devices, computed from memory on each call.
+
+    ``rules`` returns the current settings for publishing, and ``rows`` the ledger's prepared devices. ``amend`` may
+    change what is decided for a device. A prepared device is *pinned* to the device pool that it was allocated from.
+    """
 
     def __init__(
         self,
@@ -52,9 +56,11 @@ class Advertised:
         A device that no longer matches a pool is found too: it was allocated while published, and a pod waits for it.
         """
         inventory = self._inventory.lookup(name)
-        rules, pinned = self._rules(), pins(row for row in self._rows() if row.key.device == name)
+        rules = self._rules()
+        pinned = pins(row for row in self._rows() if row.key.device == name)
         # The second attempt pins the device to "no pool", which finds it even if no pool's filter matches it.
-        for pools in (pinned, {name: frozenset({None})}):
+        pinned_to_no_pool = {name: frozenset({None})}
+        for pools in (pinned, pinned_to_no_pool):
             # A copy, because a publication evicts all other devices from its cache.
             cache = {name: self._decisions[name]} if name in self._decisions else None
             for decision in publication(rules, inventory, pinned=pools, cache=cache).decisions:
@@ -63,6 +69,7 @@ class Advertised:
         return None
 
     def _known(self, decision: Decision, driver: str) -> Known | None:
+        """Return the device with what prepare needs to know about its manager, or None if that is not loaded."""
         try:
             info = self._hooks.manager(decision.manager)
         except PluginMissing:

@@ -23,8 +23,11 @@ from dragoman.model.slices.slice import PoolSpec
 _DEBOUNCE_SECONDS, _MAX_DEBOUNCE_SECONDS = 0.1, 1.0
 """The shortest and the longest pause between two publications, in which further changes are collected."""
 _CPU_SHARE = 0.03
-"""The share of the time that computing publications may take during a burst. Every claim requests a publication, whose
-cost grows with the inventory, so the pause between two of them grows with that cost."""
+"""The share of the time that computing publications may take during a burst.
+
+Every claim requests a publication, and computing one takes longer on a node with many devices. So the pause between two
+publications grows with the time that the last one took.
+"""
 
 
 class SliceSink(Protocol):
@@ -33,8 +36,9 @@ class SliceSink(Protocol):
     async def publish(self, pool: PoolSpec) -> Sequence[SliceWarning]:
         """Write what differs, and keep it so until the next call.
 
-        Returns warnings: fields that the server dropped, by device and name. Raises ``Unavailable`` or ``Refused``
-        (a slice was refused with 422: the others are published, and it is not tried again until the pool changes).
+        Returns warnings about the fields that the server dropped. Raises ``Unavailable``, or ``Refused`` if the server
+        has found a slice invalid. The other slices are then published, and that one is not tried again until the pool
+        changes.
         """
 
 
@@ -57,8 +61,8 @@ class PublishState:
 class Publisher:
     """Publishes the latest pool, never a queue of them, and only what differs from the last one.
 
-    ``first`` is awaited before anything is published, because publishing half an inventory would withdraw the other
-    devices (see ``NodeInventory.wait_first``). The slices stay when the publisher stops.
+    ``source`` computes the pool. ``first`` waits for the managers' first scans. Nothing is published before that,
+    because publishing half an inventory would withdraw the other devices. The slices stay when the publisher stops.
     """
 
     def __init__(
@@ -105,7 +109,7 @@ class Publisher:
         self.state = replace(self.state, error="")
 
     def note_wait_for_kubelet(self, *, is_waiting: bool) -> None:
-        """Note whether an overdue registration keeps ``run`` from being called."""
+        """Note whether publishing has not begun because the kubelet is late in registering the driver."""
         self.state = replace(self.state, waits_for_kubelet=is_waiting)
 
     async def run(self) -> None:
@@ -118,6 +122,7 @@ class Publisher:
             while not await self._publish():
                 await self._retry_now.wait(self._clock, jittered(backoff.next()))
 
+            # Wait for the next change, and then a little longer for more.
             earliest = self._clock.monotonic() + min(self._cost / _CPU_SHARE, _MAX_DEBOUNCE_SECONDS)
             await self._changed.wait(self._clock)
             await self._clock.sleep(max(_DEBOUNCE_SECONDS, earliest - self._clock.monotonic()))

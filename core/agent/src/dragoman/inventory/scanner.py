@@ -117,8 +117,9 @@ class NodeInventory:
         self._topology: Topology | None = None
         self._fresh_topology = SharedReader(self._try_read_topology)  # one link event makes all managers scan
         self._topology_errors = LogOnce(logger.warning)
-        self._cache: tuple[object, MergedInventory] = (None, MergedInventory())
-        """The inputs and the result of the last merge."""
+        self._merge_inputs: object = None
+        self._merged = MergedInventory()
+        """The result of the last merge, which is valid while its inputs are unchanged."""
         self._reconfigured = Wakeup()
         self._first_scans_done = asyncio.Event()
         self._listeners: list[Callable[[], None]] = []
@@ -188,9 +189,10 @@ class NodeInventory:
     def merged(self) -> MergedInventory:
         """Return the last lists, merged with the current ledger."""
         inputs = (self._lists(), tuple(self._rows()), self._topology)
-        if inputs != self._cache[0]:
-            self._cache = (inputs, merge(*inputs))
-        return self._cache[1]
+        if inputs != self._merge_inputs:
+            self._merged = merge(*inputs)
+            self._merge_inputs = inputs
+        return self._merged
 
     def lookup(self, name: str) -> MergedInventory:
         """Return an inventory with only the device of that name, for prepare."""
@@ -222,9 +224,10 @@ class NodeInventory:
     def _load(self, type_: str) -> _Manager:
         """Return a manager's initial state, with the list that the previous run has saved, if there is one."""
         listing = self._store.load(type_) if self._store else None
+        if listing is None:
+            return _Manager(type_, listing=None)
         stale = Degraded(reason="not scanned yet since the start", since=self._clock.now())
-        takes_links = listing is not None and any(map(taken, listing.devices))
-        return _Manager(type_, listing, stale if listing else None, takes_links=takes_links)
+        return _Manager(type_, listing, degraded=stale, takes_links=any(map(taken, listing.devices)))
 
     async def _scan_loop(self, manager: _Manager) -> None:
         backoff = Backoff(maximum=self._times.interval)
@@ -233,7 +236,9 @@ class NodeInventory:
             if not manager.degraded:
                 backoff.reset()
             # Wait for the timer or a hint. After a hint, wait a little longer, so that a burst causes only one scan.
-            if await manager.hint.wait(self._clock, backoff.next() if manager.degraded else self._times.interval):
+            delay = backoff.next() if manager.degraded else self._times.interval
+            was_hinted = await manager.hint.wait(self._clock, delay)
+            if was_hinted:
                 await manager.urgent.wait(self._clock, self._times.settle)
                 manager.hint.clear()
 
@@ -243,14 +248,11 @@ class NodeInventory:
         result = await self._discover(manager.type)
 
         # The host's links are read again, unless the manager has neither listed nor prepared devices.
-        is_manager_unused = (
-            isinstance(result, Inventory)
-            and not result.devices
-            and all(row.manager != manager.type for row in self._rows())
-        )
+        is_unused = False
         if isinstance(result, Inventory):
+            is_unused = not result.devices and all(row.manager != manager.type for row in self._rows())
             manager.takes_links |= any(map(taken, result.devices))
-        topology = None if is_manager_unused else await self._fresh_topology.read()
+        topology = None if is_unused else await self._fresh_topology.read()
 
         before = (self.merged(), manager.degraded, self.warnings())
         self._topology = topology or self._topology
@@ -292,7 +294,9 @@ class NodeInventory:
                 bound.warning("cannot save the device list of manager {}: {}", manager.type, error)
         if manager.degraded:
             bound.info("manager {} was scanned: {} devices", manager.type, len(listing.devices))
-        manager.listing, manager.degraded, manager.scanned = listing, None, True
+        manager.listing = listing
+        manager.degraded = None
+        manager.scanned = True
 
     def _degrade(self, manager: _Manager, reason: str) -> None:
         previous = manager.degraded
@@ -304,6 +308,7 @@ class NodeInventory:
             )
 
     async def _try_read_topology(self) -> Topology | None:
+        # Links in pods matter only to a device that would take away the host link that they are built on.
         takes_links = any(manager.takes_links for manager in self._managers.values())
         try:
             topology = await self._read_topology(other_namespaces=takes_links)
