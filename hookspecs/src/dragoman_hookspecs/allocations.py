@@ -193,9 +193,8 @@ class Allocation:
     device: Device
     """The device as it was at prepare."""
     share_id: str | None = None
-    """Set if the allocation is a share of a shared device. Use this to recognise one, and not
-    ``device.allow_multiple_allocations``,
-    which may have changed since."""
+    """Set if the allocation is a share of a shared device. Recognise a share by this field, because
+    ``device.allow_multiple_allocations`` may have changed since."""
     consumed_capacity: Mapping[str, str] = field(default_factory=dict)
     """What the share consumes, as qualified names to quantities."""
     parameters: Parameters = field(default_factory=Parameters)

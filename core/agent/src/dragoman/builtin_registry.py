@@ -35,7 +35,8 @@ hookimpl = pluggy.HookimplMarker("dragoman_builtin")
 
 def is_blocked(name: str, blocked: Collection[str]) -> bool:
     """Return whether ``blockedPlugins`` covers the built-in of this name."""
-    return not {ALL, canonicalize_name(name)}.isdisjoint(map(canonicalize_name, blocked))
+    blocked_names = set(map(canonicalize_name, blocked))
+    return ALL in blocked_names or canonicalize_name(name) in blocked_names
 
 
 @dataclass(frozen=True)
@@ -75,6 +76,7 @@ class Builtins:
     def use(self, peer: Peer[B], function: Callable[[B], T]) -> T | None:
         """Call a function with a built-in's object. Return None if it is blocked, was not created, or raises."""
         if (instance := self._manager.get_plugin(f"{peer.name}:object")) is not None:
+            # A failure is recorded under the name of the function in which the caller's lambda is written.
             caller = function.__qualname__.partition(".<locals>")[0]
             with self._contained(peer.name, f"the call from {caller}"):
                 return function(instance)
@@ -123,8 +125,9 @@ class Builtins:
         """Yield each implementation of a hook, with its arguments bound, and the name of its built-in."""
         # pluggy's own call would end at the first exception, and does not await.
         for implementation in getattr(self._manager.hook, spec.__name__).get_hookimpls():
-            name = implementation.plugin_name.partition(":")[0]
-            yield name, functools.partial(implementation.function, *(arguments[key] for key in implementation.argnames))
+            name = implementation.plugin_name.partition(":")[0]  # without the suffix ":object"
+            values = [arguments[key] for key in implementation.argnames]
+            yield name, functools.partial(implementation.function, *values)
 
     @contextmanager
     def _contained(self, name: str, hook: str) -> Iterator[None]:

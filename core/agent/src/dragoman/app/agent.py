@@ -37,13 +37,20 @@ from dragoman_hookspecs import DragomanError
 NRI_SYNC_TIMEOUT = 5.0
 """Seconds that start-up waits for the runtime to list its sandboxes. Going on without the list is safe, because CDI
 specs keep containers from starting without their devices."""
+_SHUTDOWN_DRAIN_TIMEOUT = 5.0
+"""Seconds that a shutdown waits for running operations."""
 
 
 class Agent:
-    """One agent process of a node. ``Handover`` calls the steps from ``open_ledger`` to ``close_ledger``."""
+    """One agent process of a node.
+
+    ``run`` asks for the node lock. Whenever this agent gains or gives up that lock, the ``Handover`` in ``parts`` calls
+    the public methods from ``open_ledger`` to ``close_ledger``.
+    """
 
     def __init__(self, live: LiveSettings, plugins: PluginSet, side_client: KubeClient) -> None:
-        self._parts = parts = Components(live, plugins, side_client, node=self)
+        parts = Components(live, plugins, side_client, node=self)
+        self._parts = parts
         self._builtins = parts.builtins
         self._until_shutdown = Background(parts.clock)
         """The background tasks that run as long as the process."""
@@ -74,7 +81,11 @@ class Agent:
         reloader = Reloader(parts.live, parts.clock, self._find_plugins, self._apply_settings)
         self._until_shutdown.start(reloader.watch_files, reloader.run)
 
-        await (parts.takeover.run() if parts.takeover else parts.handover.take())
+        # A built-in may supervise the taking of the lock, to make an upgrade safe.
+        if parts.takeover:
+            await parts.takeover.run()
+        else:
+            await parts.handover.take()
 
     async def open_ledger(self) -> None:
         """Open the ledger and build the engine on it. Raises ``DriverChanged`` or ``LedgerTooNew``."""
@@ -99,8 +110,10 @@ class Agent:
         parts.ledger_check.begin()
         self._builtins.notify(builtin_hooks.activating, tasks=tasks)
 
-        # An agent that has been active before is still connected to the runtime.
-        await (self.catch_up() if self._runtime else self._connect_runtime())
+        if self._runtime:
+            await self.catch_up()  # an agent that has been active before is still connected to the runtime
+        else:
+            await self._connect_runtime()
         await parts.devices.inventory.wait_first()
         await self._builtins.call_async(builtin_hooks.before_serving, tasks=tasks)
         self._save_settings()
@@ -153,17 +166,19 @@ class Agent:
     def _save_settings(self) -> None:
         """Save the settings, as a fallback for a later start at which they have an error.
 
-        A passive agent has not shown that they work. It saves nothing, because its missing engine raises an error.
+        A passive agent saves nothing, because it has not shown that the settings work.
         """
         parts = self._parts
-        with contextlib.suppress(Unavailable):
+        with contextlib.suppress(Unavailable):  # raised by ``current.engine`` in a passive agent
             managers = {row.manager for row in parts.ledger.rows()}
             # While a lost ledger is being rebuilt, rows are still missing, so any manager may be in use.
             if parts.current.engine.rebuild.reason:
                 managers = {plugin.status.type for plugin in parts.plugins}
 
-            # Other plugins than managers have the type "". They count as in use if any claim is prepared.
-            in_use = [plugin for plugin in parts.plugins if managers and plugin.status.type in {"", *managers}]
+            # The saved copy keeps the removed settings of plugins that are in use, so that their devices can be freed.
+            # Plugins other than managers have the type "". They count as in use if any claim is prepared.
+            types_in_use = {"", *managers} if managers else set()
+            in_use = [plugin for plugin in parts.plugins if plugin.status.type in types_in_use]
             parts.live.save_as_good([section_path(plugin.descriptor) for plugin in in_use])
 
     async def become_passive(self) -> None:
@@ -199,7 +214,7 @@ class Agent:
         if parts.handover.state in {State.ACTIVE, State.DRAINING}:
             parts.gate.close()
             with contextlib.suppress(DragomanError):
-                await parts.gate.drain(parts.clock, 5.0)
+                await parts.gate.drain(parts.clock, _SHUTDOWN_DRAIN_TIMEOUT)
             await self.become_passive()
 
         await parts.handover.stop()

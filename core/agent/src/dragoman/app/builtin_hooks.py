@@ -1,7 +1,9 @@
 """The hooks through which built-ins extend the running agent. All are called on the event loop.
 
-A built-in's ``agent`` module implements the first four. The object that its ``extend_agent`` returns has the others.
-Only the core calls hooks. For calls between built-ins, see ``dragoman.builtin.peers``.
+A built-in's ``agent`` module implements the first four hooks. The object that its ``extend_agent`` returns has the
+others. Only the core calls hooks. For calls between built-ins, see ``dragoman.builtin.peers``.
+
+During an upgrade a node has two agents. The *active* one holds the node lock and serves, and the other is *passive*.
 """
 
 # mypy: disable-error-code="empty-body"
@@ -49,12 +51,12 @@ async def node_configs(settings: Settings, client: KubeClient) -> list[JsonObjec
 
 @hookspec
 def settings_extension(settings: Settings, installed: Installed) -> SettingsExtension | None:
-    """Return the extension to start with."""
+    """Return the extension to start with. It adds entries to the managers' settings, as ConfigFragments do."""
 
 
 @hookspec
 def extend_agent(agent: Components) -> object:
-    """Return an object with hooks. ``kubelet``, ``nri``, ``handover`` and ``control`` are built afterwards."""
+    """Return an object with hooks. The agent's ``kubelet``, ``nri``, ``handover`` and ``control`` do not exist yet."""
 
 
 @hookspec
@@ -153,7 +155,7 @@ def prepare_ended(ref: ClaimRef, claim: Claim | None, failure: Failure | None) -
 
 @hookspec
 def claim_reconciled(uid: str) -> None:
-    """A pass over the claim has ended."""
+    """The reconcile loop has finished one pass over the claim."""
 
 
 @hookspec

@@ -62,15 +62,16 @@ def load_builtins(settings: Settings) -> Builtins:
 class Components:
     """All parts of one agent, connected to each other. Built-ins get this object through ``extend_agent``.
 
-    ``side_client`` is a second API client, for requests that preparing a claim must never wait behind. ``node`` has the
-    steps that a handover calls.
+    ``live`` holds the settings, and ``live.now`` are those in force. ``side_client`` is a second API client, for
+    requests that must not delay the preparing of a claim. ``node`` has the steps that a handover calls.
     """
 
     def __init__(self, live: LiveSettings, plugins: PluginSet, side_client: KubeClient, node: Node) -> None:
         self.live = live
         self.plugins = plugins
         self.side_client = side_client
-        self.builtins = builtins = load_builtins(live.now)
+        builtins = load_builtins(live.now)
+        self.builtins = builtins
         # Warnings about what the settings have switched off with ``blockedPlugins``.
         self.block_effects = tuple(block_effects(live.now.blocked_plugins))
 
@@ -92,8 +93,8 @@ class Components:
             self.clients,
             self.hooks,
             self.ledger,
-            lambda: builtins.merged(builtin_hooks.device_taints),
-            lambda published: builtins.merged(
+            taints=lambda: builtins.merged(builtin_hooks.device_taints),
+            amend=lambda published: builtins.merged(
                 builtin_hooks.amend_devices, published=published, rows=self.ledger.rows()
             ),
         )
@@ -148,7 +149,9 @@ class Components:
         )
 
         # ``current`` serves both the calls for claims and those for sandboxes.
-        local = LocalServices(self.gate, self.current, self.current, self.devices.inventory.wait_first)
+        local = LocalServices(
+            self.gate, claims=self.current, sandboxes=self.current, scanned=self.devices.inventory.wait_first
+        )
         self.control = ControlServer(
             socket,
             {
@@ -209,9 +212,10 @@ class Components:
 
     @contextlib.asynccontextmanager
     async def changing_extension(self, tasks: Background) -> AsyncIterator[ApplyExtension]:
-        """Yield a function that tries a settings extension, and hold back reloads meanwhile.
+        """Yield a function that tries to put a settings extension in force, and hold back reloads meanwhile.
 
-        Afterwards the devices are scanned and published for the extension in force.
+        An extension adds entries to the managers' settings, as ConfigFragments do. The function returns the errors if a
+        manager refuses them. After the block, the devices are scanned and published again.
         """
 
         async def apply(extension: SettingsExtension) -> Sequence[Fault]:

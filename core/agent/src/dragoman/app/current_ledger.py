@@ -1,8 +1,11 @@
 """Opens and closes the ledger, and gives access to it for components that also exist while it is closed.
 
-Only the active agent has the ledger open. Opening it checks that it belongs to this driver name, and that it is not
-older than the CDI specs on the node. One of a device's specs, its *guard*, is *open* (written) only once the device
-is attached to its pod.
+During an upgrade a node has two agents, and only the active one has the ledger open. Opening the ledger checks that it
+belongs to this driver name, and that it is not out of date, as it would be after the state folder was restored.
+
+The CDI specs on the node are the evidence for that. Each prepared device has some. One of them, the device's *guard*,
+is *open* (written) only once the device is attached to its pod. A ledger that is missing or out of date is *rebuilt*
+from the claims in the API server.
 """
 
 from __future__ import annotations
@@ -39,9 +42,9 @@ class DriverChanged(DragomanError):
 
 
 class CurrentLedger:
-    """The ledger if it is open. While ``opened`` is None, there are no rows and nothing is stored.
+    """Access to the ledger, whether or not it is open. While ``opened`` is None, reads are empty and writes ignored.
 
-    Create it before the node lock is taken: an existing lock file shows that an agent has run here before.
+    Create this object before the node lock is taken, because an existing lock file shows that an agent has run here.
     """
 
     def __init__(self, settings: Settings) -> None:
@@ -51,25 +54,27 @@ class CurrentLedger:
 
     async def open(self, loaded: Loaded, cdi: CdiFolder) -> Ledger:
         """Open the ledger for the driver of these settings. Raises ``DriverChanged`` or ``LedgerTooNew``."""
-        settings, specs = loaded.settings, await _specs(cdi)
-        expected = self._ran_before or specs != set()
-        ledger = self.opened = Ledger.open(
-            settings.paths.state_dir, wiring.boot_id(settings), expected=expected, threads=self._threads
+        settings = loaded.settings
+        specs = await _specs(cdi)
+        # On a fresh node it is normal that there is no ledger. An unreadable CDI folder is no proof of a fresh node.
+        may_have_devices = specs is None or bool(specs)
+        ledger = Ledger.open(
+            settings.paths.state_dir,
+            wiring.boot_id(settings),
+            expected=self._ran_before or may_have_devices,
+            threads=self._threads,
         )
+        self.opened = ledger
 
         previous = ledger.meta(DRIVER_KEY)
         if previous not in {None, settings.driver_name} and ledger.allocations():
             raise DriverChanged(settings.driver_name, str(previous), ledger.meta(DRIVER_ORIGIN_KEY) or "")
 
-        # Compare the ledger with the CDI specs, to notice one that is out of date.
-        known_specs = (cdi.file_names(row.key) for row in ledger.allocations())
-        # An open guard shows that a step did finish. Undoing it would take the device from a pod that has started.
-        finished = [key for key in _unfinished(ledger) if specs and cdi.is_guard_open(key)]
-        if finished or (specs and not ledger.rebuilt and specs.difference(*known_specs)):
-            logger.warning("the CDI specs are ahead of the ledger, so it is out of date")
-            ledger.begin_rebuild([row.key for key in finished for row in ledger.of_claim(key.claim_uid)])
+        if specs:
+            _rebuild_if_outdated(ledger, cdi, specs)
 
         ledger.set_meta(DRIVER_KEY, settings.driver_name)
+        # ``KEPT_LAYER`` means that the agent has only kept the name that the ledger had. Its first origin then stays.
         origin = loaded.origin("driverName")
         if origin not in {KEPT_LAYER, ledger.meta(DRIVER_ORIGIN_KEY)}:
             ledger.set_meta(DRIVER_ORIGIN_KEY, origin)
@@ -95,15 +100,30 @@ class CurrentLedger:
             self.opened.set_meta(key, value)
 
 
+def _rebuild_if_outdated(ledger: Ledger, cdi: CdiFolder, specs: set[str]) -> None:
+    """Begin a rebuild if the CDI specs show work that the ledger does not know of."""
+    # An open guard shows that a step did finish, although the ledger has it as unfinished. Recovery would undo the
+    # step, and so take the device from a pod that has started. So the rows of such claims are rebuilt too.
+    finished = [key for key in _unfinished(ledger) if cdi.is_guard_open(key)]
+
+    known_specs = (cdi.file_names(row.key) for row in ledger.allocations())
+    if finished or (not ledger.rebuilt and specs.difference(*known_specs)):
+        logger.warning("the CDI specs are ahead of the ledger, so it is out of date")
+        ledger.begin_rebuild([row.key for key in finished for row in ledger.of_claim(key.claim_uid)])
+
+
 def _unfinished(ledger: Ledger) -> list[AllocationKey]:
-    """Return the devices that are being prepared or attached. Their guards cannot be open yet."""
+    """Return the devices that the ledger has as being prepared or attached. Their guards should not be open yet."""
     attaching = [row.key.allocation for row in ledger.attachments() if row.state is AttachmentState.ATTACHING]
     return [*attaching, *(row.key for row in ledger.allocations() if row.state is AllocationState.PREPARING)]
 
 
 async def _specs(cdi: CdiFolder) -> set[str] | None:
-    """Return our files in the CDI folder. A prepared device has one until it is freed or the host reboots."""
+    """Return the names of this driver's files in the CDI folder, or None if the folder cannot be read.
+
+    A prepared device has a file until it is freed or the host reboots.
+    """
     try:
         return set(await cdi.present())
     except DragomanError:
-        return None  # an unreadable folder is no proof that the node is fresh
+        return None

@@ -36,10 +36,13 @@ _REGISTRATION_OVERDUE = 10.0
 
 
 class NodeDevices:
-    """The components that find and publish the node's devices. They are kept while another agent is the active one.
+    """The components that find and publish the node's devices.
 
     ``inventory`` holds what the managers have found, ``advertised`` decides what is offered, and ``publisher`` writes
-    that to the ResourceSlices.
+    that to the ResourceSlices. ``facts`` follows the Node's labels and addresses.
+
+    ``live.now`` are the settings in force. With ``taints`` and ``amend``, built-ins taint and change the devices that
+    are about to be published.
     """
 
     def __init__(
@@ -110,27 +113,30 @@ class NodeDevices:
         backoff = OverloadBackoff(1.0)
         while True:
             try:
-                with caller_retries():
+                with caller_retries():  # this loop retries, so the API client need not
                     api = await self._clients.kube.versions.renew()
             except Unavailable as error:
                 self.publisher.fail(str(error))
                 await self._clients.clock.sleep(backoff.next(error))
             else:
-                self._server = Server(minor=api.server[1])
+                self._server = _server_of(api)
                 self.publisher.clear_error()
                 return
 
     def _server_changed(self, api: Api) -> None:
-        self._server = Server(minor=api.server[1])
+        self._server = _server_of(api)
         self.publisher.republish()
 
     def _adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
-        """Let the settings extension, such as ConfigFragments, change the managers' lists of devices."""
+        """Remove from the managers' lists those devices of ConfigFragments that must not be offered.
+
+        ``placement`` has the rules for the devices that fragments add. It is None if there are no fragments.
+        """
         placement = self._live.placement()
         return placement.adjust(lists, rows, topology) if placement else lists
 
     def _rules(self) -> Publishing:
-        """Return the present inputs of publishing. The extension may give its devices pools of their own."""
+        """Return the present inputs of publishing. The devices of ConfigFragments have pools of their own."""
         settings, labels, placement = self._live.now, self.facts.labels, self._live.placement()
         own_pools = placement.pools if placement else None
         return Publishing(
@@ -142,3 +148,8 @@ class NodeDevices:
             labels=labels,
             own_pools=own_pools,
         )
+
+
+def _server_of(api: Api) -> Server:
+    minor_version = api.server[1]
+    return Server(minor=minor_version)

@@ -1,6 +1,10 @@
 """Lets a user remove a plugin's section from the settings, even if the plugin cannot run without one.
 
-The plugin is then disabled, and runs with the section that it had, so that its devices can still be freed.
+A *section* is one plugin's part of the settings, and is known by its path, such as ``deviceManagerConfigs.macvlan``.
+If it is removed, the plugin is disabled, and runs with the section that it had, so that its devices can still be freed.
+
+In a ``Sections`` object, ``configured`` returns what the settings have now, and ``kept`` overrides that with old
+sections.
 """
 
 from __future__ import annotations
@@ -22,15 +26,16 @@ class KeptSections:
     working: Mapping[str, Any] = field(default_factory=dict)
     """The section with which each plugin runs."""
     removed: Mapping[str, Any] = field(default_factory=dict)
-    """For each removed section, what the settings now have in its place."""
+    """For each removed section, what the settings now have in its place. That may be nothing, or what a lower layer of
+    the settings has. The section counts as removed until that changes."""
 
     @classmethod
     def of(cls, plugins: PluginSet, sections: Sections) -> KeptSections:
         """Record the sections with which the plugins now run."""
         paths = [section_path(plugin.descriptor) for plugin in plugins]
         return cls(
-            {path: sections.kept.get(path, sections.configured(path)) for path in paths},
-            {path: sections.configured(path) for path in paths if path in sections.kept},
+            working={path: sections.kept.get(path, sections.configured(path)) for path in paths},
+            removed={path: sections.configured(path) for path in paths if path in sections.kept},
         )
 
     def sections(self, settings: Settings, removing: Iterable[str] = ()) -> Sections:
@@ -45,6 +50,6 @@ class KeptSections:
         """Forget the removed sections of the plugins that have nothing left to free."""
         unused = self.removed.keys() - set(in_use)
         return KeptSections(
-            {path: section for path, section in self.working.items() if path not in unused},
-            {path: section for path, section in self.removed.items() if path not in unused},
+            working={path: section for path, section in self.working.items() if path not in unused},
+            removed={path: section for path, section in self.removed.items() if path not in unused},
         )

@@ -51,12 +51,13 @@ class LiveSettings:
         self._warnings = LogOnce(logger.warning)
 
         self.local = LocalLayers(source)
-        """The files and the environment. Its ``retry`` repeats a failed action with their last good versions."""
+        """The files and the environment. ``local.retry(action)`` runs an action, and if that fails, switches to their
+        last good versions and runs it again."""
         self.loaded = self.local.load()
         """The settings in force, with the origin of each value."""
         good = self.local.last_good
         self.kept = KeptSections(good.working, good.removed) if good else KeptSections()
-        self.without_node_config = self._previous_run(None)
+        self.without_node_config = self._previous_run(node_config=None)
         """The raw settings from the files and the environment alone."""
         self._started_with = self.local.files
         """The files as they were at the start. Settings that need a restart still have their values from these."""
@@ -67,8 +68,10 @@ class LiveSettings:
         """The NodeConfig in force."""
         self.observed: JsonObject | None = None
         """The last NodeConfig that was tried."""
-        # Why the newest files, and the newest NodeConfig, were rejected.
-        self.file_error = self.node_config_error = ""
+        self.file_error = ""
+        """Why the newest files were refused."""
+        self.node_config_error = ""
+        """Why the newest NodeConfig was rejected."""
         self.need_restart: tuple[str, ...] = ()
         """The keys whose new value is accepted but not in force."""
 
@@ -114,14 +117,18 @@ class LiveSettings:
     def start_with(
         self, candidates: Sequence[JsonObject | None], installed: Installed, accept: Callable[[Settings], None]
     ) -> None:
-        """Before the agent is built, put in force all keys of the first NodeConfig for which ``accept`` succeeds.
+        """Choose the NodeConfig to start with: the first candidate whose settings ``accept`` does not refuse.
 
         The first candidate is the newest, and the last is the one that the previous run applied. None stands for no
-        NodeConfig. If all fail, the agent starts with the local settings alone.
+        NodeConfig. If all fail, the agent starts with the local settings alone. The agent is not built yet, so even the
+        keys that otherwise need a restart take effect.
         """
         essentials = [_essentials(candidate) for candidate in candidates]
-        self.wanted = self.observed = essentials[0]
-        earlier, local = (self._previous_run(essentials[-1]), self.without_node_config), self.local
+        self.wanted = essentials[0]
+        self.observed = essentials[0]
+        local = self.local
+        # What the previous run had, with and without its NodeConfig. ``evaluate`` tolerates mistakes that were there.
+        earlier = (self._previous_run(essentials[-1]), self.without_node_config)
 
         def apply(node_config: JsonObject | None) -> None:
             loaded = evaluate(local.source, local.files, node_config, installed, earlier).accepted()
@@ -129,7 +136,7 @@ class LiveSettings:
             self.loaded, self.node_config = loaded, node_config
 
         def apply_files_alone() -> None:
-            local.retry(lambda: apply(None))
+            local.retry(lambda: apply(node_config=None))
 
         rejection = None
         if self.wanted is None:
@@ -141,17 +148,22 @@ class LiveSettings:
                 rejection = error
                 apply_files_alone()
 
-        self._started_with, self.without_node_config = local.files, local.load().raw
-        self.report(installed, None, rejection)
+        self._started_with = local.files
+        self.without_node_config = local.load().raw
+        self.report(installed, refusal=None, rejection=rejection)
 
     def is_removal(self, path: str, section: object) -> bool:
-        """Return whether a plugin's new section only takes back settings, which must always be possible."""
+        """Return whether a plugin's new section only takes back settings, which must always be possible.
+
+        That is so if the section is empty, or has only what the local settings have without a NodeConfig.
+        """
         part, _, key = path.partition(".")
         return is_unconfigured(section) or section == sections_of(self.without_node_config, part).get(key)
 
     def keep_driver(self, name: str) -> None:
         """Continue under the driver name of the prepared claims; the configured one waits for a later restart."""
-        self.loaded = self.loaded.keeping(check(Stack([Layer(KEPT_LAYER, {"driverName": name})])), ["driver_name"])
+        only_the_name = check(Stack([Layer(KEPT_LAYER, {"driverName": name})]))
+        self.loaded = self.loaded.keeping(only_the_name, ["driver_name"])
         self.need_restart = ("driverName",)
 
     def save_as_good(self, in_use: Collection[str]) -> None:
@@ -161,9 +173,11 @@ class LiveSettings:
         """
         # ``LIVE`` are the keys that apply without a restart. For the others, save the values with which the agent has
         # started, because a newer value that waits for a restart has not been shown to work.
-        live = set(map(json_key, LIVE))
-        files = {key: value for key, value in merged(Stack(self._started_with.layers)).items() if key not in live}
-        files |= {key: value for key, value in merged(Stack(self.local.files.layers)).items() if key in live}
+        live_keys = set(map(json_key, LIVE))
+        at_start = merged(Stack(self._started_with.layers))
+        newest = merged(Stack(self.local.files.layers))
+        files = {key: value for key, value in at_start.items() if key not in live_keys}
+        files |= {key: value for key, value in newest.items() if key in live_keys}
 
         source, kept = self.local.source, self.kept.without_unused(in_use)
         environ = {name: value for name, value in source.environ.items() if name.startswith(PREFIX)}
@@ -172,8 +186,9 @@ class LiveSettings:
         last_good.save(self.now.paths.state_dir, good)
 
     def report(self, installed: Installed, refusal: DragomanError | None, rejection: DragomanError | None) -> None:
-        """Record and log why the files were refused, and why the NodeConfig was rejected."""
-        local, errors = self.local, list[str]()
+        """Record and log why the files were refused (``refusal``), and why the NodeConfig was (``rejection``)."""
+        local = self.local
+        errors: list[str] = []
         if local.files_error:
             errors.append(f"running on the last good settings: {refusal or local.files_error}")
         elif refusal:

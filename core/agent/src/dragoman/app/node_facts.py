@@ -92,7 +92,7 @@ class NodeFactsTracker:
 
     def _apply(self, facts: NodeFacts) -> None:
         self._applied = facts
-        set_node_endpoints(_endpoints(facts))
+        set_node_endpoints(_endpoints(facts))  # process-wide, for the kit's checks of which links the node uses
 
     def _save(self, facts: NodeFacts) -> None:
         assert self._ledger is not None, "load() comes first"

@@ -67,6 +67,7 @@ class PodReports:
         rows = filter(_is_reported, context.ledger.of_claim(uid))
         users = {sandbox.id: sandbox for row in rows for sandbox in context.users(row)}
 
+        # Forget the pods that had a device of this claim, and have ended.
         for sandbox_id, pod in list(self._pods.items()):
             if sandbox_id not in users and any(row.claim.uid == uid for row, _ in pod.devices):
                 self._forget(sandbox_id)
@@ -89,15 +90,16 @@ class PodReports:
         if pod is None:
             return ()
 
-        # A device's guard is a CDI spec that is written only after the report. It outlives the agent, so after a
-        # restart it shows that the pod has been reported.
+        # A device's guard is a CDI spec that is written ("open") only after the report. It outlives the agent, so after
+        # a restart it shows that the pod has been reported. Only a device that is attached (``target``) has a guard.
         guarded = [row.key for row, _ in pod.devices if row.target]
         if guarded and all(map(self._cdi.is_guard_open, guarded)):
             return ()
 
-        if pod.attempted.is_set() or await finished(self._clock, seconds, pod.attempted.wait()):
-            return [f"its networks to be reported: {pod.error}"] if pod.error else ()
-        return ["its networks to be reported"]
+        was_attempted = pod.attempted.is_set() or await finished(self._clock, seconds, pod.attempted.wait())
+        if not was_attempted:
+            return ["its networks to be reported"]
+        return [f"its networks to be reported: {pod.error}"] if pod.error else ()
 
     def cancel(self) -> None:
         """Stop all reports, because the agent turns passive."""
@@ -114,24 +116,11 @@ class PodReports:
 
     def _update(self, sandbox: Sandbox, *, even_if_unchanged: bool = False) -> _Pod | None:
         """Start a report if one is due. Return None if the pod has nothing to report, or lacks a device."""
-        engine = self._current.engine
-        rows = {row.key: row for row in engine.sandboxes.rows(sandbox) if _is_reported(row)}.values()
-        ordered = sorted(rows, key=lambda row: (row.pod_claim_name or row.claim.name, row.position))
-        with_attachments = ((row, engine.context.ledger.attached(row.key)) for row in ordered)
-        # Leave out a missing port of a link, such as a bond, that works without it.
-        devices = [
-            (row, attachment)
-            for row, attachment in with_attachments
-            if attachment or not engine.context.redundant_link(row)
-        ]
-
-        in_this_pod = (
-            is_available(row, attachment) and (attachment is None or attachment.key.sandbox_id == sandbox.id)
-            for row, attachment in devices
-        )
-        # ``draining`` means that the agent is stopping or handing over to another one.
-        if not devices or not all(in_this_pod) or engine.workers.draining:
+        devices = self._devices_to_report(sandbox)
+        if not devices or not all(_is_in_pod(sandbox, row, attachment) for row, attachment in devices):
             return None
+        if self._current.engine.workers.draining:
+            return None  # the agent is stopping, or handing over to another one
 
         pod = self._pods.setdefault(sandbox.id, _Pod(sandbox))
         if even_if_unchanged or devices != pod.devices:
@@ -140,6 +129,18 @@ class PodReports:
                 pod.attempted.clear()
                 pod.task = asyncio.create_task(self._report(pod), name=f"report {sandbox}")
         return pod
+
+    def _devices_to_report(self, sandbox: Sandbox) -> Devices:
+        """Return the pod's devices that have ``reportAs``, by claim name and then in the order of the allocation."""
+        engine = self._current.engine
+        rows_by_key = {row.key: row for row in engine.sandboxes.rows(sandbox) if _is_reported(row)}
+        devices = []
+        for row in sorted(rows_by_key.values(), key=lambda row: (row.pod_claim_name or row.claim.name, row.position)):
+            attachment = engine.context.ledger.attached(row.key)
+            # Leave out a missing port of a link, such as a bond, that works without it.
+            if attachment or not engine.context.redundant_link(row):
+                devices.append((row, attachment))
+        return devices
 
     def _forget(self, sandbox_id: str) -> None:
         if task := self._pods.pop(sandbox_id).task:
@@ -167,7 +168,8 @@ class PodReports:
                     return
 
     async def _request(self, sandbox: Sandbox, devices: Devices) -> ReportPod:
-        context, described = self._current.engine.context, []
+        context = self._current.engine.context
+        described = []
         for row, attachment in devices:
             record = context.record(row, attachment)
             metadata = await self._hooks.device_metadata(row.manager, record)
@@ -185,3 +187,10 @@ class PodReports:
 
 def _is_reported(row: AllocationRow) -> bool:
     return "reportAs" in row.parameters
+
+
+def _is_in_pod(sandbox: Sandbox, row: AllocationRow, attachment: AttachmentRow | None) -> bool:
+    """Return whether the device is ready for use, and is not still attached to another sandbox."""
+    if not is_available(row, attachment):
+        return False
+    return attachment is None or attachment.key.sandbox_id == sandbox.id

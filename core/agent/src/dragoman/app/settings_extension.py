@@ -1,6 +1,8 @@
 """The interface through which a built-in adds entries to the settings of the device managers.
 
-The hook ``settings_extension`` returns the extension to start with, and ``Components.changing_extension`` replaces it.
+An *entry* is an item of a list in a manager's settings, such as one that offers 16 macvlan links. ConfigFragments are
+added in this way. The hook ``settings_extension`` returns the extension to start with, and
+``Components.changing_extension`` replaces it.
 """
 
 from __future__ import annotations

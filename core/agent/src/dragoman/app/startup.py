@@ -43,9 +43,8 @@ def main(source: Source, *, debug: bool) -> None:
         # Let the built-ins report the failure, if enough of the settings can be loaded for that.
         with contextlib.suppress(DragomanError):
             local = LocalLayers(source)
-            asyncio.run(
-                load_builtins(local.load().settings).call_async(builtin_hooks.start_failed, local=local, error=error)
-            )
+            builtins = load_builtins(local.load().settings)
+            asyncio.run(builtins.call_async(builtin_hooks.start_failed, local=local, error=error))
         raise
 
 
@@ -77,8 +76,10 @@ async def _run(source: Source, *, debug: bool) -> None:
 
         builtins, installed = load_builtins(live.now), loader.plugins.installed
         live.extension = builtins.first(builtin_hooks.settings_extension, settings=live.now, installed=installed)
-        candidate_lists = await builtins.call_async(builtin_hooks.node_configs, settings=live.now, client=client)
-        live.start_with(candidate_lists[0] if candidate_lists else [None], installed, loader.accept)
+        # A built-in supplies the NodeConfigs to try, the newest first. If it is blocked, there is none.
+        answers = await builtins.call_async(builtin_hooks.node_configs, settings=live.now, client=client)
+        node_configs = answers[0] if answers else [None]
+        live.start_with(node_configs, installed, loader.accept)
         plugins = loader.finish()
         configure_logs()
 
@@ -86,14 +87,15 @@ async def _run(source: Source, *, debug: bool) -> None:
             await Agent(live, plugins, client).run(stopped)
         except DriverChanged as error:
             # The driver name differs from the one under which the ledger's claims were prepared. That is fatal, unless
-            # the change comes from the NodeConfig.
-            in_node_config = "driverName" in (live.node_config or {}).get("spec", ())
-            if not in_node_config and not error.origin.startswith(NODE_CONFIG):
+            # a NodeConfig sets the new name or had set the old one.
+            sets_new_name = "driverName" in (live.node_config or {}).get("spec", ())
+            had_set_old_name = error.origin.startswith(NODE_CONFIG)
+            if not (sets_new_name or had_set_old_name):
                 raise
 
             # One edit of a ClusterConfig must not put the agents of all busy nodes into a crash loop.
             logger.error("{}; continuing as {}", error, error.previous)
-            live.on_change[:] = [configure_logs]
+            live.on_change[:] = [configure_logs]  # drops the listeners of the agent that has failed
             live.keep_driver(error.previous)
             loader.accept(live.now)
             await Agent(live, loader.finish(), client).run(stopped)
@@ -111,7 +113,8 @@ class _PluginLoader:
     def load(self, settings: Settings, removing: Iterable[str] = ()) -> None:
         """Create the plugins, unless they exist with these settings. Raises ``StartupRefused``.
 
-        ``removing`` are the paths of sections that the settings have taken back. See ``KeptSections``.
+        ``removing`` are the paths of sections that the settings no longer have. Their plugins are disabled, and keep
+        their last section, so that their devices can still be freed.
         """
         sections = self._live.kept.sections(self._live.extend(settings), removing)
         if self._loaded_for != (settings, sections):
@@ -124,16 +127,18 @@ class _PluginLoader:
 
         # Find the plugins that refuse a section other than the one with which they last worked. That is an error,
         # unless the new section only removes settings.
-        configured, working = wiring.sections(self._live.extend(settings)).configured, self._live.kept.working
+        sections = wiring.sections(self._live.extend(settings))
+        working = self._live.kept.working
         reasons = {section_path(descriptor): status.reason for status, descriptor in self.plugins.refused}
-        changed = [path for path in reasons if path in working and configured(path) != working[path]]
-        if refused := [path for path in changed if not self._live.is_removal(path, configured(path))]:
+        changed = [path for path in reasons if path in working and sections.configured(path) != working[path]]
+        if refused := [path for path in changed if not self._live.is_removal(path, sections.configured(path))]:
             raise InvalidConfig(Fault(path, reasons[path]) for path in refused)
 
-        self.load(settings, changed)
+        self.load(settings, removing=changed)
 
     def finish(self) -> PluginSet:
         """Return the plugins for the settings that were accepted last."""
         assert self._loaded_for is not None
-        self._live.kept = KeptSections.of(self.plugins, self._loaded_for[1])
+        _, sections = self._loaded_for
+        self._live.kept = KeptSections.of(self.plugins, sections)
         return self.plugins

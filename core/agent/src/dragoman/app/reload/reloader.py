@@ -1,6 +1,9 @@
 """Replaces the settings in force by changed files or a changed NodeConfig.
 
 The files and the NodeConfig are accepted or rejected separately, so an error in one does not hold up the other.
+
+``live`` holds the state: ``live.node_config`` and ``live.local.files`` are in force, and ``live.wanted`` is the newest
+NodeConfig from the API server.
 """
 
 from __future__ import annotations
@@ -55,43 +58,56 @@ class Reloader:
     async def _reload(self, installed: Installed) -> None:
         """Try the newest files with the newest NodeConfig. If that fails, try each with the other's old version."""
         live, local = self._live, self._live.local
-
-        async def attempt(files: Files, node_config: JsonObject | None) -> DragomanError | None:
-            """Put this combination in force, or return why it is refused."""
-            in_force = live.loaded.raw, live.without_node_config
-            try:
-                # In a thread: resolving environment variables may import plugins.
-                verdict = await asyncio.to_thread(evaluate, local.source, files, node_config, installed, in_force)
-                new = verdict.accepted()
-                await self._apply(new.settings)
-            except DragomanError as error:
-                return error
-
-            if files != local.files:
-                local.files, local.files_error = files, ""
-                live.without_node_config = (await asyncio.to_thread(local.source.combine, files)).raw
-            live.node_config = node_config
-            self._adopt(new)
-            return None
-
-        wanted, files, file_error = live.wanted, local.files, None
+        wanted = live.wanted
+        files = local.files
+        file_error = None
         try:
             files = await live.watcher.read_settled(local.source.read_files)
         except DragomanError as unreadable:
             file_error = unreadable
 
-        error = await attempt(files, wanted)
-        # Decide which of the two is to blame. With an unchanged NodeConfig it is the files, if they have changed or
-        # there is no NodeConfig. If nothing has changed, a plugin that was installed meanwhile refuses the NodeConfig.
-        if error and wanted == live.node_config and (files != local.files or not wanted):
-            file_error, error = file_error or error, None
-        elif error and files != local.files:
-            file_error = await attempt(files, live.node_config)
-            if file_error:
-                error = await attempt(local.files, wanted)
+        node_config_error = None
+        if error := await self._attempt(files, wanted, installed):
+            # Decide which of the two is to blame.
+            files_changed = files != local.files
+            node_config_changed = wanted != live.node_config
+            if files_changed and node_config_changed:
+                node_config_error = error
+                file_error = await self._attempt(files, live.node_config, installed)
+                if file_error:
+                    node_config_error = await self._attempt(local.files, wanted, installed)
+            elif node_config_changed:
+                node_config_error = error
+            elif files_changed or not wanted:
+                file_error = file_error or error
+            else:
+                # Nothing has changed, so a plugin that was installed meanwhile refuses the NodeConfig.
+                node_config_error = error
 
         live.observed = wanted
-        live.report(installed, file_error, error)
+        live.report(installed, refusal=file_error, rejection=node_config_error)
+
+    async def _attempt(
+        self, files: Files, node_config: JsonObject | None, installed: Installed
+    ) -> DragomanError | None:
+        """Put this combination in force, or return why it is refused."""
+        live, local = self._live, self._live.local
+        in_force = live.loaded.raw, live.without_node_config
+        try:
+            # In a thread, because resolving environment variables may import plugins.
+            verdict = await asyncio.to_thread(evaluate, local.source, files, node_config, installed, in_force)
+            new = verdict.accepted()
+            await self._apply(new.settings)
+        except DragomanError as error:
+            return error
+
+        if files != local.files:
+            local.files = files
+            local.files_error = ""
+            live.without_node_config = (await asyncio.to_thread(local.source.combine, files)).raw
+        live.node_config = node_config
+        self._adopt(new)
+        return None
 
     def _adopt(self, new: Loaded) -> None:
         """Put the new settings in force, except for the keys that need a restart."""

@@ -8,12 +8,14 @@ An *entry* is a named item of a list in a manager's settings, such as one that o
 be *generated* from another object, such as a Multus definition. Messages then name that object, the *origin*.
 
 The extension that the core has accepted is *in force*. It is also saved on disk, so that the next start has it at once.
+Its ``compose`` adds the entries to the node's settings. The result has what was ``added``, and the fragments that are
+``left_out`` because they conflict with those settings or with an older fragment.
 """
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from packaging.utils import canonicalize_name
 
@@ -87,7 +89,7 @@ class Fragments:
     def entry_origins(self) -> Mapping[str, str]:
         """Return the origin of each entry that comes from a generated fragment, by the entry's name."""
         added = self._in_force.compose(self._agent.live.now).added
-        return {name: origin for (_, name), addition in added.items() if (origin := addition.origin)}
+        return {name: addition.origin for (_, name), addition in added.items() if addition.origin}
 
     def pools(self) -> list[PoolConfig]:
         """Return the pools of the fragments in force."""
@@ -107,7 +109,6 @@ class Fragments:
                     section = f"{MANAGER_PART}.{entry.manager.settings_key}"
                     reasons[entry.name] = Explanation(f"{section} is disabled or invalid in the node's settings")
 
-        # ``left_out`` are the fragments that do not fit the node's settings or an older fragment.
         for fragment, faults in {**composition.left_out, **self._refused}.items():
             reasons |= dict.fromkeys(fragment.entry_names, Explanation(_why(fragment, faults)))
         return reasons
@@ -121,18 +122,16 @@ class Fragments:
             agent.problems.report("fragments", self._problems())
             await self._changed.wait(agent.clock)
             await agent.clock.sleep(SETTLE)
-            if (sources := self._sources()) is None:
+            sources = self._sources()
+            if sources is None:
                 continue
 
             self._parsed = await asyncio.to_thread(self._parse, sources)
-            selected = [
-                fragment for fragment in self._parsed.values() if fragment.selector.matches(agent.devices.facts.labels)
-            ]
+            labels = agent.devices.facts.labels
+            selected = [fragment for fragment in self._parsed.values() if fragment.selector.matches(labels)]
             # A refused fragment is not tried again until it changes, or selects this node anew.
             self._refused = {fragment: self._refused[fragment] for fragment in selected if fragment in self._refused}
-            wanted = sorted(
-                (fragment for fragment in selected if fragment not in self._refused), key=lambda fragment: fragment.age
-            )
+            wanted = _oldest_first(fragment for fragment in selected if fragment not in self._refused)
 
             if wanted != list(self._in_force.fragments):
                 async with agent.changing_extension(tasks) as apply:
@@ -144,31 +143,39 @@ class Fragments:
 
         While the drop-ins or the cluster's fragments cannot be read, their previous versions are returned.
         """
-        local, of_cluster = self._agent.live.local, self._client.current
-        previous = {name: fragment.source for name, fragment in self._parsed.items() if fragment.is_drop_in}
-        drop_ins = previous if local.files_error else {file.name: of_drop_in(file) for file in local.files.fragments}
+        local = self._agent.live.local
+        previous_drop_ins = {name: fragment.source for name, fragment in self._parsed.items() if fragment.is_drop_in}
+        if local.files_error:
+            drop_ins = previous_drop_ins
+        else:
+            drop_ins = {file.name: of_drop_in(file) for file in local.files.fragments}
+
+        of_cluster = self._client.current
         if of_cluster is None:
-            if drop_ins == previous:
+            if drop_ins == previous_drop_ins:
                 return None
-            of_cluster = {name: fragment.source for name, fragment in self._parsed.items() if name not in previous}
+            of_cluster = {name: fragment.source for name, fragment in self._parsed.items() if not fragment.is_drop_in}
         return drop_ins | of_cluster
 
     def _parse(self, sources: Mapping[str, JsonObject]) -> dict[str, Fragment]:
         """Parse the fragments. An unchanged one is reused, unless a manager for it has been installed since."""
         installed = self._agent.plugins.installed
-        keys = {descriptor.settings_key for descriptor in installed.descriptors}
-        known = {name: fragment for name, fragment in self._parsed.items() if keys.isdisjoint(fragment.unknown)}
-        return {
-            name: known[name] if name in known and known[name].source == source else parse(source, installed)
-            for name, source in sources.items()
-        }
+        installed_keys = {descriptor.settings_key for descriptor in installed.descriptors}
+        parsed = {}
+        for name, source in sources.items():
+            previous = self._parsed.get(name)
+            if previous and previous.source == source and installed_keys.isdisjoint(previous.unknown):
+                parsed[name] = previous
+            else:
+                parsed[name] = parse(source, installed)
+        return parsed
 
     async def _change(self, wanted: Sequence[Fragment], apply: ApplyExtension) -> None:
         """Put these fragments in force, except those that a manager refuses. ``apply`` returns such refusals."""
         if self._in_force is self._empty or self._in_force.installed != self._agent.plugins.installed:
-            # First apply the same fragments again, with the plugins that are installed now. A scan may list the new
-            # devices before their fragments are in force. The extension keeps such devices out of the node's own
-            # pools, but only if it knows their manager.
+            # The managers get their new entries before the new extension is in force, so a scan may list the new
+            # devices too early. The old extension keeps such devices out of the node's own pools, but only if it knows
+            # their manager. So first renew the old extension, with the plugins that are installed now.
             await apply(self._extension(self._in_force.fragments))
         faults = await apply(self._extension(wanted))
         if faults:
@@ -189,7 +196,7 @@ class Fragments:
                 accepted.append(fragment)
 
     def _extension(self, fragments: Sequence[Fragment]) -> FragmentExtension:
-        return FragmentExtension(sorted(fragments, key=lambda fragment: fragment.age), self._agent.plugins.installed)
+        return FragmentExtension(_oldest_first(fragments), self._agent.plugins.installed)
 
     def _problems(self) -> Iterator[Problem]:
         """Yield a problem for each fragment that is not applied in full, and one if fragments cannot be read."""
@@ -215,6 +222,11 @@ class Fragments:
         if self._client.denied and not all(fragment.is_drop_in for fragment in fragments):
             message = f"{KIND}s cannot be read, so the last ones stay in force"
             yield Problem(reason=REASON, message=message, advice="allow list and watch on configfragments")
+
+
+def _oldest_first(fragments: Iterable[Fragment]) -> list[Fragment]:
+    """Sort fragments by precedence: where two conflict, the older one wins."""
+    return sorted(fragments, key=lambda fragment: fragment.age)
 
 
 def _plugin_missing(key: str) -> Explanation:

@@ -31,8 +31,9 @@ class FragmentClient:
         self._changed = changed
         self._backoff = Backoff(_FIRST_RETRY, _MAX_RETRY)
         self._listed: dict[str, JsonObject] = {}
+        """The fragments that the running watch has delivered. Once it has delivered all, ``current`` is this dict."""
         self.current: dict[str, JsonObject] | None = None
-        """The ``essentials`` of all fragments by name, or None until they are known."""
+        """The parts that matter (``essentials``) of all fragments by name, or None until they are known."""
         self.denied = False
         """Whether the API server denies access to them."""
 
@@ -49,7 +50,8 @@ class FragmentClient:
                 await follow(self._client, self._clock, PATH, self._on_event)
             except ApiError as error:
                 self.denied = error.status != HTTPStatus.NOT_FOUND
-                self.current = self.current if self.denied else {}
+                if not self.denied:
+                    self.current = {}
                 self._changed()
                 logger.trace("cannot read ConfigFragments: {}", error)
                 await self._clock.sleep(self._backoff.next())

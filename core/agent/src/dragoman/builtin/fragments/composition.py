@@ -1,7 +1,8 @@
 """Appends the entries of ConfigFragments to a node's settings.
 
-An *entry* is a named item of a list in a device manager's settings. A fragment that does not fit, for example because
-an entry's name is taken, is left out without affecting the others.
+An *entry* is a named item of a list in a device manager's *section*, its part of the settings. A fragment that does not
+fit, for example because an entry's name is taken, is left out without affecting the others. Fragments come in the order
+of their precedence, the oldest first.
 """
 
 from __future__ import annotations
@@ -74,7 +75,8 @@ def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:
         type_: own_entries(settings, manager) for type_, manager in managers.items() if is_usable(settings, manager)
     }
     left_out: dict[Fragment, Sequence[Fault]] = {fragment: fragment.faults for fragment in fragments if fragment.faults}
-    accepted, result = list[Fragment](), Composition(settings=settings)
+    accepted: list[Fragment] = []
+    result = Composition(settings=settings)
 
     # A manager's settings class validates only a whole section. So try all fragments at once, and halve a batch that
     # fails. That finds the few bad fragments without decoding the section once for each fragment.
@@ -86,7 +88,8 @@ def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:
             accepted += batch
         except InvalidConfig as error:
             if len(batch) > 1:
-                batches += [batch[len(batch) // 2 :], batch[: len(batch) // 2]]
+                middle = len(batch) // 2
+                batches += [batch[middle:], batch[:middle]]  # a stack, so the older half is tried first
             else:
                 left_out[batch[0]] = error.faults
     return replace(result, left_out=left_out)
@@ -94,10 +97,13 @@ def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:
 
 def own_entries(settings: Settings, manager: DeviceManager) -> dict[str, Any]:
     """Return the named entries of a manager's section, decoded as those of a fragment are."""
-    section, by_name = settings.device_manager_configs.get(manager.settings_key) or {}, {}
+    section = settings.device_manager_configs.get(manager.settings_key) or {}
+    by_name = {}
     for key, cls in entry_classes(manager).items():
         items = section.get(key)
-        for item in items if isinstance(items, list | tuple) else ():
+        if not isinstance(items, list | tuple):
+            continue
+        for item in items:
             if isinstance(item, Mapping) and item.get("name"):
                 with contextlib.suppress(InvalidConfig):
                     value: Any = schema.decode(cls, as_added(cls, dict(item)))
@@ -107,12 +113,16 @@ def own_entries(settings: Settings, manager: DeviceManager) -> dict[str, Any]:
 
 def is_usable(settings: Settings, manager: DeviceManager) -> bool:
     """Return whether the node's own section for a manager lets it run."""
-    if not (section := settings.device_manager_configs.get(manager.settings_key)):
+    section = settings.device_manager_configs.get(manager.settings_key)
+    if not section:
         return True
+    if is_disabled(section):
+        return False
     try:
-        return not is_disabled(section) and decode_section(manager.settings, section, "")[0]
+        enabled, _ = decode_section(manager.settings, section, "")
     except InvalidConfig:
         return False
+    return enabled
 
 
 def _combine(settings: Settings, usable: Mapping[str, Mapping[str, Any]], fragments: Sequence[Fragment]) -> Composition:
@@ -125,40 +135,54 @@ def _combine(settings: Settings, usable: Mapping[str, Mapping[str, Any]], fragme
         if faults := [*_add_entries(added, usable, fragment), *_add_pools(pools, fragment)]:
             raise InvalidConfig(faults)
 
-    # Append the entries to the managers' lists, and check that each extended section still decodes.
-    sections = {key: dict(section) for key, section in settings.device_manager_configs.items()}
-    lists: dict[tuple[str, str], list[Entry]] = {}
-    for addition in added.values():
-        lists.setdefault((addition.entry.manager.settings_key, addition.entry.key), []).append(addition.entry)
-    for (manager, key), entries in lists.items():
-        section = sections.setdefault(manager, {})
-        section[key] = [*(section.get(key) or ()), *(entry.raw for entry in entries)]
-        try:
-            decode_section(entries[0].manager.settings, section, f"{MANAGER_PART}.{manager}")
-        except InvalidConfig as error:
-            first = len(section[key]) - len(entries)
-            raise InvalidConfig(_in_fragment(fault, key, first, entries) for fault in error.faults) from None
+    sections = _extended_sections(settings, added)
     return Composition(settings=replace(settings, device_manager_configs=sections) if added else settings, added=added)
+
+
+def _extended_sections(settings: Settings, added: Mapping[EntryKey, Added]) -> dict[str, dict[str, Any]]:
+    """Return the managers' sections with the entries appended. Raises ``InvalidConfig`` if one no longer decodes."""
+    entries_by_list: dict[tuple[str, str], list[Entry]] = {}
+    for addition in added.values():
+        entry = addition.entry
+        entries_by_list.setdefault((entry.manager.settings_key, entry.key), []).append(entry)
+
+    sections = {key: dict(section) for key, section in settings.device_manager_configs.items()}
+    for (section_key, list_key), entries in entries_by_list.items():
+        section = sections.setdefault(section_key, {})
+        own_items = list(section.get(list_key) or ())
+        section[list_key] = [*own_items, *(entry.raw for entry in entries)]
+        try:
+            decode_section(entries[0].manager.settings, section, f"{MANAGER_PART}.{section_key}")
+        except InvalidConfig as error:
+            faults = (_in_fragment(fault, list_key, len(own_items), entries) for fault in error.faults)
+            raise InvalidConfig(faults) from None
+    return sections
 
 
 def _add_entries(
     added: dict[EntryKey, Added], usable: Mapping[str, Mapping[str, Any]], fragment: Fragment
 ) -> Iterator[Fault]:
-    """Put the fragment's entries into ``added``, and yield a fault for each whose name a different entry has."""
-    # An entry that is identical to the node's own, or to an earlier fragment's, is no error, and is not added twice.
-    for entry in (entry for entry in fragment.entries if entry.manager.type in usable):
-        if entry.name in (own := usable[entry.manager.type]):
-            other, source = own[entry.name], _OWN
+    """Put the fragment's entries into ``added``. Yield a fault for each whose name is taken by a different entry.
+
+    An entry that is identical to the node's own, or to an earlier fragment's, is no error, and is not added twice.
+    """
+    for entry in fragment.entries:
+        own = usable.get(entry.manager.type)
+        if own is None:
+            continue  # its manager cannot run
+
+        if entry.name in own:
+            first_value, first_source = own[entry.name], _OWN
         else:
-            first = added.setdefault((entry.manager.type, entry.name), Added(entry, []))
-            first.fragments.append(fragment)
-            other, source = first.entry.value, first.fragments[0].title
-        if other != entry.value:
-            yield Fault(f"{entry.path}.name", f"{entry.name} is the name of a different entry in {source}")
+            addition = added.setdefault((entry.manager.type, entry.name), Added(entry, fragments=[]))
+            addition.fragments.append(fragment)
+            first_value, first_source = addition.entry.value, addition.fragments[0].title
+        if entry.value != first_value:
+            yield Fault(f"{entry.path}.name", f"{entry.name} is the name of a different entry in {first_source}")
 
 
 def _add_pools(pools: dict[str, tuple[PoolConfig | None, str]], fragment: Fragment) -> Iterator[Fault]:
-    """Put the fragment's pools into ``pools``, and yield a fault for each whose name a different pool has."""
+    """Put the fragment's pools into ``pools``. Yield a fault for each whose name is taken by a different pool."""
     for index, pool in enumerate(fragment.pools):
         other, source = pools.setdefault(pool.name, (pool, f"{KIND} {fragment.name}"))
         if other != pool:
@@ -166,8 +190,13 @@ def _add_pools(pools: dict[str, tuple[PoolConfig | None, str]], fragment: Fragme
 
 
 def _in_fragment(fault: Fault, key: str, first: int, entries: Sequence[Entry]) -> Fault:
-    """Turn a path in the combined list, whose added ``entries`` begin at index ``first``, into one in the fragment."""
-    match = re.search(rf"\.{re.escape(key)}\[(\d+)\](.*)", fault.path)
-    if match and 0 <= int(match[1]) - first < len(entries):
-        return Fault(entries[int(match[1]) - first].path + match[2], fault.message)
+    """Return the fault with a path in the fragment, if its path in the extended section leads to an added entry.
+
+    The added ``entries`` begin at index ``first`` of the list ``key``.
+    """
+    match = re.search(rf"\.{re.escape(key)}\[(?P<index>\d+)\](?P<rest>.*)", fault.path)
+    if match:
+        position = int(match["index"]) - first
+        if 0 <= position < len(entries):
+            return Fault(entries[position].path + match["rest"], fault.message)
     return fault

@@ -1,4 +1,8 @@
-"""Presents a set of ConfigFragments to the agent's core, which knows them only as a ``SettingsExtension``."""
+"""Presents a set of ConfigFragments to the agent's core, which knows them only as a ``SettingsExtension``.
+
+The core asks an extension for two things: the settings with the fragments' entries appended (``extend``), and the rules
+that say which of the added devices are offered, and in which pools (``placement``).
+"""
 
 from __future__ import annotations
 
@@ -26,9 +30,10 @@ class FragmentExtension:
 
     def compose(self, settings: Settings) -> Composition:
         """Return the extended settings, with what was added and what was left out."""
-        last = self._composed
+        last = self._composed  # read only once, because other threads call this too
         if last is None or last[0] != settings:
-            last = self._composed = settings, compose(settings, self.fragments)
+            last = settings, compose(settings, self.fragments)
+            self._composed = last
         return last[1]
 
     def placement(self, settings: Settings) -> Placement:

@@ -33,6 +33,7 @@ The creation time then only breaks ties.
 ORIGIN_ANNOTATION: Final = "dragoman.dev/origin"
 """What a generated object was generated from, such as ``network default/storage``. Messages show it."""
 _SECTIONS: Final = f"spec.spec.{MANAGER_PART}"
+"""The path of the managers' sections in a fragment: its ``spec`` has a node selector and another ``spec``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -111,17 +112,22 @@ class Fragment:
         """The names of all its entries, also of those that are invalid or that no manager reads."""
         match self.source["spec"]:
             case {"spec": {"deviceManagerConfigs": dict(sections)}}:
-                lists = (
-                    value for section in sections.values() if isinstance(section, dict) for value in section.values()
-                )
-                items = (item for value in lists if isinstance(value, list) for item in value)
-                return [str(item["name"]) for item in items if isinstance(item, dict) and "name" in item]
+                return [name for section in sections.values() for name in _names_in(section)]
         return []
 
     @property
     def age(self) -> tuple[str, str]:
         """A sort key that puts the oldest fragment first."""
         return str(self.source["created"]), self.name
+
+
+def _names_in(section: object) -> Iterator[str]:
+    """Yield the names of the items in all lists of a section that has not been validated."""
+    if not isinstance(section, dict):
+        return
+    for items in section.values():
+        if isinstance(items, list):
+            yield from (str(item["name"]) for item in items if isinstance(item, dict) and "name" in item)
 
 
 def essentials(body: JsonObject) -> JsonObject:
@@ -160,7 +166,9 @@ def parse(source: JsonObject, installed: Installed) -> Fragment:
         return dataclasses.replace(fragment, faults=tuple(error.faults))
 
     managers = {plugin.settings_key: plugin for plugin in installed.descriptors if isinstance(plugin, DeviceManager)}
-    entries, faults, unknown = list[Entry](), list[Fault](), list[str]()
+    entries: list[Entry] = []
+    faults: list[Fault] = []
+    unknown: list[str] = []
     for key, section in additions.device_manager_configs.items():
         if key in managers:
             for outcome in _entries(managers[key], section):
@@ -181,7 +189,7 @@ def entry_classes(manager: DeviceManager) -> dict[str, type]:
     """Return the class of the items of each list of named entries in a manager's section, by the list's key."""
     classes: dict[str, type] = {}
     for key in schema.keys(manager.settings):
-        for cls in schema.types_at(manager.settings, [key, 0]):
+        for cls in schema.types_at(manager.settings, [key, 0]):  # the types that an item of this list can have
             if isinstance(cls, type) and "name" in schema.keys(cls):
                 classes[key] = cls
     return classes
@@ -196,7 +204,9 @@ def as_added(cls: type, item: JsonObject) -> JsonObject:
 
 
 def _entries(manager: DeviceManager, section: Mapping[str, Any]) -> Iterator[Entry | Fault]:
-    classes, base = entry_classes(manager), f"{_SECTIONS}.{manager.settings_key}"
+    """Decode the lists in a fragment's section for one manager, and yield each entry or its errors."""
+    classes = entry_classes(manager)
+    base = f"{_SECTIONS}.{manager.settings_key}"
     for key, items in section.items():
         if key not in classes:
             can = f"only {' and '.join(classes)}" if classes else "nothing for this manager"
@@ -215,6 +225,7 @@ def _entry(manager: DeviceManager, key: str, cls: type, item: Any, path: str) ->
     """Decode one item of the list ``key`` as a ``cls``. Raises ``InvalidConfig``."""
     if not isinstance(item, Mapping) or not item.get("name"):
         raise InvalidConfig.at(path, "needs a name, by which its devices are known")
+    # Values such as host paths and credentials must not come from an object in the cluster.
     if paths := [schema.below(path, schema.dotted(keys)) for keys in host_only_paths(cls, item)]:
         raise InvalidConfig(
             Fault(host_only, "can only be set in the node's settings files or environment") for host_only in paths

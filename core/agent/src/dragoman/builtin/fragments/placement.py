@@ -36,7 +36,10 @@ Lists = Mapping[str, Inventory]
 
 
 class Placement:
-    """The ``DevicePlacement`` for one composition of fragments. ``settings`` are the node's own."""
+    """Answers the core's two questions about the fragments' devices: ``pools`` and ``adjust``.
+
+    ``settings`` are the node's own, without the fragments.
+    """
 
     def __init__(self, settings: Settings, composition: Composition, installed: Installed) -> None:
         self._pools = settings.pools
@@ -47,15 +50,20 @@ class Placement:
         )
         self._own = {manager.type: own_entries(settings, manager).keys() for manager in managers}
         """The names of the node's own entries, by manager."""
-        self._last: tuple[object, Lists] = (None, {})
-        """The inputs and the result of the last ``adjust``, as a cache."""
+        self._last_inputs: object = None
+        self._last_result: Lists = {}
+        """The result of the last ``adjust``, which is valid while its inputs are unchanged."""
 
     def pools(self, device: Device, manager: str) -> Sequence[PoolConfig]:
         """Return the only pool that a device of a fragment can be in, or nothing for any other device."""
-        if (key := self._key(device, manager)) is None:
+        key = self._key(device, manager)
+        if key is None:
             return ()
         pools = self._added[key].pools if key in self._added else []
-        return (next((pool for pool in pools if matches(pool.filter, device, manager)), DEFAULT_POOL),)
+        for pool in pools:
+            if matches(pool.filter, device, manager):
+                return (pool,)
+        return (DEFAULT_POOL,)
 
     def adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
         """Return the lists without those devices of fragments that conflict with a device that has precedence.
@@ -64,9 +72,10 @@ class Placement:
         """
         held = {row.key.device: row for row in rows if not row.admin_access}
         inputs = lists, set(held), topology
-        if inputs != self._last[0]:
-            self._last = inputs, self._adjust(lists, held.values(), topology)
-        return self._last[1]
+        if inputs != self._last_inputs:
+            self._last_result = self._adjust(lists, held.values(), topology)
+            self._last_inputs = inputs
+        return self._last_result
 
     def _key(self, device: Device, manager: str) -> EntryKey | None:
         """Return the key of the added entry that the device comes from, or None for one of the node's own.
@@ -75,8 +84,9 @@ class Placement:
         deleted fragment stay in the manager's list until the next scan.
         """
         name = device.attributes.get(ATTRIBUTE)
-        is_added = isinstance(name, str) and manager in self._own and name not in self._own[manager]
-        return (manager, str(name)) if is_added else None
+        if not isinstance(name, str) or manager not in self._own:
+            return None  # the device comes from no entry, or its manager takes no entries from fragments
+        return None if name in self._own[manager] else (manager, name)
 
     def _adjust(self, lists: Lists, held: Iterable[AllocationRow], topology: Topology | None) -> Lists:
         kept, by_entry = self._split(lists)
@@ -87,7 +97,8 @@ class Placement:
             earlier.occupancy.add(row.manager, row.device)
         for manager, devices in kept.items():
             for device in devices:
-                earlier.add_own(manager, device, in_pool=not assign(device, manager, self._pools).refusal)
+                in_pool = not assign(device, manager, self._pools).refusal
+                earlier.add_own(manager, device, in_pool=in_pool)
 
         # Then admit the fragments' devices, entry by entry.
         causes: dict[str, list[Problem]] = {manager: [] for manager in lists}
@@ -126,7 +137,8 @@ class Placement:
 
     def _conflict(self, key: EntryKey, evidence: str) -> Problem:
         """Return the cause for an entry's devices that are left out. ``evidence`` says with what they conflict."""
-        (manager, entry), added = key, self._added[key]
+        manager, entry = key
+        added = self._added[key]
         headline = f"{manager} devices of {added.origin or added.fragments[0].title} are not offered"
         return not_offered("EntryConflict", headline, evidence, entries=[entry])
 
@@ -153,7 +165,7 @@ class Placement:
 class _Earlier:
     """The devices that have precedence, with the three kinds of resource that they use.
 
-    ``origins`` stand for the names of generated devices in messages.
+    ``origins`` maps a device's name to the object that its fragment was generated from. Messages name that instead.
     """
 
     def __init__(self, topology: Topology, origins: Mapping[str, str]) -> None:
@@ -171,7 +183,7 @@ class _Earlier:
 
         One that is never published, such as an uplink that a wildcard matches, reserves only its name and hardware.
         """
-        self._own_hardware(device)
+        self._reserve_hardware(device)
         if in_pool and not host_conflict(device, self._topology):
             self.occupancy.add(manager, device, also_untagged=True)
             self._links.add(device)
@@ -188,7 +200,7 @@ class _Earlier:
 
         # Added after the loop above, so that the devices of one entry are not compared with each other.
         for device in admitted:
-            self._own_hardware(device)
+            self._reserve_hardware(device)
             self.occupancy.add(manager, device)
             self._links.add(device)
         return admitted, conflicts
@@ -206,7 +218,7 @@ class _Earlier:
     def _title(self, device: str) -> str:
         return self._origins.get(device, f"device {device}")
 
-    def _own_hardware(self, device: Device) -> None:
+    def _reserve_hardware(self, device: Device) -> None:
         for key in _hardware(device):
             self._owners.setdefault(key, device.name)
 

@@ -5,11 +5,13 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
 from loguru import logger
 
 from dragoman.builtin.fragments.fragment import Fragment, parse
 from dragoman.model.installed import Installed
+from dragoman_hookspecs import JsonObject
 from dragoman_kit.files import write_atomic
 
 FILE = "config-fragments.json"
@@ -19,14 +21,22 @@ def read(state_dir: Path, installed: Installed) -> tuple[Fragment, ...]:
     """Return the saved fragments; none if the file is missing or damaged."""
     try:
         saved = json.loads((state_dir / FILE).read_bytes())
-        return tuple(
-            parse(source | {key: source[key] for key in ("name", "created", "spec")}, installed) for source in saved
-        )
+        return tuple(parse(_checked(source), installed) for source in saved)
     except (FileNotFoundError, NotADirectoryError):
         return ()
     except (OSError, ValueError, KeyError, TypeError) as error:
         logger.warning("ignoring the saved ConfigFragments {}: {!r}", state_dir / FILE, error)
         return ()
+
+
+def _checked(source: Any) -> JsonObject:
+    """Return a saved fragment. Raises ``TypeError`` or ``KeyError`` unless it has the keys that every fragment has."""
+    if not isinstance(source, dict):
+        raise TypeError(f"a fragment is {type(source).__name__}, not an object")
+    for key in ("name", "created", "spec"):
+        if key not in source:
+            raise KeyError(key)
+    return source
 
 
 def write(state_dir: Path, fragments: Sequence[Fragment]) -> None:

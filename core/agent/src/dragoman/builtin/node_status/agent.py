@@ -25,8 +25,9 @@ def extend_agent(agent: Components) -> object:
 @hookimpl
 async def start_failed(local: LocalLayers, error: DragomanError) -> None:
     with contextlib.suppress(DragomanError):  # without settings there is no way to the API server
+        # The last NodeConfig may have set the driver name. If the name has changed, the cluster knows the previous one.
         settings = last_applied.load_with(local.load).settings
-        await report_exit(settings, error, error.previous if isinstance(error, DriverChanged) else "")
+        await report_exit(settings, error, driver=error.previous if isinstance(error, DriverChanged) else "")
 
 
 class NodeStatus:

@@ -43,7 +43,8 @@ def device_causes(
 ) -> DeviceCauses:
     """Return the causes for the NodeReport.
 
-    ``links`` are the host's, and ``warnings`` the managers'. ``left_out`` has the entries that no manager got.
+    ``links`` are the names of the host's links, or None if they cannot be read. ``warnings`` come from the managers'
+    scans. ``left_out`` has the entries of ConfigFragments that were not passed to a manager, each with the reason.
     """
     unhealthy = {
         device.device: Explanation(device.note, device.facts)
@@ -51,7 +52,7 @@ def device_causes(
         if device.published and device.health is Health.UNHEALTHY
     }
     withheld = _withheld_entries(decisions, warnings, left_out)
-    notes = [*_left_out(unhealthy, "unhealthy devices"), *_left_out(withheld, "entries without a device")]
+    notes = [*_overflow_note(unhealthy, "unhealthy devices"), *_overflow_note(withheld, "entries without a device")]
 
     own_links = None if links is None else _own_links(links, decisions, warnings)
     if own_links and len(own_links) > _MAX_LINKS:
@@ -110,19 +111,25 @@ def _withheld_entries(
     return {entry: cause for entry, cause in causes.items() if entry and entry not in offered}
 
 
-def _left_out(causes: Mapping[str, Explanation], what: str) -> Iterator[str]:
+def _overflow_note(causes: Mapping[str, Explanation], what: str) -> Iterator[str]:
     """Yield a note if the causes do not all fit into the report."""
-    if count := len(causes) - sum(len(names) for _, _, names in _grouped(causes)):
+    listed = sum(len(names) for _, _, names in _grouped(causes))
+    if count := len(causes) - listed:
         yield f"the NodeReport has no room for the causes of {count} of {len(causes)} {what}; run dragoman status there"
 
 
 def _grouped(causes: Mapping[str, Explanation]) -> Iterator[tuple[str, OptionalFacts, tuple[str, ...]]]:
-    """Yield the message, the facts and the names of each cause, as far as the report has room."""
-    groups = defaultdict(list)
+    """Group devices or entries by their cause. Yield each group's message, facts and names, while there is room."""
+    names_by_cause = defaultdict(list)
     for name in sorted(causes):
-        groups[causes[name]].append(name)
+        names_by_cause[causes[name]].append(name)
 
-    # A cause with many names takes several places, but only once every other cause has one.
-    places = [(start, cause) for cause, names in groups.items() for start in range(0, len(names), _MAX_NAMES)]
-    for start, cause in sorted(places, key=lambda place: place[0])[:_MAX_CAUSES]:
-        yield redact_text(cause.message)[:_MAX_TEXT], cause.facts, tuple(groups[cause][start : start + _MAX_NAMES])
+    # A cause with many names is split into chunks. Sorting by offset lists every cause's first chunk before any second.
+    chunks = []
+    for cause, names in names_by_cause.items():
+        chunks += [(offset, cause) for offset in range(0, len(names), _MAX_NAMES)]
+    chunks.sort(key=lambda chunk: chunk[0])
+
+    for offset, cause in chunks[:_MAX_CAUSES]:
+        names = names_by_cause[cause][offset : offset + _MAX_NAMES]
+        yield redact_text(cause.message)[:_MAX_TEXT], cause.facts, tuple(names)

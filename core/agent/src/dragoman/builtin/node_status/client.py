@@ -24,14 +24,15 @@ class NodeReportClient:
         self._driver = driver
         self._name = f"{node}.{driver}".lower()
         if len(self._name) > _MAX_NAME:
-            digest = hashlib.sha256(self._name.encode()).hexdigest()[:10]
-            self._name = f"{self._name[: _MAX_NAME - 11].rstrip('.-')}.{digest}"
+            # Shorten it, and keep it unique with a hash. A part of a name must not end in a dot or a hyphen.
+            suffix = "." + hashlib.sha256(self._name.encode()).hexdigest()[:10]
+            self._name = self._name[: _MAX_NAME - len(suffix)].rstrip(".-") + suffix
 
     async def write(self, status: JsonObject) -> None:
         """Merge fields into the status, and create the object if need be. Raises as ``KubeClient.request``."""
-        # The API server records the time of the last write for each field manager. An agent that is not active (a
-        # *candidate*) writes no ``renewTime`` and uses its own field manager, so that its writes do not make the report
-        # of a dead agent look new.
+        # The API server records the time of the last write for each field manager, and readers take that as the agent's
+        # heartbeat. A new agent that waits to take over the node writes no ``renewTime``. It uses another field
+        # manager, so that its writes do not make the report of a dead agent look new.
         query = {"fieldManager": "dragoman" if "renewTime" in status else "dragoman-candidate"}
         try:
             await self._client.request(
@@ -40,6 +41,7 @@ class NodeReportClient:
         except ApiError as error:
             if error.status != HTTPStatus.NOT_FOUND:
                 raise
+            # In a merge patch, None removes a field. A new object simply lacks it.
             await self._create({key: value for key, value in status.items() if value is not None}, query)
 
     async def _create(self, status: JsonObject, query: dict[str, str]) -> None:

@@ -1,12 +1,17 @@
 """Decides when the node's NodeReport, in which the agent reports its problems to the cluster, is written and with what.
 
 It is written when its content changes, and every ``monitoring.heartbeat`` seconds. Edits by others are not watched.
-The report's ``notes`` are valid only while its ``notesTime`` equals its ``renewTime``, the time of the last write, and
-likewise its ``chain`` with ``chainTime``. An agent that is not active, such as the new one during an upgrade, writes
-only the field ``candidate``.
+Besides the problems, the report has:
 
-The report's *chain* says how far the devices of each manager and pool get on the steps to being published. A *stop* is
-the step at which they are lost.
+- *causes*: why devices are withheld or unhealthy.
+- the *chain*: how far the devices of each manager and pool get on the steps to being published. A *stop* is the step at
+  which they are lost. The chain comes from a ``Diagnosis``.
+- *notes*: remarks for ``dragoman status``, such as that a list was cut short.
+- the *candidate*: the problems of an agent that is not active, such as the new one during an upgrade. Such an agent
+  writes only this field.
+
+Each write is a merge patch, so a field that an agent does not write keeps its old value. The notes and the chain
+therefore have timestamps of their own, and count only while those equal ``renewTime``, the time of the last write.
 """
 
 from __future__ import annotations
@@ -56,6 +61,8 @@ If the server refuses a write, the delay grows from this value, because all node
 """
 _REPEAT: Final = (10.0, 60.0)
 """The range of the random delay of ``repeat_soon``, in seconds. It spreads the writes of all nodes."""
+_MIN_GRACE, _MAX_GRACE = 9, 60
+"""Limits of the seconds for which a report stays valid after the next heartbeat was due."""
 _MAX_PROBLEMS: Final = 20
 _EXIT_TIMEOUT: Final = 3.0
 """Seconds that an agent which cannot start spends on reporting why."""
@@ -77,9 +84,12 @@ class NodeReportWriter:
         self._notes = notes
         self._written: tuple[ProblemView, ...] | None = None
         """The problems of the last write, or None if what the stored report holds is not known."""
-        # Monotonic times: of the last write, before which no write is tried, and by which ``repeat_soon`` wants one.
-        self._written_at = self._retry_at = -math.inf
+        self._written_at = -math.inf
+        """The monotonic time of the last write."""
+        self._retry_at = -math.inf
+        """After a failure, the time before which no write is tried."""
         self._repeat_at = math.inf
+        """The time by which ``repeat_soon`` wants a write."""
 
         # The other parts of the last write as the active agent. There are no conditions until one has succeeded.
         self._conditions: tuple[Condition, ...] = ()
@@ -94,7 +104,8 @@ class NodeReportWriter:
 
     def forget(self) -> None:
         """Note that another agent writes the report now."""
-        self._written = self.problem = None
+        self._written = None
+        self.problem = None
 
     def repeat_soon(self) -> None:
         """Write ahead of the next heartbeat, because a restore of etcd may have brought back an old report."""
@@ -105,54 +116,65 @@ class NodeReportWriter:
         self, problems: Sequence[Problem], causes: DeviceCauses = _NO_CAUSES, diagnosis: Diagnosis | None = None
     ) -> None:
         """Report as the active agent, if a write is due. ``causes`` say why devices are withheld or unhealthy."""
-        first = not self._conditions
-        chain, notes = (diagnosis.chain, self._notes + diagnosis.notes) if diagnosis else (None, self._notes)
-        notes += causes.notes
+        is_first_write = not self._conditions
+        chain = diagnosis.chain if diagnosis else None
+        notes = (*self._notes, *(diagnosis.notes if diagnosis else ()), *causes.notes)
 
-        at_once = first or _outline(chain) != _outline(self._chain)
-        if report := self._due(problems, at_once=at_once, reworded=(causes, chain) != (self._causes, self._chain)):
-            conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
-            # Only an agent's first write removes the ``candidate``. An old agent that has taken the node back leaves
-            # the field, which shows why the upgrade failed.
-            status = ReportStatus(
-                **msgspec.structs.asdict(report),
-                conditions=conditions,
-                notes=notes,
-                notes_time=report.renew_time if notes else None,
-                candidate=None if first else msgspec.UNSET,
-            )
+        at_once = is_first_write or _outline(chain) != _outline(self._chain)
+        details_changed = (causes, chain) != (self._causes, self._chain)
+        report = self._report_if_due(problems, at_once=at_once, details_changed=details_changed)
+        if report is None:
+            return
 
-            body = msgspec.to_builtins(causes) | msgspec.to_builtins(status)
-            if chain:
-                body |= {"chain": _with_defaults(chain), "chainTime": body["renewTime"]}
-            if await self._send(body, report):
-                self._conditions, self._causes, self._chain = conditions, causes, chain
+        conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
+        # Only an agent's first write removes the ``candidate``. An old agent that has taken the node back leaves the
+        # field, which shows why the upgrade failed.
+        status = ReportStatus(
+            **msgspec.structs.asdict(report),
+            conditions=conditions,
+            notes=notes,
+            notes_time=report.renew_time if notes else None,
+            candidate=None if is_first_write else msgspec.UNSET,
+        )
+
+        body = msgspec.to_builtins(causes) | msgspec.to_builtins(status)
+        if chain:
+            body |= {"chain": _with_defaults(chain), "chainTime": body["renewTime"]}
+        if await self._send(body, report):
+            self._conditions = conditions
+            self._causes = causes
+            self._chain = chain
 
     async def write_candidate(self, problems: Sequence[Problem]) -> None:
         """Report as an agent that is not active, beside the report of the one that is."""
-        if report := self._due(problems):
+        if report := self._report_if_due(problems):
             await self._send({"candidate": msgspec.to_builtins(report)}, report)
 
-    def _due(self, problems: Sequence[Problem], *, at_once: bool = False, reworded: bool = False) -> AgentReport | None:
-        """Return the report to write now, or None if none is due.
-
-        It is due at once if the problems' reasons have changed. If only their messages have, or other parts of the
-        report (``reworded``), it is due ``_REWORD`` seconds after the last write. Otherwise it waits for the heartbeat.
-        """
-        settings, now, shown = self._settings(), self._clock.monotonic(), summary(problems, _MAX_PROBLEMS)
+    def _report_if_due(
+        self, problems: Sequence[Problem], *, at_once: bool = False, details_changed: bool = False
+    ) -> AgentReport | None:
+        """Return the report to write now, or None if none is due."""
+        settings = self._settings()
+        now = self._clock.monotonic()
+        shown = summary(problems, _MAX_PROBLEMS)
         heartbeat = settings.monitoring.heartbeat or (_HEARTBEAT_IN_POD if settings.pod_uid else _HEARTBEAT)
+
         if at_once or self._written is None or _reasons(shown) != _reasons(self._written):
             interval = 0.0
+        elif details_changed or shown != self._written:
+            interval = min(heartbeat, _REWORD)
         else:
-            interval = heartbeat if shown == self._written and not reworded else min(heartbeat, _REWORD)
-        if now < max(self._retry_at, min(self._written_at + interval, self._repeat_at)):
+            interval = heartbeat
+        due_at = min(self._written_at + interval, self._repeat_at)
+        if now < due_at or now < self._retry_at:
             return None
 
-        # The report stays valid beyond the next heartbeat: for three more, but at least 9 and at most 60 seconds.
+        # The report stays valid if up to three heartbeats are missed, within limits.
+        grace = min(max(3 * heartbeat, _MIN_GRACE), _MAX_GRACE)
         return AgentReport(
             pod_uid=settings.pod_uid,
             renew_time=dt.datetime.fromtimestamp(round(self._clock.now()), dt.UTC),
-            valid_seconds=math.ceil(heartbeat + min(max(3 * heartbeat, 9), 60)),
+            valid_seconds=math.ceil(heartbeat + grace),
             problems=shown,
         )
 
@@ -163,19 +185,23 @@ class NodeReportWriter:
         except DragomanError as error:
             # The manifests of earlier releases have neither the CRD nor the permission, and must keep working. So that
             # is not a problem unless a write has succeeded before.
-            absent = isinstance(error, ApiError) and error.status in {HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND}
-            absent = absent and not self._conditions
+            is_absent = isinstance(error, ApiError) and error.status in {HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND}
             message = f"cannot write the NodeReport, so dragoman status --cluster may miss problems: {error}"
-            advice = "check the API server and the agent's permissions"
-            self.problem = None if absent else Problem(reason="ReportFailed", message=message, advice=advice)
+            if is_absent and not self._conditions:
+                self.problem = None
+            else:
+                advice = "check the API server and the agent's permissions"
+                self.problem = Problem(reason="ReportFailed", message=message, advice=advice)
             self._log.update([message])
+
             self._written = None
-            self._retry_at = self._clock.monotonic() + (
-                self._refusals.next() if isinstance(error, ApiError) else self._outages.next(error)
-            )
+            delay = self._refusals.next() if isinstance(error, ApiError) else self._outages.next(error)
+            self._retry_at = self._clock.monotonic() + delay
             return False
 
-        self._written, self._written_at, self.problem = report.problems, self._clock.monotonic(), None
+        self._written = report.problems
+        self._written_at = self._clock.monotonic()
+        self.problem = None
         self._repeat_at = math.inf
         self._log.update([])
         self._refusals.reset()
@@ -222,5 +248,5 @@ def _outline(chain: NodeChain | None) -> object:
     managers = [
         (manager.type, manager.publishes or [stop.step for stop in manager.stops]) for manager in chain.managers
     ]
-    pools = [(pool.name, pool.stop and pool.stop.step) for pool in chain.pools or ()]
+    pools = [(pool.name, pool.stop.step if pool.stop else None) for pool in chain.pools or ()]
     return managers, pools, [stop.step for stop in chain.stops]

@@ -45,13 +45,14 @@ from dragoman_kit.host import host_links
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.timestamps import format_time
 
-_DEBOUNCE, _POLL = 1.0, 1.0
-"""Seconds: the minimum between two checks, so that a burst of pods causes one write; and the extra wait when idle."""
-_RETRY, _REFRESH = 4.0, 60.0
-"""Seconds until a write is retried while the API server is away; and until devices are rechecked without a change.
-
-The second is also the delay after a write that has failed for another reason.
-"""
+_DEBOUNCE = 1.0
+"""The fewest seconds between two checks, so that a burst of pods causes one write."""
+_POLL = 1.0
+"""The further seconds between two checks while nothing is known to have changed."""
+_RETRY = 4.0
+"""Seconds until a write is retried while the API server is away."""
+_REFRESH = 60.0
+"""Seconds until devices are rechecked without a change, and until a write that the API server refused is retried."""
 _SETTLE, _SETTLE_HANDOVER = 2.5, 7.0
 """Seconds that a problem which is normal for a moment must last: in an active agent, and during a start or handover."""
 _OF_EVERY_START: Final = frozenset({"NotRegistered", "RuntimeDisconnected", "PortUnavailable"})
@@ -69,7 +70,9 @@ class NodeStatusWriter:
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._inspector = Inspector(agent)
-        self._clock = clock = agent.clock
+        """Reads the agent's present problems and devices from memory."""
+        clock = agent.clock
+        self._clock = clock
         settings = agent.live.now
         client = NodeReportClient(agent.side_client, node=settings.node, driver=settings.driver_name)
         self.report = NodeReportWriter(client, clock, lambda: agent.live.now, agent.block_effects)
@@ -80,8 +83,10 @@ class NodeStatusWriter:
         self._persistence = Persistence(clock)
         """Holds back the problems that usually clear by themselves, until they have lasted."""
         self._changed = Wakeup()
-        # The monotonic times at which the devices are next looked at, and before which no NodeConfig is written.
-        self._devices_due = self._config_due = 0.0
+        self._devices_due = 0.0
+        """The monotonic time at which the devices are next looked at."""
+        self._config_due = 0.0
+        """After a failure, the time before which the NodeConfig's status is not written."""
 
         # The results of the last ``_look_at_devices``.
         self._published = agent.devices.publisher.state
@@ -102,7 +107,8 @@ class NodeStatusWriter:
 
     def refresh(self) -> None:
         """Note that the devices, their holders or the settings may have changed."""
-        self._devices_due = self._config_due = 0.0
+        self._devices_due = 0.0
+        self._config_due = 0.0
         self._changed.set()
 
     async def run(self) -> None:
@@ -117,8 +123,10 @@ class NodeStatusWriter:
 
     async def _write(self) -> None:
         match self._agent.handover.state:
-            case State.ACTIVE | State.DRAINING as state:
-                await self._write_as_active(_SETTLE if state is State.ACTIVE else _SETTLE_HANDOVER)
+            case State.ACTIVE:
+                await self._write_as_active(_SETTLE)
+            case State.DRAINING:  # it is about to hand the node over
+                await self._write_as_active(_SETTLE_HANDOVER)
             case State.PASSIVE:  # it has handed the node over
                 self.report.forget()
                 self._devices_due = 0.0
@@ -159,7 +167,9 @@ class NodeStatusWriter:
 
     def _look_at_devices(self, links: Sequence[str] | None) -> None:
         """Recompute what is reported about devices and pools. This is the part whose cost grows with the node."""
-        self._devices_due, self._published = self._clock.monotonic() + _REFRESH, self._agent.devices.publisher.state
+        self._devices_due = self._clock.monotonic() + _REFRESH
+        self._published = self._agent.devices.publisher.state
+
         devices = self._inspector.devices()
         self._diagnosis = self._inspector.chain()
         self._of_devices = [*self._inspector.device_problems(devices), *self._diagnosis.pool_problems]
@@ -183,17 +193,22 @@ class NodeStatusWriter:
         The status is about the version that the agent has last tried to apply (``live.observed``), accepted or not.
         """
         live = self._agent.live
-        if not self.node_config or not live.observed or self._clock.monotonic() < self._config_due:
+        if not self.node_config or not live.observed:
             return
-        current, metadata = msgspec.convert(self.node_config, Config), msgspec.convert(live.observed, Config).metadata
-        if current.metadata.uid != metadata.uid:
+        if self._clock.monotonic() < self._config_due:
+            return
+        stored = msgspec.convert(self.node_config, Config)
+        metadata = msgspec.convert(live.observed, Config).metadata
+        if stored.metadata.uid != metadata.uid:
             return  # the NodeConfig has been recreated, and the agent has not tried the new one yet
 
         # The problems' ``facts``, their details for programs, are left out because the CRD may prune them. The status
         # would then always differ from the stored one, and be written again and again.
         shown = tuple(problem.without_facts() for problem in summary(problems, _MAX_PROBLEMS))
-        old, now = current.status.conditions, format_time(self._clock.now())
-        applied = new_condition("Applied", *self._not_applied(), old=old, now=now, generation=metadata.generation)
+        old = stored.status.conditions
+        now = format_time(self._clock.now())
+        reason, message = self._not_applied()
+        applied = new_condition("Applied", reason, message, old=old, now=now, generation=metadata.generation)
         healthy = health(shown, old=old, now=now, generation=metadata.generation)
         stalled = [_stalled(applied, old, now)] if live.node_config_error else []
         status = msgspec.structs.replace(
@@ -202,7 +217,7 @@ class NodeStatusWriter:
             conditions=(applied, healthy, *stalled),
             problems=shown,
         )
-        if status == current.status:
+        if status == stored.status:
             return
 
         path = api_path(PATH, live.now.node, "status")
@@ -236,7 +251,8 @@ class NodeStatusWriter:
             return "InvalidSpec", live.node_config_error
         spec = (live.node_config or {}).get("spec", ())
         waiting = ", ".join(f"spec.{key}" for key in live.need_restart if key in spec)
-        return "RestartRequired", waiting and f"restart the agent to apply {waiting}; the rest is in force"
+        message = f"restart the agent to apply {waiting}; the rest is in force" if waiting else ""
+        return "RestartRequired", message
 
 
 def _stalled(applied: Condition, old: Sequence[Condition], now: str) -> Condition:
