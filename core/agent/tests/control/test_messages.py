@@ -12,7 +12,7 @@ from dragoman.control import messages
 
 
 def test_a_request_is_one_line_of_json_with_its_version() -> None:
-    line = messages.request("devices", {"text": "a\nb"})
+    line = messages.encode_request("devices", {"text": "a\nb"})
     assert line.count(b"\n") == 1
     assert json.loads(line) == {"version": 1, "method": "devices", "params": {"text": "a\nb"}}
     assert messages.parse_request(line) == messages.Request(method="devices", params={"text": "a\nb"})
@@ -58,17 +58,17 @@ def test_another_version_suggests_a_fix() -> None:
 
 def test_a_request_that_would_not_be_read_is_not_sent() -> None:
     with pytest.raises(messages.BadRequest, match="too long"):
-        messages.request("prepare", {"claims": "x" * messages.REQUEST_LIMIT})
+        messages.encode_request("prepare", {"claims": "x" * messages.REQUEST_LIMIT})
 
 
 @pytest.mark.parametrize("value", [None, 0, "text", [1, 2], {"a": {"b": None}}])
 def test_a_result_round_trips(value: object) -> None:
-    assert messages.parse_answer(messages.result(value)) == value
+    assert messages.parse_answer(messages.encode_result(value)) == value
 
 
 def test_an_error_keeps_kind_and_message() -> None:
     with pytest.raises(messages.RemoteError, match="no such device") as caught:
-        messages.parse_answer(messages.failure("DeviceUnknown", "no such device"))
+        messages.parse_answer(messages.encode_error("DeviceUnknown", "no such device"))
     assert caught.value.kind == "DeviceUnknown"
 
 

@@ -53,7 +53,7 @@ async def test_one_connection_serves_many_calls_in_order(serve: Serve, path: Pat
     await serve()
     async with await Connection.open(path) as connection:
         assert [await connection.call("echo", {"n": n}) for n in range(50)] == [{"n": n} for n in range(50)]
-    lines = b"".join(messages.request("echo", {"n": n}) for n in range(5))
+    lines = b"".join(messages.encode_request("echo", {"n": n}) for n in range(5))
     assert [answer["result"]["n"] for answer in await raw(path, lines)] == list(range(5))
 
 
@@ -92,7 +92,7 @@ async def test_a_non_json_result_is_an_internal_error(serve: Serve, path: Path) 
 
 async def test_garbage_is_answered_and_what_follows_is_served(serve: Serve, path: Path) -> None:
     await serve()
-    data = b"garbage\n\n\xff\xfe\n[1]\n" + messages.request("echo", {"a": 1})
+    data = b"garbage\n\n\xff\xfe\n[1]\n" + messages.encode_request("echo", {"a": 1})
     answers = await raw(path, data)
     assert [answer.get("error", {}).get("kind") for answer in answers] == ["BadRequest"] * 4 + [None]
     assert answers[-1]["result"] == {"a": 1}
@@ -101,14 +101,16 @@ async def test_garbage_is_answered_and_what_follows_is_served(serve: Serve, path
 @pytest.mark.parametrize("excess", [0, 1, 70_000, messages.REQUEST_LIMIT])
 async def test_a_line_that_is_too_long_is_answered_and_skipped(serve: Serve, path: Path, excess: int) -> None:
     await serve()
-    answers = await raw(path, b"x" * (messages.REQUEST_LIMIT + 1 + excess) + b"\n" + messages.request("echo", {"a": 1}))
+    answers = await raw(
+        path, b"x" * (messages.REQUEST_LIMIT + 1 + excess) + b"\n" + messages.encode_request("echo", {"a": 1})
+    )
     assert [sorted(answer) for answer in answers] == [["error", "version"], ["result", "version"]]
     assert "at most" in answers[0]["error"]["message"]
 
 
 async def test_half_a_line_gets_no_answer(serve: Serve, path: Path) -> None:
     await serve()
-    assert await raw(path, messages.request("echo", {})[:-1]) == []
+    assert await raw(path, messages.encode_request("echo", {})[:-1]) == []
 
 
 async def test_a_stalled_client_does_not_block_others(serve: Serve, path: Path) -> None:
@@ -117,7 +119,7 @@ async def test_a_stalled_client_does_not_block_others(serve: Serve, path: Path) 
 
     await serve(much=much)
     slow = []
-    for data in (messages.request("much", {}), b'{"version":1', b""):
+    for data in (messages.encode_request("much", {}), b'{"version":1', b""):
         reader, writer = await asyncio.open_unix_connection(path)
         reader._transport.pause_reading()  # type: ignore[attr-defined] # the reader would drain the socket by itself
         writer.write(data)

@@ -20,13 +20,15 @@ class Backoff:
 
     def __init__(self, first: float = 1.0, maximum: float = 60.0) -> None:
         self.maximum = maximum
-        self._first = self._delay = min(first, maximum)
+        self._first = min(first, maximum)
+        self._delay = self._first
 
     def next(self, ran_for: float = 0.0) -> float:
         """Return the delay before the next attempt. An attempt that ran for longer than ``maximum`` resets it."""
         if ran_for > self.maximum:
             self.reset()
-        delay, self._delay = self._delay, min(2 * self._delay, self.maximum)
+        delay = self._delay
+        self._delay = min(2 * delay, self.maximum)
         return delay
 
     def reset(self) -> None:

@@ -50,6 +50,7 @@ class SharedLock:
     def __init__(self) -> None:
         self._readers = 0
         self._writers = 0
+        """How many writers hold the lock or wait for it."""
         self._write_lock = asyncio.Lock()
         self._released = Changes()
 

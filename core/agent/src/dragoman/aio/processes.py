@@ -1,4 +1,8 @@
-"""Kills a process tree that has no process group of its own, because it may need the terminal."""
+"""Kills a process tree, such as a kubeconfig's credential plugin that hangs.
+
+Such a tree has no process group of its own to kill, because it may need the terminal. So it is walked through procfs.
+Each generation is stopped first, so that it cannot start further processes.
+"""
 
 from __future__ import annotations
 
@@ -62,7 +66,8 @@ def _children(task: Path) -> list[int]:
 
 def _is_stopped(task: Path) -> bool:
     """Return whether a thread is stopped, traced, a zombie, dead, or gone."""
-    # In ``stat``, the letter of the state follows the command's name, which is in parentheses and may contain any.
     with contextlib.suppress(OSError):
-        return (task / "stat").read_bytes().rpartition(b") ")[2][:1] in b"TtZX"
+        # In ``stat``, the letter of the state follows the command's name, which is in parentheses and may contain ")".
+        after_name = (task / "stat").read_bytes().rpartition(b") ")[2]
+        return after_name[:1] in b"TtZX"
     return True

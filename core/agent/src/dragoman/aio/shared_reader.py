@@ -19,6 +19,7 @@ class SharedReader(Generic[T]):
         self._read = read
         self._lock = asyncio.Lock()
         self._started = 0
+        """How many readings have begun. They are numbered from 1."""
         self._last: tuple[int, T] | None = None
         """The number of the last successful reading, and its result."""
 
@@ -27,9 +28,9 @@ class SharedReader(Generic[T]):
 
         Results are returned in the order of their readings. A failure is not shared: the next caller tries again.
         """
-        too_old = self._started
+        started_before_call = self._started
         async with self._lock:
-            if self._last is None or self._last[0] <= too_old:
+            if self._last is None or self._last[0] <= started_before_call:
                 self._started += 1
                 self._last = self._started, await self._read()
             return self._last[1]

@@ -26,7 +26,8 @@ class Timer:
         if self._sleeping is not None:
             self._sleeping.cancel()
         self._due = due
-        self._sleeping = task = asyncio.create_task(self._fire(seconds))
+        task = asyncio.create_task(self._fire(seconds))
+        self._sleeping = task
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 

@@ -18,9 +18,11 @@ K = TypeVar("K", bound=Hashable)
 
 
 class WorkQueue(Generic[K]):
-    """Calls ``attempt`` for each key until that returns True, on the same ``Schedule`` as the controllers' queue.
+    """Calls ``attempt`` for each key until that returns True, with up to ``workers`` attempts at a time.
 
-    ``max_backoff`` limits a key's backoff, in seconds. The API client does not repeat the requests of an attempt.
+    The kit's ``Schedule`` decides which keys are due, and delays a key that has failed by up to ``max_backoff``
+    seconds. This class runs the attempts as tasks. Since it retries them, the API client does not repeat their
+    requests.
     """
 
     def __init__(

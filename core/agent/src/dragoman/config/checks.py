@@ -98,7 +98,8 @@ def pools(entries: Sequence[PoolConfig], driver: str) -> Iterator[Finding]:
     for index, pool in enumerate(entries):
         path = f"pools[{index}]"
         yield f"{path}.name", _pool_name(pool.name)
-        if (first_index := first_index_by_name.setdefault(pool.name, index)) != index:
+        first_index = first_index_by_name.setdefault(pool.name, index)
+        if first_index != index:
             yield f"{path}.name", f"{pool.name!r} is the name of pools[{first_index}] already"
 
         yield from _empty_values(path, pool)
@@ -106,7 +107,8 @@ def pools(entries: Sequence[PoolConfig], driver: str) -> Iterator[Finding]:
 
         for position, if_name in enumerate(pool.filter.if_names if pool.filter else ()):
             item_path = f"{path}.filter.ifNames[{position}]"
-            if (first_path := first_path_by_if_name.setdefault(if_name, item_path)) != item_path:
+            first_path = first_path_by_if_name.setdefault(if_name, item_path)
+            if first_path != item_path:
                 yield item_path, f"{if_name!r} is already listed in {first_path}; an interface belongs to one pool"
 
 
@@ -119,7 +121,9 @@ def _pool_name(name: str) -> str | None:
 
 
 def _empty_values(path: str, pool: PoolConfig) -> Iterator[Finding]:
-    for field in fields(pool.filter) if pool.filter else ():
+    if not pool.filter:
+        return
+    for field in fields(pool.filter):
         for position, value in enumerate(getattr(pool.filter, field.name)):
             if not value:
                 yield f"{path}.filter.{json_key(field.name)}[{position}]", "must not be empty"

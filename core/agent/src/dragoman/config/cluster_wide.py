@@ -2,6 +2,9 @@
 
 Such a process reads the same files as the agents, but uses only a few keys. An error in a part that only agents use
 must not stop it, so that part is ignored with a warning.
+
+Settings come in *layers*, such as a file or an environment variable. A ``Stack`` merges them, and ``check`` validates
+the result.
 """
 
 from __future__ import annotations
@@ -31,15 +34,18 @@ def load(source: Source) -> Settings:
     except SettingsError as error:
         ignored = error
 
+    # Build the settings again, from only those keys that this process uses.
     files = source.read_files()
     environ = {name: value for name, value in source.environ.items() if _keeps_variable(source, name)}
     stack = replace(source, environ=environ).stack(files)
+    optional = [layer for layer in _optional_settings(merged(stack)) if _is_valid(layer)]
 
     # The needed keys stay in their own layers, so that an error in one is raised with the name of its file.
     needed = []
     for layer in stack.layers:
         needed.append(replace(layer, data={key: value for key, value in layer.data.items() if _is_needed(key)}))
-    loaded = check(Stack([*filter(_is_valid, _parts(merged(stack))), *needed]))
+
+    loaded = check(Stack([*optional, *needed]))
     logger.warning("ignoring errors in settings that are not needed here: {}", ignored)
     return loaded.settings
 
@@ -54,12 +60,13 @@ def _keeps_variable(source: Source, name: str) -> bool:
     try:
         replace(source, environ={name: source.environ[name]}).stack(Files(()))
     except SettingsError:
-        return _is_needed(name.removeprefix(PREFIX).partition("__")[0])
+        top_level_key = name.removeprefix(PREFIX).partition("__")[0]
+        return _is_needed(top_level_key)
     return True
 
 
-def _parts(raw: dict[str, Any]) -> Iterator[Layer]:
-    """Yield each optional setting or section as a layer of its own, which can be checked and dropped separately."""
+def _optional_settings(raw: dict[str, Any]) -> Iterator[Layer]:
+    """Yield the settings that this process uses but can do without, each as a layer that can be checked by itself."""
     for key in raw.keys() & {"paths", "pluginConfigs", "logging"}:
         if isinstance(raw[key], dict):
             yield from (Layer(key, {key: {name: value}}) for name, value in raw[key].items())

@@ -1,10 +1,10 @@
 """Checks settings files, NodeConfigs and ClusterConfigs without running an agent.
 
-``dragoman config check`` and the cluster controllers use it. The checks are those of ``verdict``. This module sorts
-their errors by layer, and adds notes on what cannot be checked away from the node.
+``dragoman config check`` and the cluster controllers use it. The checks themselves are in ``evaluate``, which the agent
+uses too. This module sorts their errors by layer, and adds notes on what cannot be checked away from the node.
 
 A *layer* is one source of a node's settings: a file, its NodeConfig or the environment. A *section* is one plugin's
-part of the settings.
+part of the settings. ``installed`` are the plugins that can check their sections where this code runs.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ class Report:
 
 def check_files(source: Source, files: Files, installed: Installed) -> Report:
     """Check the layers of a node without a NodeConfig. All errors are in ``other_layers``."""
-    verdict = evaluate(source, files, None, installed)
+    verdict = evaluate(source, files, node_config=None, installed=installed)
     notes = [*_unread_sections(verdict.raw, installed), *map(str, _unknown_managers(verdict.raw, installed))]
     return Report(other_layers=verdict.faults, notes=notes, verdict=verdict)
 
@@ -69,14 +69,7 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
     ``on`` are the source and the files of a node, if known. An object's settings are checked on top of those.
     """
     if not is_cluster_object(document):
-        is_whole = isinstance(document, Mapping) and "kind" in document
-        spec = (document.get("spec") or {}) if is_whole else document
-        if not isinstance(spec, Mapping):
-            return Report([Fault("", "must hold an object with settings")])
-        # Check it as the only file of a node. All errors are then its own.
-        report = check_files(_NO_ENVIRONMENT, Files((Layer("", spec),)), installed)
-        report.faults, report.other_layers = [Fault(fault.path, fault.message) for fault in report.other_layers], []
-        return report
+        return _check_settings_file(document, installed)
 
     if document["kind"] not in (NODE_CONFIG, CLUSTER_CONFIG):
         return Report([Fault("kind", f"must be {NODE_CONFIG} or {CLUSTER_CONFIG}, is {document['kind']!r}")])
@@ -95,6 +88,21 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
 
     report = _check_spec(spec, installed, on, for_many_nodes=document["kind"] == CLUSTER_CONFIG)
     report.faults = faults + [Fault(below(prefix, fault.path), fault.message) for fault in report.faults]
+    return report
+
+
+def _check_settings_file(document: Any, installed: Installed) -> Report:
+    """Check bare settings, or a settings file in the form of a NodeConfig, as the only file of a node."""
+    spec = document
+    if isinstance(document, Mapping) and "kind" in document:
+        spec = document.get("spec") or {}
+    if not isinstance(spec, Mapping):
+        return Report([Fault("", "must hold an object with settings")])
+
+    report = check_files(_NO_ENVIRONMENT, Files((Layer("", spec),)), installed)
+    # There is no other layer, so all errors are the document's own.
+    report.faults = [Fault(fault.path, fault.message) for fault in report.other_layers]
+    report.other_layers = []
     return report
 
 
@@ -119,8 +127,8 @@ def _check_spec(spec: Any, installed: Installed, on: tuple[Source, Files] | None
         elif on or not _left_to_files(fault):
             report.faults.append(fault)
 
-    # A filter with an unknown manager is only a note for one node. In a ClusterConfig it is an error, so that it does
-    # not reach many nodes, unless a third-party manager is configured, whose type can be anything.
+    # A filter that names an unknown manager is only a note for one node. In a ClusterConfig it is an error, so that it
+    # does not reach many nodes. The exception is a configured third-party manager, whose type can be anything.
     third_party = sections_of(verdict.raw, MANAGER_PART).keys() - spelling.section_keys(installed)[MANAGER_PART]
     unknown = _unknown_managers(verdict.raw, installed)
     if for_many_nodes and not third_party and "pools" in spec:
@@ -146,8 +154,8 @@ def _unread_sections(raw: JsonObject, installed: Installed) -> list[str]:
             if key in schemas or spelling.misspelt_section(part, key, installed):
                 continue
             hint = package_note(part, key)
-            if not hint:
-                hint = "" if key in installed.declared else spelling.suggestion(key, list(schemas))
+            if not hint and key not in installed.declared:
+                hint = spelling.suggestion(key, list(schemas))
             note = f"{part}.{key} is not checked: no plugin with this settings key {installed.availability}"
             notes.append(note + hint)
     return notes
@@ -156,11 +164,11 @@ def _unread_sections(raw: JsonObject, installed: Installed) -> list[str]:
 def _unknown_managers(raw: JsonObject, installed: Installed) -> list[Fault]:
     """Return an error for each unknown device manager in a pool's filter, except for misspellings of known ones."""
     known = spelling.manager_types(installed)
-    advice = f"; known are {', '.join(known)}"
-    return [
-        Fault(path, f"{name!r} is not a known device manager{spelling.suggestion(name, known) or advice}")
-        for path, name in spelling.filtered_managers(only(raw, "pools").pools)
-        if name not in known
-        and not spelling.misspelt_manager(name, installed)
-        and not spelling.may_be_unimported(name, known, installed)
-    ]
+    faults = []
+    for path, name in spelling.filtered_managers(only(raw, "pools").pools):
+        if name in known or spelling.misspelt_manager(name, installed):
+            continue
+        if not spelling.may_be_unimported(name, known, installed):
+            advice = spelling.suggestion(name, known) or f"; known are {', '.join(known)}"
+            faults.append(Fault(path, f"{name!r} is not a known device manager{advice}"))
+    return faults

@@ -57,7 +57,8 @@ The value has to match too. Otherwise a user's mistake such as ``DRAGOMAN_HEALTH
 class Environment:
     """Reads each ``DRAGOMAN_`` variable as a layer of its own, and collects the errors and warnings.
 
-    ``sections`` returns the plugins' schemas. ``below`` is the merged content of the lower layers.
+    A *layer* is one source of settings, and a later one wins. ``below`` is the merged content of the earlier layers.
+    ``sections`` returns the schemas of the plugins' sections.
     """
 
     def __init__(self, sections: Callable[[], SectionSchemas], below: JsonObject) -> None:
@@ -78,8 +79,9 @@ class Environment:
             except InvalidConfig as error:
                 self._refuse(name, environ[name], error)
                 continue
-            if (first := seen.setdefault(path, name)) != name:
-                self._refuse(name, "", InvalidConfig.at("", f"names the same key as {first}"))
+            first = seen.setdefault(path, name)
+            if first != name:
+                self._refuse(name, value="", error=InvalidConfig.at("", f"names the same key as {first}"))
             self.layers.append(Layer(_layer(name), _nested(path, value), is_file=False))
 
     def _refuse(self, name: str, value: str, error: InvalidConfig) -> None:
@@ -95,7 +97,7 @@ class Environment:
         first = _match(words[0], schema.keys(Settings))
         if first in SECTIONS and len(words) > 1:
             return self._section(first, words[1:], text)
-        path = _keys(Settings, (), words)
+        path = _key_path(Settings, words)
         return path, cast(Settings, path, text)
 
     def _section(self, root: str, words: Sequence[str], text: str) -> tuple[Path, Any]:
@@ -110,7 +112,7 @@ class Environment:
 
         if key not in schemas:
             return (root, key, *(_camel(word) for word in words[1:])), _parse(text)
-        path = _keys(schemas[key], (), words[1:], camel=True)
+        path = _key_path(schemas[key], words[1:], camel=True)
         try:
             value = cast(schemas[key], path, text)
         except InvalidConfig:
@@ -123,22 +125,20 @@ def cast(cls: Schema, path: Sequence[str], text: str) -> Any:
 
     ``007`` stays text where the field is text. An object may be partial: it is checked when all layers are merged.
     """
-    # ``hints`` are the types that the field may have. The text stays text if one of them accepts it as it is.
+    # ``hints`` are the types that the field may have.
     hints, name = schema.annotations_at(cls, path), schema.dotted(path)
     if not hints:
         raise InvalidConfig.at(name, schema.unknown_key(path[-1], schema.keys(cls, path[:-1])))
 
-    is_text = Any not in hints and not all(_type_errors(hint, text) for hint in hints)
+    # The text stays text if one of the types accepts it as it is. A field of any type prefers JSON.
+    is_text = Any not in hints and any(_fits(hint, text) for hint in hints)
     value = text if is_text else _parse(text)
-    is_partial = isinstance(value, dict) and any(map(dataclasses.is_dataclass, hints))
-    if is_partial:
-        return schema.normalise(cls, value, path)
-    errors = [_type_errors(hint, value) for hint in hints]
-    if not all(errors):
+    may_be_partial = isinstance(value, dict) and any(map(dataclasses.is_dataclass, hints))
+    if may_be_partial or any(_fits(hint, value) for hint in hints):
         return schema.normalise(cls, value, path)
 
     # The value fits none of the field's types. Report the error for the first type.
-    fault = errors[0][0]
+    fault = _type_errors(hints[0], value)[0]
     message = redact_text(fault.message, secrets_in({name: value}))
     needs_json = _is_container(hints[0]) and not isinstance(value, list | dict)
     advice = " (write it as JSON)" if needs_json else ""
@@ -146,11 +146,16 @@ def cast(cls: Schema, path: Sequence[str], text: str) -> Any:
 
 
 def _is_container(hint: Any) -> bool:
-    return dataclasses.is_dataclass(hint) or not _type_errors(hint, []) or not _type_errors(hint, {})
+    return dataclasses.is_dataclass(hint) or _fits(hint, []) or _fits(hint, {})
 
 
-def _keys(cls: Schema, path: Path, words: Sequence[str], *, camel: bool = False) -> Path:
-    """Extend ``path`` by the key of the settings class that each word of a variable's name stands for."""
+def _fits(hint: Any, value: object) -> bool:
+    return not _type_errors(hint, value)
+
+
+def _key_path(cls: Schema, words: Sequence[str], *, camel: bool = False) -> Path:
+    """Return the keys of the settings class that the words of a variable's name stand for."""
+    path: Path = ()
     for word in words:
         path = (*path, _match(word, schema.keys(cls, path), camel=camel))
     return path

@@ -1,7 +1,8 @@
 """Finds and reads a node's settings files, in YAML, TOML or JSON.
 
 There is one *main* file, by default ``/etc/dragoman/settings.yaml``. The files in the folder ``conf.d`` beside it are
-*drop-ins*, which are applied on top of it in name order. ``loading`` merges them and checks their keys.
+*drop-ins*, which are applied on top of it in name order. Each file is one *layer* of the settings, and errors name it.
+The module ``loading`` merges the layers and checks their keys.
 """
 
 from __future__ import annotations
@@ -75,7 +76,7 @@ def spec(document: Any, layer: str) -> JsonObject:
 
 
 def is_fragment(document: Any) -> bool:
-    """Return whether a drop-in's document is a ConfigFragment, which is no layer: it only adds to the merged ones."""
+    """Return whether a drop-in's document is a ConfigFragment. That is not merged like a layer, and only adds items."""
     return isinstance(document, Mapping) and document.get("kind") == CONFIG_FRAGMENT
 
 
@@ -91,7 +92,10 @@ def plain_data(document: Mapping[str, Any], layer: str) -> JsonObject:
 
 
 def main_file(default: Path) -> tuple[Path, list[str]]:
-    """Return the default file, or else one with another suffix, and warnings about those that are not read."""
+    """Return the main file to read, and warnings about its alternatives that exist too.
+
+    It is the default file if that exists, and otherwise one with the same name and another suffix.
+    """
     paths = [path for path in _alternatives(default) if os.path.lexists(path)] or [default]
     return paths[0], [f"{path} is not read: {paths[0].name} is the main file" for path in paths[1:]]
 
@@ -175,7 +179,9 @@ def _why_ignored(drop_in: Path) -> str | None:
     if drop_in.suffix not in SUFFIXES:
         return f"its name does not end in {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]}"
     # Earlier releases ignored these formats, so another program's file may be there. It must not stop an upgrade.
-    return "none of its keys is a setting" if drop_in.suffix in {".toml", ".json"} and _is_foreign(drop_in) else None
+    if drop_in.suffix in {".toml", ".json"} and _is_foreign(drop_in):
+        return "none of its keys is a setting"
+    return None
 
 
 def _is_foreign(path: Path) -> bool:
@@ -187,11 +193,10 @@ def _is_foreign(path: Path) -> bool:
     if not isinstance(document, Mapping):
         return True
 
+    if not document or document.get("kind") in (NODE_CONFIG, CONFIG_FRAGMENT):
+        return False
     known = schema.keys(Settings)
-    is_ours = document.get("kind") in (NODE_CONFIG, CONFIG_FRAGMENT) or any(
-        key in known or near_miss(key, known) for key in document
-    )
-    return bool(document) and not is_ours
+    return not any(key in known or near_miss(key, known) for key in document)
 
 
 def _expands_too_much(data: JsonObject) -> bool:

@@ -45,9 +45,10 @@ class LastGood:
     environ: Mapping[str, str]
     """Dragoman's environment variables."""
     working: Mapping[str, Any] = field(default_factory=dict)
-    """By its path in the settings, the section that each plugin runs with. See ``KeptSections``."""
+    """By its path in the settings, the section (a plugin's part of the settings) that each plugin runs with."""
     removed: Mapping[str, Any] = field(default_factory=dict)
-    """By path, what the settings still hold of each section that was removed while its plugin runs on."""
+    """A plugin whose section was removed keeps it until its devices are freed. This has, by path, what the settings
+    hold in the place of each such section."""
 
     def as_files(self) -> Files:
         """Return the files as one layer."""
@@ -69,7 +70,8 @@ class LocalLayers:
     def __init__(self, source: Source) -> None:
         self.source = source
         self.last_good = find(source)
-        self.files_error = self.environment_error = ""
+        self.files_error = ""
+        self.environment_error = ""
         try:
             self.files = source.read_files()
         except SettingsError as error:
@@ -81,14 +83,19 @@ class LocalLayers:
         return self.retry(lambda: self.source.combine(self.files, node_config))
 
     def retry(self, attempt: Callable[[], T]) -> T:
-        """Fall back until ``attempt`` succeeds. If it never does, change nothing and raise its first error."""
+        """Call ``attempt``. After each failure, replace the files or the environment by the saved copy, and try again.
+
+        If it never succeeds, undo the replacements and raise its first error.
+        """
         before = self.source, self.files, self.files_error, self.environment_error
         errors: list[DragomanError] = []
-        while not errors or self._fall_back(errors[-1]):
+        while True:
             try:
                 return attempt()
             except DragomanError as error:
                 errors.append(error)
+            if not self._fall_back(errors[-1]):
+                break
 
         self.source, self.files, self.files_error, self.environment_error = before
         raise errors[0]
@@ -101,10 +108,13 @@ class LocalLayers:
         # Replace the environment first if the error lies in it, and otherwise the files. Then replace the other too.
         layers = [fault.layer for fault in error.faults] if isinstance(error, SettingsError) else []
         blames_environment = any(layer.startswith(environment.LAYER_PREFIX) for layer in layers)
-        if not self.environment_error and (blames_environment or self.files_error):
-            self.source, self.environment_error = self.last_good.as_source(self.source), str(error)
+        is_environments_turn = blames_environment or bool(self.files_error)
+        if is_environments_turn and not self.environment_error:
+            self.source = self.last_good.as_source(self.source)
+            self.environment_error = str(error)
         elif not self.files_error:
-            self.files, self.files_error = self.last_good.as_files(), str(error)
+            self.files = self.last_good.as_files()
+            self.files_error = str(error)
         else:
             return False
         return True
@@ -114,8 +124,11 @@ def find(source: Source) -> LastGood | None:
     """Return the copy that was saved for this main file, although the files may not name the state folder any more."""
     named = [source.environ.get("DRAGOMAN_PATHS__STATE_DIR"), *files.find_paths(source.main, "stateDir")]
     folders = [*map(Path, filter(None, named)), Paths().state_dir]
-    copies = map(_read, (_link(source.main), *(folder / FILE for folder in folders)))
-    return next((copy for copy in copies if copy and copy.main == str(source.main.absolute())), None)
+    for path in (_link(source.main), *(folder / FILE for folder in folders)):
+        copy = _read(path)
+        if copy and copy.main == str(source.main.absolute()):
+            return copy
+    return None
 
 
 def save(state_dir: Path, good: LastGood) -> None:

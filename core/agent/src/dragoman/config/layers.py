@@ -3,9 +3,13 @@
 If a list in a file contains the *marker* ``dynaconf_merge`` as an item, it extends the list of the earlier layers
 instead of replacing it.
 
-A ``Dynaconf`` object, from the settings library dynaconf, holds the values and their history. Each path is one flat key
-there, because dynaconf's nested keys ignore case and split at dots, and their history does not name the layer that set
-them. A list is stored as opaque items, which remember their layer and are not taken for dynaconf's other markers.
+The ``Stack`` remembers which layer set each value, so that an error can name its file. It also records where a later
+layer drops something of an earlier one, which is valid but often a mistake.
+
+The values and their history are held by an object of the settings library dynaconf. Each path is one flat key there,
+because dynaconf's nested keys ignore case and split at dots, and their history does not name the layer that set them.
+So an object is stored as an empty placeholder, and each of its keys by itself. A list is stored as ``_Item`` objects,
+which remember their layer and which dynaconf does not interpret.
 
 ``lower`` always refers to the earlier layers. An *entry* is an item of a list in a device manager's settings.
 """
@@ -50,12 +54,7 @@ class _Item:
 
 
 class Stack:
-    """Layers of settings merged in order, with a record of which layer set each value.
-
-    ``warnings`` has one for each null that drops an object or list. In YAML, a key whose body is commented out is null.
-    ``losses`` has one for each list that lacks pools or entries of the list that it replaces, and for each ignored
-    ``dynaconf_merge``. ``pool_changes`` are the layers that set the pools for the devices of earlier layers.
-    """
+    """Layers of settings merged in order, with a record of which layer set each value."""
 
     def __init__(self, layers: Sequence[Layer]) -> None:
         from dynaconf import Dynaconf  # noqa: PLC0415 - slow, and a check of manifests merges no settings
@@ -69,18 +68,23 @@ class Stack:
         """The name of each layer, by its identifier in dynaconf's history."""
         self.layers: list[Layer] = []
         self.warnings: list[str] = []
+        """One for each null that drops an object or list. In YAML, a key whose body is commented out is null."""
         self.losses: list[Loss] = []
+        """One for each list that lacks pools or entries of the list that it replaces, and for each ignored marker."""
         self.pool_changes: list[PoolChange] = []
+        """The layers that set the pools for the devices of earlier layers."""
         for layer in layers:
             self.add(layer)
 
     def values(self) -> JsonObject:
         """Return the merged values. Nulls are kept, for ``without_nulls``."""
-        nested: dict[Path, Any] = {(): {}}
-        for path, value in self._items():
-            # Parents come first, so the value can be put into its parent. ``nested`` keeps it for its own children.
-            nested[path] = nested[path[:-1]][path[-1]] = _values(value) if isinstance(value, list) else value
-        return dict(nested[()])
+        by_path: dict[Path, Any] = {(): {}}
+        for path, stored in self._items():
+            value = _values(stored) if isinstance(stored, list) else stored
+            parent = by_path[path[:-1]]  # parents come first
+            parent[path[-1]] = value
+            by_path[path] = value
+        return dict(by_path[()])
 
     def origins(self) -> dict[str, str]:
         """Return the name of the last layer that mentions each dotted path.
@@ -103,7 +107,10 @@ class Stack:
         return layer_by_path
 
     def located(self, faults: Iterable[Fault]) -> Iterator[LayeredFault]:
-        """Add its layer to each error in the merged values. An item of a list gets its index in that layer."""
+        """Add the layer to each error in the merged values.
+
+        An error in a list's item also gets the index that the item has in that layer, which is what the user sees.
+        """
         origins = self.origins()
         by_path: dict[str, _Item] = {}
         for path, items in self._lists():
@@ -119,16 +126,13 @@ class Stack:
                 )
 
             if item_path := _nearest(by_path, path):
-                # Replace the item's index in the merged list with its index in the layer that has set it.
                 item = by_path[item_path]
-                path = f"{item_path.rpartition('[')[0]}[{item.index}]{path.removeprefix(item_path)}"
+                list_path = item_path.rpartition("[")[0]
+                path = f"{list_path}[{item.index}]{path.removeprefix(item_path)}"
                 if str(item.value).lower().startswith("dynaconf"):
                     message += f"; only the item {MERGE} extends a list, and only in a settings file"
-                elif fault.path == f"{item_path}.name" and (namesake := _earlier_namesake(by_path, item_path)):
-                    message += (
-                        f"; {namesake.layer} has {list_items.label(item.value)} too, and {MERGE} adds items without "
-                        "merging them: change it there, or repeat the whole list without the marker"
-                    )
+                elif fault.path == f"{item_path}.name":
+                    message += _namesake_advice(by_path, item_path)
             yield LayeredFault(path, message, origin(origins, fault.path, DEFAULTS))
 
     def add(self, layer: Layer) -> None:
@@ -152,7 +156,7 @@ class Stack:
                 self._record_ignored_merges(layer, path, value, lower if isinstance(lower, list) else ())
 
             if isinstance(value, Mapping):
-                # An object is stored as an empty placeholder. ``walk`` yields its keys next, and each is set by itself.
+                # ``walk`` yields the object's keys next.
                 self._settings.set(key, {}, loader_identifier=identifier)
             elif isinstance(value, list) and isinstance(lower, list):
                 items = _list_of(layer, value)
@@ -169,9 +173,9 @@ class Stack:
     def _drop(self, layer: Layer, path: Path, *, is_reset: bool) -> None:
         """Remove an object with all its keys, or a list. If a null causes this (``is_reset``), warn of what is lost."""
         dropped = [below for below, _ in self._items() if below[: len(path)] == path]
-        # Only a list can be true here, since an object is stored empty. The warning names a list, or an object's keys.
-        has_items = bool(self._settings.get(_flat_key(path)))
-        shown = [path] if has_items else [below for below in dropped if below[:-1] == path]
+        # The warning names a list as a whole, and an object by its keys. An object's placeholder is always empty.
+        is_filled_list = bool(self._settings.get(_flat_key(path)))
+        shown = [path] if is_filled_list else [below for below in dropped if below[:-1] == path]
         if is_reset and shown:
             self._warn(layer, path, shown)
         for below in dropped:
@@ -181,7 +185,7 @@ class Stack:
         return [(dotted(path), value) for path, value in self._items() if isinstance(value, list)]
 
     def _items(self) -> list[tuple[Path, Any]]:
-        """Return all paths, parents first, with their values. That of an object is empty."""
+        """Return all paths, parents first, with their stored values."""
         return [(self._paths[key], value) for key, value in self._settings.as_dict().items() if key in self._paths]
 
     def _record_loss(self, layer: Layer, path: Path, lost: Sequence[Any]) -> None:
@@ -202,7 +206,7 @@ class Stack:
 
 
 def without_nulls(data: Mapping[str, Any], known: Callable[[Path], object], base: Path = ()) -> JsonObject:
-    """Drop null keys so that their default applies. Unknown ones stay, to be reported."""
+    """Drop null keys so that their default applies. A key that ``known`` denies stays, to be reported as unknown."""
     return {
         key: without_nulls(value, known, (*base, key)) if isinstance(value, Mapping) else value
         for key, value in data.items()
@@ -221,6 +225,17 @@ def _nearest(known: Mapping[str, object], path: str) -> str:
     while path and path not in known:
         path = path[: max(path.rfind("."), path.rfind("["), 0)]
     return path
+
+
+def _namesake_advice(items: Mapping[str, _Item], path: str) -> str:
+    """Return advice for an item that repeats an earlier layer's item, as if the two would be merged; else ""."""
+    namesake = _earlier_namesake(items, path)
+    if namesake is None:
+        return ""
+    return (
+        f"; {namesake.layer} has {list_items.label(items[path].value)} too, and {MERGE} adds items without "
+        "merging them: change it there, or repeat the whole list without the marker"
+    )
 
 
 def _earlier_namesake(items: Mapping[str, _Item], path: str) -> _Item | None:

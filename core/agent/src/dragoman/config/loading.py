@@ -107,16 +107,19 @@ class Source:
 
     def read_files(self) -> Files:
         """Read the files without checking their keys."""
-        # ``unread`` are warnings about main files with another suffix, which are ignored.
-        main, unread = (self.main, []) if self.required else files.main_file(self.main)
+        main = self.main
+        unread: list[str] = []  # warnings about main files with another suffix
+        if not self.required:
+            main, unread = files.main_file(self.main)
         drop_ins, warnings = files.drop_ins(main)
 
-        contents = Files((), (*unread, *warnings))
+        contents = Files(layers=(), warnings=(*unread, *warnings))
         faults: list[LayeredFault] = []
         for path in (main, *drop_ins):
             try:
-                document = files.read(path, required=self.required or path != main)
-                contents = contents.plus(str(path), document, is_drop_in=path != main)
+                is_drop_in = path != main
+                document = files.read(path, required=self.required or is_drop_in)
+                contents = contents.plus(str(path), document, is_drop_in=is_drop_in)
             except SettingsError as error:
                 faults += error.faults
 
@@ -146,7 +149,10 @@ class Source:
         return check(self.stack(found, node_config))
 
     def run_dir(self) -> Path:
-        """Return ``paths.runDir``, even from files with errors: that is when the running agent has to be asked."""
+        """Return ``paths.runDir``, which has the agent's control socket.
+
+        This works even if the files have errors, because that is when users need to ask the running agent.
+        """
         try:
             return self.load().settings.paths.run_dir
         except SettingsError:
@@ -180,10 +186,13 @@ def check(stack: Stack) -> Loaded:
 
     # Devices can be left without a pool because a layer has dropped a pool, or a value of its filter. That loss is
     # reported already, so its consequence is not reported as a second one.
-    pool_losses = [loss for loss in stack.losses if loss.path[0] == "pools"]
-    dropping_pools = {loss.layer for loss in pool_losses if not isinstance(loss, IgnoredMerge) or loss.dropped}
+    layers_that_drop_pools = set()
+    for loss in stack.losses:
+        is_harmless = isinstance(loss, IgnoredMerge) and not loss.dropped
+        if loss.path[0] == "pools" and not is_harmless:
+            layers_that_drop_pools.add(loss.layer)
     unpooled = unpooled_entries(stack.pool_changes, raw, settings.pools)
-    losses = (*stack.losses, *(loss for loss in unpooled if loss.layer not in dropping_pools))
+    losses = (*stack.losses, *(loss for loss in unpooled if loss.layer not in layers_that_drop_pools))
     return Loaded(settings=settings, origins=origins_of_set, raw=raw, warnings=tuple(stack.warnings), losses=losses)
 
 

@@ -111,7 +111,11 @@ class UnpooledEntries(Loss):
 def ignored_merges(
     layer: str, path: _Path, items: Sequence[Any], earlier: Mapping[str, tuple[str, Any]]
 ) -> Iterator[IgnoredMerge]:
-    """Yield the markers inside a list's items. ``earlier`` has the layer and value of the replaced items, by label."""
+    """Yield a loss for each marker inside one of a list's ``items``, where it has no effect.
+
+    ``earlier`` has the items of the list that this one replaces, each with its layer. Its keys are the items' labels,
+    such as their names.
+    """
     for index, item in enumerate(items):
         lower, old_item = earlier.get(list_items.label(without_markers(item)), ("", None))
         for inner_path, values, old_values in _lists_with_marker(item, old_item, (*path, index)):

@@ -14,8 +14,9 @@ from dragoman_kit.redaction import REDACTED, redact
 def redact_settings(spec: Mapping[str, Any], installed: Sequence[Descriptor]) -> JsonObject:
     """Return the settings with their secrets hidden.
 
-    Beyond what ``redact`` hides, these are the plugins' host-only fields and the sections of plugins that are not
-    installed.
+    ``redact`` hides the values that look like secrets. This also hides the plugins' *host-only* fields, which name
+    paths, programs and credentials. If a plugin is not installed, its fields are unknown, so its whole section is
+    hidden.
     """
     result: JsonObject = redact(spec)
     for part, schemas in section_schemas(installed).items():
@@ -24,10 +25,17 @@ def redact_settings(spec: Mapping[str, Any], installed: Sequence[Descriptor]) ->
                 result[part][key] = REDACTED
                 continue
 
-            for *parents, last in list(host_only_paths(schemas[key], section)):
-                holder = section
-                for step in parents:
-                    holder = holder and holder[step]
-                if holder:
-                    holder[last] = REDACTED
+            for path in list(host_only_paths(schemas[key], section)):
+                _hide(section, path)
     return result
+
+
+def _hide(section: Any, path: Sequence[str | int]) -> None:
+    """Replace the value at a path. The path may lead through a null, which holds nothing to hide."""
+    holder = section
+    for step in path[:-1]:
+        if not holder:
+            return
+        holder = holder[step]
+    if holder:
+        holder[path[-1]] = REDACTED

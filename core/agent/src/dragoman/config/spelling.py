@@ -2,8 +2,9 @@
 
 A *section* holds one plugin's settings. It stands in one of two *parts*: ``deviceManagerConfigs`` or ``pluginConfigs``.
 
-An unknown name is allowed, because a plugin may be installed on other nodes only. A near miss of a known one is not:
-it would silently withdraw the devices that were meant.
+An unknown name is allowed, because a plugin may be installed on other nodes only. A *near miss* of a known name is an
+error, because it would silently withdraw the devices that were meant. The names of the *standard* plugins, which ship
+with Dragoman, are known even where those are not installed.
 """
 
 from __future__ import annotations
@@ -42,6 +43,7 @@ def misspelt_section(part: str, key: str, installed: Installed) -> Fault | None:
     if key in keys[other_part]:
         return Fault(path, f"belongs under {other_part}")
 
+    # A manager's type and its settings key may differ, and users confuse them.
     by_type = _keys_by_type(installed) if part == MANAGER_PART else {}
     if meant := by_type.get(key) or near_miss(key, keys[part]):
         return Fault(path, f"no installed plugin reads it; did you mean {meant}?")
@@ -52,8 +54,10 @@ def misspelt_section(part: str, key: str, installed: Installed) -> Fault | None:
 def misspelt_manager(name: str, installed: Installed) -> str | None:
     """Return an error message if the name is a near miss of a manager's type."""
     known = manager_types(installed)
-    meant = None if may_be_unimported(name, known, installed) else near_miss(name, known)
-    return meant and f"{name!r} is not a known device manager; did you mean {meant}?"
+    if may_be_unimported(name, known, installed):
+        return None
+    meant = near_miss(name, known)
+    return f"{name!r} is not a known device manager; did you mean {meant}?" if meant else None
 
 
 def filtered_managers(pools: Sequence[PoolConfig]) -> Iterator[tuple[str, str]]:
@@ -68,14 +72,18 @@ def _keys_by_type(installed: Installed) -> Mapping[str, str]:
 
 
 def may_be_unimported(name: str, known: Collection[str], installed: Installed) -> bool:
-    """Return whether a name may belong to a plugin that is blocked, broken or only declared.
+    """Return whether a name may belong to a plugin that was not imported, and so is no misspelling.
 
-    The key and type of such a plugin are not known. Most are named like their entry point.
+    Such a plugin is blocked or broken, or it is only *declared*: known by name, without being installed here. Its key
+    and type are not known, but most plugins are named like their entry point.
     """
     if name in installed.declared and name not in known:
         return True
+
+    # Names are compared by their letters. A name that is also spelt like a known one is taken as its misspelling.
     unimported = [entry for entry, descriptors in installed.by_name.items() if not descriptors]
-    return letters(name) in set(map(letters, (*unimported, *installed.declared))) - set(map(letters, known))
+    is_like_unimported = letters(name) in map(letters, (*unimported, *installed.declared))
+    return is_like_unimported and letters(name) not in map(letters, known)
 
 
 def suggestion(word: str, known: Sequence[str]) -> str:

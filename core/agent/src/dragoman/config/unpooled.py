@@ -3,6 +3,9 @@
 Without pools every device is published, so a node's first pool withdraws all devices that it does not match. The check
 works on *entries*: the items of a manager's settings, such as one macvlan parent. Only a node knows its devices, so an
 entry is reported only if its text shows that no filter can match.
+
+A *layer* is one source of settings, such as a file, and a later one wins. The *standard* managers are those that ship
+with Dragoman.
 """
 
 from __future__ import annotations
@@ -48,11 +51,13 @@ _PARENT_KEYS: Final = {
 
 @dataclass(frozen=True, slots=True)
 class PoolChange:
-    """The name of a layer that sets ``pools``, with the merged values of the layers below it and their origins."""
+    """A layer that sets ``pools``, and the settings before it."""
 
     layer: str
     below: JsonObject
+    """The merged values of the earlier layers."""
     origins: Mapping[str, str]
+    """The layer that has set each path in ``below``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,7 +119,7 @@ def _entries(settings: JsonObject) -> Iterator[tuple[_Entry, list[str]]]:
         section_path = schema.dotted((MANAGER_PART, key))
 
         lists = [name for name, value in section.items() if isinstance(value, list)]
-        # Only the standard managers' lists are known to hold entries.
+        # Only the standard managers' lists are known to hold entries. Any other section counts as one entry.
         if key not in MANAGER_TYPES or not lists:
             if any(value for name, value in section.items() if name != "enabled"):
                 yield _Entry(key, f"the section {key}"), [section_path]

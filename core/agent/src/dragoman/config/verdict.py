@@ -56,8 +56,8 @@ def evaluate(
 ) -> Verdict:
     """Merge and check the files, the NodeConfig and the environment.
 
-    A section, or the list of pools, that is the same in one of the raw settings ``in_force`` is not checked again: an
-    old error must not hold up every other change.
+    ``in_force`` has raw settings that the agent already runs with. A section, or the list of pools, that is the same in
+    one of them is not checked again, because an old error must not hold up every other change.
     """
     verdict = Verdict()
     faults: list[LayeredFault] = []
@@ -65,7 +65,7 @@ def evaluate(
         if node_config is not None:
             for fault in host_only_errors(node_config["spec"], installed):
                 faults.append(LayeredFault(fault.path, fault.message, layer_name(node_config)))
-            # The NodeConfig can be deleted at any time, so it must not hide an error in the files.
+            # The NodeConfig can be deleted at any time, so the files must also be valid without it. This raises if not.
             source.combine(files)
     except SettingsError as error:
         faults += error.faults
@@ -88,10 +88,13 @@ def misspellings(raw: JsonObject, installed: Installed, in_force: Sequence[JsonO
     """Yield the near misses among the names of sections and of the managers in filters."""
     for part in (MANAGER_PART, PLUGIN_PART):
         for key in sections_of(raw, part):
-            if _is_new(raw, in_force, part, key) and (fault := spelling.misspelt_section(part, key, installed)):
+            if not _is_new(raw, in_force, part, key):
+                continue
+            if fault := spelling.misspelt_section(part, key, installed):
                 yield fault
 
-    if all(raw.get("pools") != current.get("pools") for current in in_force):
+    pools_are_new = all(raw.get("pools") != current.get("pools") for current in in_force)
+    if pools_are_new:
         for path, name in spelling.filtered_managers(only(raw, "pools").pools):
             if message := spelling.misspelt_manager(name, installed):
                 yield Fault(path, message)
@@ -124,13 +127,16 @@ def _section_errors(raw: JsonObject, installed: Installed, in_force: Sequence[Js
     for descriptor in installed.descriptors:
         part, key = section_part(descriptor), descriptor.settings_key
         section, path = sections_of(raw, part).get(key), f"{part}.{key}"
-        malformed = not isinstance(section, Mapping | None)  # reported with the agent's own keys
-        optional = is_unconfigured(section) and descriptor not in required
-        if malformed or optional or descriptor in blocked or not _is_new(raw, in_force, part, key):
+        if not isinstance(section, Mapping | None):
+            continue  # reported with the agent's own keys
+        if is_unconfigured(section) and descriptor not in required:
+            continue  # the plugin is simply not used
+        if descriptor in blocked or not _is_new(raw, in_force, part, key):
             continue
 
         try:
             enabled, settings = decode_section(descriptor.settings, section, path)
+            # A section may hold parameters for a link plugin, which that plugin checks.
             yield from check_embedded(settings, path, installed.descriptors)
         except InvalidConfig as error:
             yield from error.faults
@@ -153,6 +159,7 @@ def host_only_errors(spec: Any, installed: Installed) -> list[Fault]:
     for descriptor in installed.descriptors:
         part, key = section_part(descriptor), descriptor.settings_key
         sections = spec.get(part, {})
+        # A null in the place of the whole part resets each section in it, and so counts as a null section.
         section = sections.get(key, {}) if isinstance(sections, Mapping) else sections
         paths += host_only_paths(descriptor.settings, section, (part, key))
     return [Fault(dotted(path), "can only be set in the node's settings files or environment") for path in paths]

@@ -16,6 +16,7 @@ from dragoman.aio.clock import Clock
 from dragoman.config.files import candidates, local_files
 
 INTERVAL = 2.0
+"""Seconds between two polls."""
 SETTLE = 0.25
 """Seconds for which changed files must stay the same, so that one is not read while it is being written."""
 
@@ -28,7 +29,10 @@ class FileWatcher:
     def __init__(self, main: Path, clock: Clock) -> None:
         self._main = main
         self._clock = clock
-        self._seen = self._settled = self._fingerprint()
+        self._seen = self._fingerprint()
+        """The state of the files that ``changed`` has last reported."""
+        self._settled = self._seen
+        """The last state in which the files were known to be completely written."""
 
     async def changed(self) -> None:
         """Return once the files have changed."""

@@ -39,7 +39,7 @@ class Connection:
 
         Raises ``RemoteError``, ``BadRequest`` (too long) or ``AgentUnreachable``.
         """
-        request = messages.request(method, params or {})
+        request = messages.encode_request(method, params or {})
         try:
             async with asyncio.timeout(seconds):
                 self._writer.write(request)

@@ -1,7 +1,8 @@
 """Forwards kubelet and runtime calls from a passive agent to the active one, over the control socket.
 
 During an upgrade two agents run on a node, and either may get a call. Only the active one may serve it.
-``ActiveAgent`` is the passive agent's client, and ``handlers`` are the active agent's side.
+``ActiveAgent`` is the passive agent's client, and ``handlers`` are the active agent's side. An event's ``budget`` is
+the seconds within which the container runtime needs the answer.
 """
 
 from __future__ import annotations

@@ -1,9 +1,10 @@
 """The calls on the control socket with which a new agent takes the node over from the running one, as in an upgrade.
 
-There are two calls on one connection, which stays open while the new agent lives. ``dragoman.handover`` acts on them.
+Only the agent that holds the *node lock* serves. The new agent makes two calls on one connection, which stays open
+while it lives. If the connection closes, the old agent takes the lock back.
 
-``handover`` (``pid``, ``version``) returns once the lock is free. ``serving`` reports that the new agent has recovered
-and owns the control socket.
+1. ``handover`` (parameters ``pid`` and ``version``) returns once the old agent has released the lock.
+2. ``serving`` reports that the new agent has recovered the devices and owns the control socket.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from dragoman.model.errors import Refused
 from dragoman.model.services import NewAgent
 
 RESPONSE_TIMEOUT = 60.0
-"""Seconds that the new agent waits for the lock: longer than the old one takes to drain."""
+"""Seconds that the new agent waits for the lock. That is longer than the old one takes to finish its running work."""
 
 
 class Holder(Protocol):

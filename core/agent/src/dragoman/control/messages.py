@@ -62,7 +62,7 @@ class _Answer(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     error: _ErrorBody | msgspec.UnsetType = msgspec.UNSET
 
 
-def request(method: str, params: JsonObject) -> bytes:
+def encode_request(method: str, params: JsonObject) -> bytes:
     """Encode a request as one line. Raises ``BadRequest`` if it is too long."""
     line = msgspec.json.encode(Request(method=method, params=params)) + b"\n"
     if len(line) > REQUEST_LIMIT:
@@ -87,12 +87,12 @@ def parse_request(line: bytes) -> Request:
         raise BadRequest(f"not a control request: {error}") from error
 
 
-def result(value: object) -> bytes:
+def encode_result(value: object) -> bytes:
     """Encode a response as one line, with dataclasses as objects. Raises ``TypeError`` for non-JSON values."""
     return msgspec.json.encode(_Answer(version=VERSION, result=value)) + b"\n"
 
 
-def failure(kind: str, message: str) -> bytes:
+def encode_error(kind: str, message: str) -> bytes:
     """Encode an error as one line."""
     return msgspec.json.encode(_Answer(version=VERSION, error=_ErrorBody(kind, message))) + b"\n"
 

@@ -25,11 +25,15 @@ class SeveralSandboxes(DragomanError):
 
 @contextlib.contextmanager
 def announced(folder: Path) -> Iterator[None]:
-    """Let commands find the sandbox in ``folder``. Without a writable state folder they need ``DRAGOMAN_CONFIG``."""
+    """While the block runs, let commands find the sandbox in ``folder``.
+
+    If the state folder is not writable, they find it only through ``DRAGOMAN_CONFIG``.
+    """
     link = _links() / folder.name
     with contextlib.suppress(OSError):
         link.parent.mkdir(parents=True, exist_ok=True)
         link.symlink_to(folder)
+        # Remove the links of sandboxes whose folders are gone.
         for other in link.parent.iterdir():
             if not other.exists():
                 other.unlink()
@@ -62,7 +66,8 @@ def export(folder: Path) -> str:
 
 
 def _links() -> Path:
-    state = os.environ.get("XDG_STATE_HOME") or os.path.expanduser("~/.local/state")  # noqa: PTH111 - pathlib needs a home
+    # Unlike ``os.path``, pathlib raises an error for a user without a home folder.
+    state = os.environ.get("XDG_STATE_HOME") or os.path.expanduser("~/.local/state")  # noqa: PTH111 - see above
     return Path(state, "dragoman", "sandboxes")
 
 

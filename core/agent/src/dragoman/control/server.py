@@ -70,7 +70,9 @@ class ControlServer:
         server = await asyncio.start_unix_server(
             self._accepted.accept, sock=listening.socket, limit=messages.REQUEST_LIMIT, start_serving=True
         )
-        previous, self._listening, self._server = self._server, listening, server
+        previous = self._server
+        self._listening = listening
+        self._server = server
         if previous is not None:
             await stop_listening(previous)
 
@@ -98,7 +100,7 @@ class ControlServer:
             line = await _line(reader)
             if line is None:
                 too_long = f"a request has at most {messages.REQUEST_LIMIT} bytes"
-                writer.write(messages.failure(messages.BadRequest.__name__, too_long))
+                writer.write(messages.encode_error(messages.BadRequest.__name__, too_long))
             else:
                 writer.write(await self._answer(line, peer))
             await writer.drain()
@@ -111,12 +113,12 @@ class ControlServer:
                 raise messages.UnknownMethod(
                     f"this agent has no control method {request.method!r}; it has {', '.join(sorted(self._handlers))}"
                 )
-            return messages.result(await handler(Call(params=request.params, peer=peer)))
+            return messages.encode_result(await handler(Call(params=request.params, peer=peer)))
         except DragomanError as error:
-            return messages.failure(type(error).__name__, str(error))
+            return messages.encode_error(type(error).__name__, str(error))
         except Exception as error:  # noqa: BLE001 - a bug in one handler must not close the connection
             logger.opt(exception=error).error("a control request failed with an internal error: {}", error)
-            return messages.failure(
+            return messages.encode_error(
                 "Internal", f"internal error in the agent, see its log: {type(error).__name__}: {error}"
             )
 
