@@ -7,7 +7,6 @@ is not available.
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
@@ -145,7 +144,9 @@ class Inspector:
         )
 
         # The devices of ConfigFragments have their own pools.
-        placement, own, added = live.placement(), list[Decision](), list[Decision]()
+        placement = live.placement()
+        own: list[Decision] = []
+        added: list[Decision] = []
         for decision in facts.decisions:
             if placement and placement.pools(decision.device, decision.manager):
                 added.append(decision)
@@ -173,7 +174,7 @@ class Inspector:
             yield replace(loss, layer=name) if is_of_node_config else loss
 
     def claim_problems(self) -> list[Problem]:
-        """Return what is wrong with claims. Raises as ``ledger``."""
+        """Return what is wrong with claims. Raises ``Unavailable`` if the agent is not active."""
         engine = self.agent.current.engine
         others = self.agent.builtins.use(peers.CLAIM_PROBLEMS, lambda claims: claims.tracker().current()) or ()
         return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
@@ -182,26 +183,32 @@ class Inspector:
         """Yield the problems that make the agent not ready."""
         yield from (problem for problem in self.agent.problems.current() if problem.blocks_readiness)
         # An agent that is still asking another for the node has not tried the kubelet or the runtime yet.
-        if self.agent.handover.state is State.ASKING:
-            yield Problem(reason="NotActive", message=self.agent.handover.reason, blocks_readiness=True)
+        handover = self.agent.handover
+        if handover.state is State.ASKING:
+            yield _unready("NotActive", handover.reason)
             return
 
-        # Reason, message and advice. An empty message means that the check has passed.
-        checks = [("NotActive", "" if self.agent.handover.stands_by else self.agent.handover.reason, "")]
-        with contextlib.suppress(Unavailable):
-            checks.append(("Recovering", self.agent.current.engine.rebuild.reason, ""))
-            checks.append(("Recovering", self.agent.current.engine.recovery.reason, ""))
+        # An old agent that *stands by* has handed over, but stays ready in case the new one fails.
+        if handover.reason and not handover.stands_by:
+            yield _unready("NotActive", handover.reason)
+        for reason in self._recovery_reasons():
+            yield _unready("Recovering", reason)
+
         registration, nri = self.agent.kubelet.registration.value, self.agent.nri.state
         if not registration.registered:
             message = f"{_NOT_REGISTERED.message}: {registration.reason}"
-            checks.append((_NOT_REGISTERED.reason, message, _NOT_REGISTERED.advice))
+            yield _unready(_NOT_REGISTERED.reason, message, _NOT_REGISTERED.advice)
         if not nri.connected:
             advice = "check that NRI is enabled and paths.nriSocket is its socket"
-            checks.append(("RuntimeDisconnected", f"not connected to the runtime: {nri.reason}", advice))
+            yield _unready("RuntimeDisconnected", f"not connected to the runtime: {nri.reason}", advice)
 
-        for reason, message, advice in checks:
-            if message:
-                yield Problem(reason=reason, message=message, advice=advice, blocks_readiness=True)
+    def _recovery_reasons(self) -> list[str]:
+        """Return why the rebuild of a lost ledger, and the recovery of the devices, have not finished."""
+        try:
+            engine = self.agent.current.engine
+        except Unavailable:
+            return []
+        return [reason for reason in (engine.rebuild.reason, engine.recovery.reason) if reason]
 
     def _warnings(self) -> Iterator[Problem]:
         """Yield the agent's problems that do not block readiness."""
@@ -214,7 +221,9 @@ class Inspector:
             yield Problem(reason="InvalidSpec", message=message, advice="correct it, or the ClusterConfig behind it")
         if live.need_restart:
             message = f"a restart is needed for {', '.join(live.need_restart)}"
-            advice = f"{'drain the node, then ' if 'driverName' in live.need_restart else ''}restart the agent"
+            advice = "restart the agent"
+            if "driverName" in live.need_restart:
+                advice = "drain the node, then restart the agent"
             yield Problem(reason="RestartRequired", message=message, advice=advice)
 
         if error := self.agent.devices.publisher.state.error:
@@ -227,3 +236,7 @@ class Inspector:
         for (name, _), reason in self.agent.builtins.failures.items():
             advice = "the agent's log has the traceback; devices are served without it"
             yield Problem(reason="PluginFailed", message=f"plugin {name}: {reason}", advice=advice)
+
+
+def _unready(reason: str, message: str, advice: str = "") -> Problem:
+    return Problem(reason=reason, message=message, advice=advice, blocks_readiness=True)

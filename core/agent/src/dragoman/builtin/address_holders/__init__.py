@@ -1,1 +1,1 @@
-"""Does for a connectivity probe what takes privileges, above all finding out who else has its addresses."""
+"""Does the privileged part of a connectivity test, above all finding out who else has a probe pod's addresses."""

@@ -2,7 +2,8 @@
 
 A *probe pod* is a pod that the connectivity plugin starts to test a network. It asks for this check with a label. For
 each of its links, the agent asks the network once who has the link's addresses and gateways, and writes the answers
-into an event of the pod.
+into an event of the pod. The event also lists the host links below the pod's link that have Cilium's eBPF programs.
+For a probe that tests broadcasts, the agent first makes the pod's kernel confirm its neighbours by broadcast.
 """
 
 from __future__ import annotations
@@ -48,8 +49,9 @@ class _AddressHolders:
         """Start a report for each new link of this claim in a labelled pod, and cancel those of stopped pods."""
         context = self._agent.current.engine.context
         running = context.sandboxes.running
-        for key in [key for key in self._tasks if key[0] not in running]:
-            self._tasks.pop(key).cancel()
+        for sandbox_id, interface in list(self._tasks):
+            if sandbox_id not in running:
+                self._tasks.pop((sandbox_id, interface)).cancel()
 
         for row in context.ledger.of_claim(uid):
             attachment = context.ledger.attached(row.key)
@@ -75,7 +77,7 @@ class _AddressHolders:
 
         try:
             async with self._one_at_a_time:
-                holders = await asyncio.to_thread(_ask, record)
+                holders = await asyncio.to_thread(_find_holders, record)
                 cilium_links = await asyncio.to_thread(_cilium_links, sandbox, record)
         except (DeviceError, OSError) as error:
             logger.info("cannot ask who else has the addresses of {}: {}", sandbox, error)
@@ -89,7 +91,7 @@ class _AddressHolders:
         self._agent.current.engine.context.events.enqueue(event)
 
 
-def _ask(record: Record) -> dict[str, list[str]]:
+def _find_holders(record: Record) -> dict[str, list[str]]:
     """Return the MACs of the other hosts that answer for the link's addresses and gateways, by address. Blocks."""
     from dragoman_kit.pod import address_holders  # noqa: PLC0415 - slow to import, and seldom needed
 

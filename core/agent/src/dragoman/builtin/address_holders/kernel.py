@@ -40,19 +40,25 @@ def resolve_by_broadcast(proc: Path, pod: Netns, interface: str) -> None:
 
 
 def cilium_links(pod: Netns, interface: str) -> dict[str, int]:
-    """Return the host links below a pod's link that have Cilium's programs, each with the VLAN on top of it or 0."""
+    """Return the host links that a pod's traffic passes and that have Cilium's eBPF programs.
+
+    Each link is returned with the ID of the VLAN in which the traffic passes it, or 0 if the traffic is untagged.
+    """
     with netns.opened(pod) as handle, Netlink.inside(handle) as inside:
         pod_link = inside.link(interface)
     if pod_link is None or pod_link.lower_elsewhere is None:
         return {}  # The traffic of a NIC or VF passes no host link.
 
     with Netlink() as host:
-        top = host.link_at(pod_link.lower_elsewhere[1])  # the pair is a namespace id and the link's index there
+        # Find the host link that the pod's link is built on: its parent, or for a veth the bridge of its peer.
+        _, lower_index = pod_link.lower_elsewhere
+        top = host.link_at(lower_index)
         if top and top.master and pod_link.kind == "veth":
             top = host.link_at(top.master)
         if top is None:
             return {}
 
+        # The traffic has the tag of the pod's link, if any. Below a VLAN link of the host, it has that link's tag.
         links = host.links()
         below = parents.below(top, links)
         vlans = {link.name: pod_link.vlan_id or 0 for link in below}

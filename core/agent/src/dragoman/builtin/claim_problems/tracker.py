@@ -62,9 +62,8 @@ class ClaimProblems:
 
     def _prepare_failed(self, ref: ClaimRef, claim: Claim | None, reason: str) -> None:
         consumers = claim.reserved_for if claim else ()
-        self._failed = self._recent() | {
-            ref.uid: _FailedPrepare(ref, consumers, reason, self._context.clock.monotonic())
-        }
+        self._failed = self._recent()  # forgets old failures
+        self._failed[ref.uid] = _FailedPrepare(ref, consumers, reason, at=self._context.clock.monotonic())
 
     def _prepared(self, ref: ClaimRef, claim: Claim | None) -> None:
         """Forget a failure, and warn the claim's pods of parameters that were meant for this driver."""
@@ -75,10 +74,11 @@ class ClaimProblems:
         if not names:
             return
 
-        message = self._ignored[ref.uid] = (
+        message = (
             f"{ref}: the parameters for opaque.driver {some(names)} are ignored, locked and allowed included, "
             f"because this driver is {self._context.driver}"
         )
+        self._ignored[ref.uid] = message
         logger.bind(claim=ref.label).warning("{}", message)
         for pod in (consumer for consumer in claim.reserved_for if consumer.resource == "pods"):
             subject = Subject(kind="Pod", namespace=ref.namespace, name=pod.name, uid=pod.uid)
@@ -110,9 +110,10 @@ class ClaimProblems:
     def _of_claims(self) -> Iterator[Problem]:
         for failed in self._recent().values():
             pods = some([consumer.name for consumer in failed.consumers])
+            of_pods = f" of {pods}" if pods else ""
             yield Problem(
                 reason="PrepareFailed",
-                message=f"{failed.claim}{f' of {pods}' if pods else ''} cannot be prepared: {failed.reason}",
+                message=f"{failed.claim}{of_pods} cannot be prepared: {failed.reason}",
                 advice="remove the cause; the kubelet retries within 90 s, but with the parameters of the allocation, "
                 "so recreate the pod after correcting a class, a network or a claim",
                 claim=failed.claim.uid,
@@ -125,7 +126,7 @@ class ClaimProblems:
 
     def _of_pods(self) -> Iterator[Problem]:
         for uid, worker in self._workers.items():
-            if not worker.reporter.problems:  # otherwise the allocations show the cause
+            if not worker.reporter.problems:  # otherwise the cause is reported already, as a problem of the claim
                 for reason in worker.reporter.waiting.values():
                     advice = "see the pod's events"
                     yield Problem(reason="PodWaiting", message=reason, advice=advice, claim=uid)
@@ -149,9 +150,8 @@ class ClaimProblems:
         """Yield the link plugins that attached links still use but that are not loaded, and those that fail."""
         attachments, loaded = self._context.ledger.attachments(), self._context.hooks.link_plugins.loaded()
         # An attachment has one *plan* for each link plugin that has worked on its link.
-        for type_ in sorted(
-            {plan.type for attachment in attachments for plan in attachment.link_plans} - loaded.keys()
-        ):
+        used = {plan.type for attachment in attachments for plan in attachment.link_plans}
+        for type_ in sorted(used - loaded.keys()):
             sandboxes = [attachment.sandbox for attachment in attachments if attachment.link_plan(type_)]
             pods = some(sorted({sandbox.label for sandbox in sandboxes}))
             yield Problem(

@@ -20,7 +20,10 @@ class RequestVariables(NamedTuple):
 
 def overwritten(spec: JsonObject, requests: Sequence[RequestVariables]) -> Problem | None:
     """Return one warning about the conflicting variables of all containers in a pod's spec, or None."""
-    containers, claims, variables = set[str](), set[str](), set[str]()
+    # What takes part in a conflict.
+    containers: set[str] = set()
+    claims: set[str] = set()
+    variables: set[str] = set()
     for container in (*spec["containers"], *(spec.get("initContainers") or ())):
         first_setter: dict[str, RequestVariables] = {}
         for request in _used_by(container, requests):
@@ -42,7 +45,10 @@ def overwritten(spec: JsonObject, requests: Sequence[RequestVariables]) -> Probl
 
 
 def _used_by(container: JsonObject, requests: Sequence[RequestVariables]) -> Iterator[RequestVariables]:
+    """Yield the requests whose devices the container gets. It references a whole claim, or one request of it."""
     for use in (container.get("resources") or {}).get("claims") or ():
+        named_request = use.get("request")
         for request in requests:
-            if use["name"] == request.claim and use.get("request") in (None, "", request.request.partition("/")[0]):
+            top_level_name = request.request.partition("/")[0]
+            if use["name"] == request.claim and named_request in (None, "", top_level_name):
                 yield request

@@ -71,13 +71,14 @@ class _PodWarnings:
 
     def _devices(self, sandbox: Sandbox) -> list[_Device] | None:
         """Return the pod's devices that have device nodes, or None while one of its devices is not ready yet."""
-        engine, devices = self._agent.current.engine, []
+        engine = self._agent.current.engine
+        devices = []
         for row in engine.sandboxes.rows(sandbox):
             if row.admin_access:
                 continue
             if not is_available(row, engine.context.ledger.attached(row.key)):
                 return None
-            paths = self._agent.clients.cdi.device_nodes(row)
+            paths = self._agent.clients.cdi.device_nodes(row)  # from the device's CDI spec
             if paths is None:
                 return None
             if paths:
@@ -85,7 +86,8 @@ class _PodWarnings:
         return devices
 
     async def _warn(self, sandbox: Sandbox, devices: Sequence[_Device]) -> None:
-        if (pod := await self._read(sandbox)) is None:
+        pod = await self._read_pod(sandbox)
+        if pod is None:
             return
 
         nodes = [
@@ -93,7 +95,9 @@ class _PodWarnings:
             for device in devices
         ]
         variables = await self._variables(sandbox, pod)
-        for problem in filter(None, (device_nodes.unused(pod["spec"], nodes), overwritten(pod["spec"], variables))):
+        unused = device_nodes.unused(pod["spec"], nodes)
+        conflicting = overwritten(pod["spec"], variables)
+        for problem in filter(None, (unused, conflicting)):
             message = f"{problem.message}; {problem.advice}, and recreate the pod"
             self._agent.current.engine.context.events.enqueue(Event.on_pod(sandbox, problem.reason, message))
 
@@ -120,7 +124,7 @@ class _PodWarnings:
                 )
         return variables
 
-    async def _read(self, sandbox: Sandbox) -> JsonObject | None:
+    async def _read_pod(self, sandbox: Sandbox) -> JsonObject | None:
         """Return the sandbox's pod, or None if it is gone. Retries until the API server answers."""
         # RBAC rules from before 0.1.6 allow list on pods, but not get.
         path = api_path("/api/v1/namespaces", sandbox.pod_namespace, "pods")
@@ -128,7 +132,7 @@ class _PodWarnings:
         backoff = Backoff(1.0, 300.0)
         while True:
             try:
-                with caller_retries():
+                with caller_retries():  # this loop retries, so the API client need not
                     body = await self._agent.side_client.get(path, {"fieldSelector": field_selector(fields)})
                 pods = decode(path, body, dict).get("items") or ()
             except DragomanError as error:

@@ -40,6 +40,7 @@ class _Listings:
         }
 
     async def _settings(self, call: Call) -> JsonObject:
+        # The settings with what ConfigFragments add. This is None if that built-in is blocked.
         extended = self._agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.extended_settings())
         loaded = extended or self._agent.live.loaded
         values = loaded.effective()

@@ -1,4 +1,8 @@
-"""Measures the agent's calls, and serves its metrics and probes."""
+"""Connects the metrics and probes to the agent.
+
+It wraps the services that the kubelet and the runtime call, to measure them. For each scrape, it collects a snapshot of
+the agent's state. In an upgrade, only the agent that serves the node holds the metrics port.
+"""
 
 from __future__ import annotations
 
@@ -61,11 +65,11 @@ class Monitoring:
 
     @hookimpl
     def serving(self) -> None:
-        self.listeners.set_passive(False)
+        self.listeners.set_passive(passive=False)
 
     @hookimpl
     def deactivating(self) -> None:
-        self.listeners.set_passive(True)
+        self.listeners.set_passive(passive=True)
 
     @hookimpl
     def settings_changed(self) -> None:
@@ -86,6 +90,12 @@ class Monitoring:
         waiting = None
         if state.active:
             waiting = agent.builtins.use(peers.CLAIM_PROBLEMS, lambda claims: claims.tracker().pods_waiting())
+        # A plugin's access to the cluster is open from its start to its stop, and so shows whether it runs.
+        plugin_metrics = [
+            Source(plugin.status.name, key=plugin.metrics, render=partial(render, held_devices))
+            for plugin in agent.plugins
+            if plugin.cluster.is_open and (render := plugin.metrics.render)
+        ]
 
         return Snapshot(
             problems=state.problems,
@@ -96,11 +106,7 @@ class Monitoring:
             pods_waiting=waiting or 0,
             api_requests=agent.clients.kube.client.requests,
             links=list(pod_links(ledger)) if ledger and live.now.monitoring.traffic_counters else (),
-            plugin_metrics=[
-                Source(plugin.status.name, plugin.metrics, partial(render, held_devices))
-                for plugin in agent.plugins
-                if plugin.cluster.is_open and (render := plugin.metrics.render)
-            ],
+            plugin_metrics=plugin_metrics,
         )
 
     def _held_devices(self) -> Callable[[], Sequence[HeldDevice]]:
@@ -111,7 +117,7 @@ class Monitoring:
         try:
             context = self._agent.current.engine.context
         except Unavailable:
-            return tuple  # as a function, it returns no devices
+            return lambda: ()
         usable = (row for row in context.ledger.allocations() if row.serves_pods and not row.failure)
         held = [(row, context.ledger.attached(row.key), context.users(row)) for row in usable]
 

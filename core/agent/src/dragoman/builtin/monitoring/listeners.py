@@ -95,7 +95,9 @@ class Listeners:
 
     def _bind(self, wanted: str) -> socket.socket | None:
         """Listen on the address. Return None if it is off, or cannot be bound, which sets ``problem``."""
-        previous, self.problem, self.port = self.problem, None, None
+        previous = self.problem
+        self.problem = None
+        self.port = None
         if (address := listen_address(wanted)) is None:
             return None
 

@@ -30,6 +30,7 @@ _BUCKETS: Final = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 30)
 _TURNED_OFF: Final = frozenset({PluginState.DISABLED, PluginState.BLOCKED, PluginState.NOT_AVAILABLE})
 
 _Samples = Mapping[tuple[str, ...], float]
+"""The values of one metric, by the values of its labels. A metric without labels has the key ``()``."""
 FAMILIES: Final[Mapping[str, tuple[tuple[str, ...], str]]] = {
     _DURATIONS: (("operation",), "Duration of calls by the kubelet (prepare, unprepare) and runtime (attach, detach)."),
     _ERRORS: (("operation",), "Claims (prepare, unprepare) or pods (attach, detach) for which a call failed."),
@@ -106,9 +107,8 @@ class AgentMetrics:
 
         for name, samples in self._samples(snapshot).items():
             labels, description = FAMILIES[name]
-            family = (CounterMetricFamily if name.endswith("_total") else GaugeMetricFamily)(
-                name, description, labels=labels
-            )
+            family_class = CounterMetricFamily if name.endswith("_total") else GaugeMetricFamily
+            family = family_class(name, description, labels=labels)
             for values, value in samples.items():
                 family.add_metric(values, value)
             yield family
@@ -121,6 +121,7 @@ class AgentMetrics:
 
     def _samples(self, state: Snapshot) -> dict[str, _Samples]:
         """Return the samples of each metric that is computed from the snapshot, by their label values."""
+        # The published devices, by pool and manager.
         groups: dict[tuple[str, ...], list[DeviceView]] = collections.defaultdict(list)
         for device in state.devices:
             if device.published:

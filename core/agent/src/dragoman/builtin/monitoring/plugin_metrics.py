@@ -48,16 +48,20 @@ class PluginMetrics:
         self._lock = threading.Lock()
 
     def text(self, sources: Sequence[Source], reserved: Collection[str]) -> str:
-        """Return the texts that Prometheus can read together. ``reserved``: the names of the agent's metrics."""
+        """Return the plugins' metrics as one text. ``reserved`` has the names of the agent's own metrics."""
+        # A call that still hangs from an earlier scrape is waited for again, instead of being repeated.
         with self._lock:
             running = {key: call for key, call in self._calls.items() if not call.done()}
-            self._calls = calls = {source.key: running.get(source.key) or _start(source) for source in sources}
+            calls = {source.key: running.get(source.key) or _start(source) for source in sources}
+            self._calls = calls
 
-        deadline, owners = time.monotonic() + self._timeout, dict.fromkeys(reserved, "the agent")
+        deadline = time.monotonic() + self._timeout
+        owners = dict.fromkeys(reserved, "the agent")
         texts, errors = [], []
         for source in sources:
             call = calls[source.key]
-            if error := self._error(call, deadline) or _conflict(call.result().names, owners):
+            error = self._wait(call, deadline) or _conflict(call.result().names, owners)
+            if error:
                 errors.append(f"the metrics of plugin {source.plugin} are left out: {error}")
             else:
                 owners |= dict.fromkeys(call.result().names, f"plugin {source.plugin}")
@@ -67,7 +71,8 @@ class PluginMetrics:
             self._warnings.update(errors)
         return "".join(texts)
 
-    def _error(self, call: Future[_Text], deadline: float) -> str | None:
+    def _wait(self, call: Future[_Text], deadline: float) -> str | None:
+        """Wait for a call, and return why it has no result, or None."""
         try:
             error = call.exception(max(0, deadline - time.monotonic()))
         except TimeoutError:

@@ -55,13 +55,15 @@ def pod_links(ledger: Ledger) -> Iterator[PodLink]:
 def read(links: Iterable[PodLink]) -> dict[str, dict[tuple[str, ...], int]]:
     """Return each counter by the values of ``LABELS``. Links that are gone or were renamed are left out."""
     samples: dict[str, dict[tuple[str, ...], int]] = {}
-    table = functools.cache(_table)
+    table = functools.cache(_table)  # a pod's links share one reading
     for link in links:
         rows = table(link.netns)
         # In the pod of a virtual machine, the link has been renamed and put on a bridge to the guest.
-        if row := rows.get(guest_port(rows, link.interface) or link.interface):
+        name = guest_port(rows, link.interface) or link.interface
+        if row := rows.get(name):
+            labels = (link.namespace, link.pod, link.claim, link.interface)
             for counter, column in COUNTERS.items():
-                samples.setdefault(counter, {})[link.namespace, link.pod, link.claim, link.interface] = int(row[column])
+                samples.setdefault(counter, {})[labels] = int(row[column])
     return samples
 
 

@@ -27,16 +27,17 @@ FETCH_TIMEOUT = 3.0
 
 @hookimpl
 async def node_configs(settings: Settings, client: KubeClient) -> list[JsonObject | None]:
+    """Return the NodeConfigs to try at start: the API server's if it answers, then the saved one. Each may be None."""
     reader = NodeConfigClient(client, SystemClock(), settings.node)
-    candidates = [last_applied.read(settings.paths.state_dir)]
+    saved = last_applied.read(settings.paths.state_dir)
     try:
         async with asyncio.timeout(FETCH_TIMEOUT):
             await reader.fetch()
-        candidates.insert(0, reader.current)
     except (DragomanError, TimeoutError) as error:
-        if candidates[0]:
+        if saved:
             logger.warning("starting with the last applied NodeConfig: {}", str(error) or "the API server is slow")
-    return candidates
+        return [saved]
+    return [reader.current, saved]
 
 
 @hookimpl

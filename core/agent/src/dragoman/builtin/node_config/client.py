@@ -49,7 +49,8 @@ class NodeConfigClient:
                 raise
             self.current = None
             return None
-        self.current, self.forbidden = next(iter(page.items or ()), None), False
+        self.current = page.items[0] if page.items else None
+        self.forbidden = False
         return str(page.metadata.get("resourceVersion", ""))
 
     async def watch(self, changed: Callable[[], None]) -> None:
@@ -72,13 +73,14 @@ class NodeConfigClient:
             self.current = None if event.type == "DELETED" else read(event.object, dict[str, Any])
             changed()
 
+        # The reflector lists and watches, and retries by itself except after the ``final`` statuses.
         reflector = Reflector(
             self._client,
             self._clock,
             "the NodeConfig",
             position=position,
             on_event=on_event,
-            final={403, 404},
+            final={HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND},
         )
         while True:
             try:

@@ -32,8 +32,8 @@ def load_with(load: Callable[[JsonObject | None], Loaded]) -> Loaded:
 
     ``load`` merges the settings with a NodeConfig, or with none, and its errors are passed on.
     """
-    # The inner ``load``, without a NodeConfig, only finds the state folder in which the copy is.
-    return load(read(load(None).settings.paths.state_dir))
+    state_dir = load(None).settings.paths.state_dir  # a NodeConfig cannot set this path
+    return load(read(state_dir))
 
 
 def save(state_dir: Path, node_config: JsonObject | None) -> None:

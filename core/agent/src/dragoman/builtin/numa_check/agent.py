@@ -22,7 +22,7 @@ from dragoman_kit.hardware.pci import NUMA_NODE, PCI_BUS_ID
 
 _RETRY_SECONDS: Final = 30
 _RENEW_SECONDS: Final = 1800
-"""``dragoman explain`` reads the event, which the API server keeps for an hour by default."""
+"""Seconds until the warning is repeated. ``dragoman explain`` reads the event, which expires after an hour."""
 
 
 @hookimpl
@@ -75,7 +75,10 @@ class _NumaCheck:
 
 
 def _nics(rows: list[AllocationRow]) -> dict[str, int]:
-    """Return the NUMA node of each PCI function. A link such as a macvlan has only its parent's, and is left out."""
+    """Return the NUMA node of each NIC or VF, by its name for messages.
+
+    A link such as a macvlan has no PCI address of its own, and is left out.
+    """
     nics = {}
     for row in rows:
         address, node = row.device.attributes.get(PCI_BUS_ID), row.device.attributes.get(NUMA_NODE)

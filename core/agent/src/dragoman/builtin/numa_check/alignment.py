@@ -27,6 +27,7 @@ def mismatches(
     The kubelet does not report which of a claim's devices a container uses. So if a container has a NIC on its own NUMA
     node, NICs on the NUMA nodes of the pod's other containers are assumed to be theirs, and are not reported.
     """
+    # The NUMA nodes of each container that has exclusive CPUs. If some containers reference claims, only those count.
     pinned: dict[str, set[int]] = {}
     with_claims = [container for container in containers if container.has_claims]
     for container in with_claims or containers:
@@ -35,7 +36,8 @@ def mismatches(
 
     pod_nodes = set[int]().union(*pinned.values())
     for name, own_nodes in pinned.items():
-        near = own_nodes if own_nodes.isdisjoint(nics.values()) else pod_nodes
+        has_local_nic = not own_nodes.isdisjoint(nics.values())
+        near = pod_nodes if has_local_nic else own_nodes
         if distant := [f"{nic} is on NUMA node {node}" for nic, node in nics.items() if node not in near]:
             place = " and ".join(f"NUMA node {node}" for node in sorted(own_nodes))
             yield f"the exclusive CPUs of container {name} are on {place}, while {' and '.join(distant)}"

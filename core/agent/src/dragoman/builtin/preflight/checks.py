@@ -24,7 +24,8 @@ _SETTLE = 1.0
 class Preflight:
     """Runs all preflight checks.
 
-    ``sandboxes`` lists the running sandboxes, and ``report`` receives the problems of each run.
+    ``sandboxes`` lists the running pod sandboxes, ``nri`` returns the state of the connection to the runtime, and
+    ``report`` receives the problems of each run.
     """
 
     def __init__(
@@ -45,8 +46,7 @@ class Preflight:
         """The paths of the pods' network namespaces that the agent has been able to open."""
         self._checked_connection: float | None = None
         """The start time of the NRI connection for which the runtime has been checked."""
-        self._runtime: list[Problem] = []
-        """The problems that the last check of the runtime found."""
+        self._runtime_problems: list[Problem] = []
         self._kubelet_seen = False
 
     async def run(self) -> None:
@@ -58,10 +58,15 @@ class Preflight:
     async def check(self) -> None:
         """Check once and report the result."""
         await self._check_runtime()
-        problems = [*await self._namespaces(), *self._runtime, *mounts.sysctl_problems(self._paths.proc)]
-        self._report([*problems, *self._kubelet()])
+        problems = [
+            *await self._namespace_problems(),
+            *self._runtime_problems,
+            *mounts.sysctl_problems(self._paths.proc),
+            *self._kubelet_problems(),
+        ]
+        self._report(problems)
 
-    def _kubelet(self) -> list[Problem]:
+    def _kubelet_problems(self) -> list[Problem]:
         """Report a kubelet that ran before and has stopped.
 
         The agent's registration does not show this, because a stopping kubelet does not deregister its plugins. If the
@@ -80,11 +85,11 @@ class Preflight:
         nri, paths = self._nri(), self._paths
         if nri.connected and nri.since != self._checked_connection:
             problems = await runtime.check(paths.runtime_socket, paths.cdi_dir, nri.runtime_name, nri.runtime_version)
-            self._runtime = problems
+            self._runtime_problems = problems
             if not any(problem.reason == runtime.UNVERIFIED for problem in problems):
                 self._checked_connection = nri.since
 
-    async def _namespaces(self) -> list[Problem]:
+    async def _namespace_problems(self) -> list[Problem]:
         """Report running pods whose network namespace the agent cannot see."""
         pods = self._pods()
         self._visible = {path for path in pods if path in self._visible or mounts.is_visible(path)}

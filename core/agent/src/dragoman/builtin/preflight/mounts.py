@@ -20,7 +20,10 @@ def is_visible(path: str) -> bool:
 
 
 def namespace_problems(hidden: Collection[str], pods: Mapping[str, str]) -> list[Problem]:
-    """Name the mount that the ``hidden`` namespaces need. ``pods`` maps each running pod's namespace to its name."""
+    """Return a problem that names the mount which the agent lacks, if that is why namespaces are ``hidden`` from it.
+
+    ``pods`` maps the path of each running pod's network namespace to the pod's name.
+    """
     for path in sorted(hidden):
         if advice := _advice(Path(path), all_hidden=len(hidden) == len(pods)):
             message = f"the agent cannot see the network namespace {path} of running pod {pods[path]}"
@@ -33,7 +36,7 @@ def folder_problems(folder: Path | None) -> list[Problem]:
     if folder is None or folder.is_dir():
         return []
     message = f"the agent cannot see {folder}, where the runtime puts the pods' network namespaces"
-    advice = _advice(folder / "any", all_hidden=True) or ""
+    advice = _advice(folder / "any", all_hidden=True) or ""  # as for any namespace in that folder
     return [Problem(reason="NetnsNotVisible", message=message, advice=advice, blocks_readiness=True)]
 
 

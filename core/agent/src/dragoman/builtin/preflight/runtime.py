@@ -29,6 +29,7 @@ async def check(socket: Path | None, cdi_dir: Path, name: str, version: str) -> 
     except ValueError:
         return [_unverified(f"the runtime at {socket} does not report its configuration")]
 
+    # Only containerd's configuration has this key.
     if name == "cri-o" and "cdiSpecDirs" in config:
         return [_unverified(f"{socket} is containerd's, but the node runs CRI-O")]
     return config_problems(config, cdi_dir)
@@ -50,7 +51,7 @@ def reads(config: Mapping[str, Any], cdi_dir: Path) -> bool:
 def netns_folder(config: Mapping[str, Any]) -> Path | None:
     """Return where the runtime will put the pods' network namespaces, if the configuration shows that."""
     match config:
-        case {"netnsMountsUnderStateDir": False}:
+        case {"netnsMountsUnderStateDir": False}:  # containerd
             return Path("/var/run/netns")
         case {"crio": {"NamespacesDir": str(parent)}} if parent:
             return Path(parent, "netns")
@@ -69,7 +70,8 @@ def config_problems(config: Mapping[str, Any], cdi_dir: Path) -> list[Problem]:
             )
         ]
 
-    if (folders := _spec_folders(config)) and not reads(config, cdi_dir):
+    folders = _spec_folders(config)
+    if folders and not reads(config, cdi_dir):
         name = "CRI-O" if "crio" in config else "containerd"
         return [
             Problem(

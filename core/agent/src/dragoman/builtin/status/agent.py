@@ -1,6 +1,7 @@
 """Answers ``dragoman status`` (method ``overview``) and ``dragoman agent status`` (``status``) on the control socket.
 
-It also reports two kinds of problem: devices that are configured but not offered, and changed ``packages``.
+It also reports two kinds of problem: devices that are configured but not offered, and Python packages that were removed
+or replaced under the running agent.
 """
 
 from __future__ import annotations

@@ -23,6 +23,7 @@ _CORE: Final = ("dragoman", "dragoman-allocator", "dragoman-hookspecs", "dragoma
 
 async def watch_packages(agent: Components) -> None:
     """Report packages that are removed or replaced while the agent runs, until cancelled."""
+    # The folders' modification times at the last comparison of versions, and at the last poll.
     checked = previous = _folder_times()
     core = await asyncio.to_thread(lambda: {name: _version(name) for name in _CORE})
     while True:

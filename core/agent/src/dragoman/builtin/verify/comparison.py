@@ -1,6 +1,7 @@
 """``dragoman allocations --verify``: compares the ledger with the kernel, the kubelet and the claims' status.
 
-It runs in the agent, which has the mounts and credentials for all four, and changes nothing.
+It runs in the agent, which has the mounts and credentials for all four, and changes nothing. The result has one line
+for each device of each claim.
 """
 
 from __future__ import annotations
@@ -9,6 +10,7 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from typing import NamedTuple
 
 from dragoman.app.wiring import Clients
@@ -28,6 +30,8 @@ _SOURCE_TIMEOUT = 40.0
 
 
 class _Key(NamedTuple):
+    """One device of one claim, by the names that all four sources know."""
+
     namespace: str
     claim: str
     device: str
@@ -61,7 +65,8 @@ class Verification:
     """One comparison. It starts from the ledger's rows, and adds what each other source says to their evidence."""
 
     def __init__(self, context: EngineContext, clients: Clients, sandboxes: Sequence[Sandbox]) -> None:
-        ledger, self._context = context.ledger, context
+        ledger = context.ledger
+        self._context = context
         self._clients = clients
         self._sandboxes = sandboxes
         self._ours = clients.settings.driver_name, clients.settings.node
@@ -80,7 +85,7 @@ class Verification:
                 self._found[key] = _Evidence(row, ledger.attached(row.key))
 
     async def run(self) -> VerifyResult:
-        """Read the sources and compare them. The rows with differences come first."""
+        """Read the sources and compare them. The lines with differences come first."""
         sources = {"kernel": self._read_kernel, "kubelet": self._read_kubelet, "claimStatus": self._read_claims}
         for name, read in sources.items():
             try:
@@ -88,12 +93,13 @@ class Verification:
             except (DragomanError, OSError) as error:
                 self._unread[name] = str(error) or "no answer"
 
-        rows = [
-            self._row(key, evidence)
+        # The other sources also list the devices with admin access, whose ledger rows were left out.
+        lines = [
+            self._line(key, evidence)
             for key, evidence in sorted(self._found.items())
             if evidence.row or key not in self._admin
         ]
-        return VerifyResult(rows=tuple(sorted(rows, key=lambda row: not row.differences)), unread=self._unread)
+        return VerifyResult(rows=tuple(sorted(lines, key=lambda line: not line.differences)), unread=self._unread)
 
     async def _read_kernel(self) -> None:
         """Look for the links in the pods, then let each manager check its prepared devices that have not failed."""
@@ -102,8 +108,11 @@ class Verification:
             to_verify, records = [], []
             for evidence in self._found.values():
                 row = evidence.row
-                if row and row.serves_pods and row.manager == manager.type and not row.failure:
+                if not row or row.manager != manager.type:
+                    continue
+                if row.serves_pods and not row.failure:
                     to_verify.append(evidence)
+                    # The manager's hook also gets the claim's other devices, the record's *siblings*.
                     records.append(self._context.with_siblings(row, self._context.record(row, evidence.attachment)))
 
             results = await self._context.hooks.verify_devices(manager.type, records)
@@ -114,17 +123,19 @@ class Verification:
         """Look for each attached link in its pod's network namespace."""
         links = self._clients.links
         for evidence in self._found.values():
-            if not (
-                evidence.row and evidence.attachment and evidence.attachment.attached and evidence.attachment.interface
-            ):
+            row, attachment = evidence.row, evidence.attachment
+            if not row or not attachment:
                 continue
+            attached = attachment.attached
+            if not attached or not attachment.interface:
+                continue  # the attach is unfinished, or the device has no link
 
-            netns, attached = evidence.attachment.netns, evidence.attachment.attached
-            has_namespace = await links.same_netns(netns)
+            netns = attachment.netns
+            has_namespace = await links.same_netns(netns)  # whether its path still leads to the recorded namespace
             # If the device is a ``Link``, it is found even under a new name. For any other device, only the recorded
             # name can be looked for.
-            if has_namespace and isinstance(evidence.row.target, Link):
-                lookup = await links.find_attached(self._context.record(evidence.row, evidence.attachment))
+            if has_namespace and isinstance(row.target, Link):
+                lookup = await links.find_attached(self._context.record(row, attachment))
                 evidence.link = lookup.seen
                 evidence.taken_by_guest = lookup.taken_by_guest
             elif has_namespace and attached.interface in await links.interfaces(netns):
@@ -148,18 +159,19 @@ class Verification:
         names = {(claim.namespace, claim.name) for claim in (await kube.node_claims.of_node()).claims if claim.entries}
         api = await kube.versions.api()
 
-        for namespace, name in sorted(names | {key[:2] for key in self._found}):
+        names |= {(key.namespace, key.claim) for key in self._found}
+        for namespace, name in sorted(names):
             try:
                 claim = to_model(await get_claim(kube.client, api, ClaimRef(uid="", namespace=namespace, name=name)))
             except ApiError as error:
-                if error.status != 404:
+                if error.status != HTTPStatus.NOT_FOUND:
                     raise
                 continue
             for entry in claim.entries:
                 if (entry.driver, entry.pool) == self._ours:
                     self._found[_Key(namespace, name, entry.device, entry.share_id or "")].entry = entry
 
-    def _row(self, key: _Key, evidence: _Evidence) -> VerifiedRow:
+    def _line(self, key: _Key, evidence: _Evidence) -> VerifiedRow:
         state = evidence.row.state.value.lower() if evidence.row else "absent"
         differences = list(_node_differences(evidence))
         if "claimStatus" not in self._unread:
@@ -183,7 +195,9 @@ def _kernel_state(evidence: _Evidence) -> str | None:
         return "absent"
     if evidence.link:
         return evidence.link.interface
-    if evidence.verified and evidence.row and (evidence.row.device_nodes_only or evidence.attachment):
+    # A device without a link is present if its manager has checked it, and it is attached or has nothing to attach.
+    is_in_place = evidence.row and (evidence.attachment or evidence.row.device_nodes_only)
+    if evidence.verified and is_in_place:
         return "present"
     return None
 

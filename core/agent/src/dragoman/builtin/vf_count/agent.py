@@ -35,7 +35,10 @@ _ONLY_IF_REQUESTED: Final = RequestPolicy(default="0", minimum="0")
 
 @hookimpl
 def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Mapping[str, Device | Unneeded]:
-    """Return the counting device, unless it has no room for all resources."""
+    """Return the device ``vf-count`` with its counts, to be published in the place of the one in ``published``.
+
+    ``rows`` are the ledger's prepared devices. An empty result leaves the device as it is.
+    """
     counter = published.get(VfCount.DEVICE)
     if counter is None or not counter.allow_multiple_allocations:
         return {}
@@ -48,7 +51,7 @@ def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]
 
     attributes = {**counter.attributes, VfCount.ATTRIBUTE: True}
     if len(attributes) + len(counter.capacity) + len(free) > ENTRIES_PER_DEVICE:
-        return {}
+        return {}  # the API limits the attributes and capacities of a device
 
     capacity = dict(counter.capacity)
     for name in sorted(free):
@@ -61,7 +64,8 @@ def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]
 
 def _free(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Counter[str]:
     """Count what a new claim could get. Each of the node's resources has an entry."""
-    held, free = {row.key.device for row in rows}, Counter[str]()
+    held = {row.key.device for row in rows}
+    free = Counter[str]()
     for device in published.values():
         resource = device.attributes.get("resourceName")
         if not isinstance(resource, str):
