@@ -91,7 +91,7 @@ class PodReports:
             return ()
 
         # A device's guard is a CDI spec that is written ("open") only after the report. It outlives the agent, so after
-        # a restart it shows that the pod has been reported. Only a device that is attached (``target``) has a guard.
+        # a restart it shows that the pod has been reported. That holds only for devices to attach (``target``).
         guarded = [row.key for row, _ in pod.devices if row.target]
         if guarded and all(map(self._cdi.is_guard_open, guarded)):
             return ()

@@ -74,9 +74,10 @@ class Baseline:
             return True
         return problem.reason in _RUNTIME_VERDICTS and self.paths is not None
 
-    def uses(self, plugin: KnownPlugin) -> bool:
-        """Return whether the node uses a plugin. A manager is unused if it has no published or prepared device."""
-        return plugin.kind != "manager" or plugin.type in self.offering | self.holding
+
+def _is_used(plugin: KnownPlugin, old: Baseline) -> bool:
+    """Return whether the node uses a plugin. A manager is unused if it has no published or prepared device."""
+    return plugin.kind != "manager" or plugin.type in old.offering | old.holding
 
 
 def lost_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[Problem]:
@@ -95,7 +96,7 @@ def lost_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[Prob
         # The state "not-available" means that the plugin is not installed.
         broken = next((new for new in successors if new.state not in {*_WORKING, "not-available"}), None)
         if broken is None:
-            needed = old.uses(before)
+            needed = _is_used(before, old)
             what = "is not installed"
             advice = f"use an image with {before.distribution}; to remove the plugin, disable it in an earlier upgrade"
         elif broken.state == "blocked":
@@ -132,7 +133,7 @@ def broken_images(old: Baseline, plugins: Sequence[KnownPlugin], from_images: Co
 
 def failing_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[Problem]:
     """Find plugins that do not start or scan in the new agent, although the node uses them in the old one."""
-    used = {before.name for before in old.plugins if before.state in {"loaded", "disabled"} and old.uses(before)}
+    used = {before.name for before in old.plugins if before.state in {"loaded", "disabled"} and _is_used(before, old)}
     for plugin in plugins:
         if plugin.state == "degraded" and plugin.name in used:
             yield Problem(reason="PluginFailing", message=f"plugin {plugin.name} fails: {plugin.reason}")
