@@ -1,7 +1,11 @@
-"""``Allocator``, the entry point for computing what the scheduler would allocate.
+"""``Allocator``, the entry point for computing which devices the Kubernetes scheduler would allocate to claims.
 
 It caches what is the same for every *attempt* (one call of ``allocate``), such as pools and selector results, and
-tracks what existing claims hold.
+tracks what existing claims hold. An attempt turns the claims into *plans*, which say what each request needs. It then
+searches the node's devices, and builds each claim's ``status.allocation`` from the solution.
+
+``Features`` is the cluster's Kubernetes release and its feature gates, and ``Rules`` has the switches that follow from
+them. An ``Observer`` is an optional callback that is told why each device was rejected.
 """
 
 from __future__ import annotations
@@ -87,6 +91,7 @@ class Allocator:
         self._pools = PoolBuilder(catalog, self._rules)
         by_name = {device_class.metadata.name: device_class for device_class in classes}
         self.library = Library(by_name, _environment(features), self._rules)
+        """The device classes, and the caches of selector results and attribute values."""
         self._views: dict[tuple[str, frozenset[tuple[str, str]]], NodeView] = {}
 
     def assume(self, claim: ResourceClaim, result: AllocationResult) -> None:
@@ -140,6 +145,7 @@ class Allocator:
         search = Search(node, plans, self._rules, limit=steps_limit, give_up=give_up)
         solutions = search.run()
         if solutions is None:
+            # The scheduler reports an invalid pool only if the other pools cannot satisfy the claims.
             if view.has_invalid_pool:
                 raise FailedOnNode("invalid resource pools were encountered")
             return Outcome(None, search.steps)

@@ -1,6 +1,8 @@
 """Look up the attribute values that a claim's constraints compare, and cache them per device.
 
-An attribute is either published by the driver, or derived by a CEL expression of the request (1.37, KEP-6080).
+A constraint, such as ``matchAttribute``, demands that a claim's devices have equal or distinct values of an attribute.
+The attribute is either published by the driver, or derived by a CEL expression of the request (Kubernetes 1.37,
+KEP-6080). An ``Attribute`` is the API's struct, with one optional field for each type of value and of list.
 """
 
 from __future__ import annotations
@@ -36,7 +38,7 @@ class AttributeTable:
         """
         self._strict = strict
         self._name = name
-        self._domain, self._slash, self._bare = name.partition("/")
+        self._domain, self._slash, self._name_without_domain = name.partition("/")
         self._lists = lists
         self._values: dict[DeviceRecord, Value | None] = {}
 
@@ -61,14 +63,15 @@ class AttributeTable:
     def _find(self, device: DeviceRecord) -> Attribute | None:
         attributes = device.spec.attributes or {}
         attribute = attributes.get(self._name)
-        # ``device.id[0]`` is the driver, whose own attributes may be published without the domain.
-        if attribute is None and self._slash and self._domain == device.id[0]:
-            return attributes.get(self._bare)
+        driver = device.id[0]
+        # The driver's own attributes may be published without the domain.
+        if attribute is None and self._slash and self._domain == driver:
+            return attributes.get(self._name_without_domain)
         return attribute
 
 
 class DerivedTable:
-    """A cache of one derived attribute's value on each device."""
+    """A cache of one derived attribute's value on each device. ``AttributeTable`` explains the flags."""
 
     def __init__(self, expression: str, environment: Environment, *, lists: bool, strict: bool = False) -> None:
         self._strict = strict
@@ -112,10 +115,9 @@ def comparable(attribute: Attribute, *, lists: bool) -> Value:
 
 def _checked(attribute: Attribute, name: str, device: DeviceRecord, *, lists: bool) -> Value:
     """Return the form that 1.38 compares, in which versions have no build metadata. Raises ``AllocationFailed``."""
-    # Take a single value if there is one, trying the types in a different order than ``_as_scalar``. Else take a list.
-    members = ("int", attribute.int_), ("bool", attribute.bool_), ("string", attribute.string)
-    scalar = next(((kind, member) for kind, member in members if member is not None), _as_scalar(attribute))
-    value: Value = _as_set(attribute) if lists and scalar == UNKNOWN else scalar
+    value: Value = _scalar_as_in_1_38(attribute)
+    if lists and value == UNKNOWN:
+        value = _as_set(attribute)
 
     if value != UNKNOWN:
         kind, content = value
@@ -123,9 +125,23 @@ def _checked(attribute: Attribute, name: str, device: DeviceRecord, *, lists: bo
         # An invalid version falls through to the error below.
         with suppress(InvalidInput):
             if kind == "version":
-                elements = frozenset(semver.parse(str(version)).text.partition("+")[0] for version in elements)
+                elements = frozenset(_without_build_metadata(str(version)) for version in elements)
             return (kind, elements) if lists else (kind, next(iter(elements)))
     raise AllocationFailed(f"device {device.path}: unsupported attribute value for {name}")
+
+
+def _without_build_metadata(version: str) -> str:
+    """Return ``1.2.3`` for ``1.2.3+build5``. Raises ``InvalidInput``."""
+    return semver.parse(version).text.partition("+")[0]
+
+
+def _scalar_as_in_1_38(attribute: Attribute) -> Scalar | Literal["unknown"]:
+    """Return the attribute's single value. If several types are set, 1.38 prefers a number or boolean to a string."""
+    if attribute.int_ is not None:
+        return "int", attribute.int_
+    if attribute.bool_ is not None:
+        return "bool", attribute.bool_
+    return _as_scalar(attribute)
 
 
 def _as_scalar(attribute: Attribute) -> Scalar | Literal["unknown"]:
@@ -150,4 +166,7 @@ def _as_set(attribute: Attribute) -> Value:
     if attribute.versions:
         return "version", frozenset(attribute.versions)
     scalar = _as_scalar(attribute)
-    return UNKNOWN if scalar == UNKNOWN else (scalar[0], frozenset(scalar[1:]))
+    if scalar == UNKNOWN:
+        return UNKNOWN
+    kind, content = scalar
+    return kind, frozenset((content,))

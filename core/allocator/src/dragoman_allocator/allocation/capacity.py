@@ -1,7 +1,11 @@
 """Consumable capacity (KEP-5075): how much a request would take of a device, and whether that much is free.
 
-A ``Demand`` is what the request asks for. The device's request policy and defaults turn that into ``Amounts``, which
-are computed once per device.
+A shared device has *capacities*, such as bandwidth, of which each claim takes a part. A ``Demand`` is what the request
+asks for. The device's request policy may round that up or fill in a default. The outcome is ``Amounts``, which are
+computed once per device.
+
+``Rules`` has the switches that follow from the cluster's Kubernetes release and feature gates. ``rules.capacity`` says
+whether the feature DRAConsumableCapacity is on, and ``rules.fixed`` whether the release is 1.37 or later.
 """
 
 from __future__ import annotations
@@ -25,25 +29,25 @@ class Amounts:
     ``taken``.
     """
 
-    __slots__ = ("_alone", "_limits", "recorded", "taken")
+    __slots__ = ("_fit_alone", "_limits", "recorded", "taken")
 
     def __init__(self, taken: list[tuple[str, int]], limits: list[int], recorded: dict[str, RawQuantity]) -> None:
         self.taken = taken
         self.recorded = recorded
         self._limits = limits
-        self._alone = all(amount <= limit for (_, amount), limit in zip(taken, limits, strict=True))
+        self._fit_alone = all(amount <= limit for (_, amount), limit in zip(taken, limits, strict=True))
 
     def fit_alone(self) -> bool:
         """Return whether the device has enough when nobody else uses it."""
-        return self._alone
+        return self._fit_alone
 
     def fit(self, use: DeviceUse) -> bool:
         """Return whether enough capacity is left beside existing allocations and the running search's choices."""
-        stored, attempt = use.consumed, use.attempt_consumed
-        if not stored and not attempt:
-            return self._alone
+        by_allocations, by_search = use.consumed, use.attempt_consumed
+        if not by_allocations and not by_search:
+            return self._fit_alone
         return all(
-            stored.get(name, 0) + attempt.get(name, 0) + amount <= limit
+            by_allocations.get(name, 0) + by_search.get(name, 0) + amount <= limit
             for (name, amount), limit in zip(self.taken, self._limits, strict=True)
         )
 
@@ -60,7 +64,7 @@ class Demand:
         # Kubernetes reads null as zero; only a capacity that is not named takes the default or the whole device.
         self._requests = {name: raw if raw is not None else "0" for name, raw in requests.items()}
         self._rules = rules
-        self._on: dict[DeviceRecord, Amounts | None] = {}
+        self._amounts_by_device: dict[DeviceRecord, Amounts | None] = {}
 
     def on(self, device: DeviceRecord) -> Amounts | None:
         """Return what is taken of the device; None if it lacks a capacity or its policy forbids the amount.
@@ -68,37 +72,42 @@ class Demand:
         Raises ``InvalidInput`` for an amount that makes the scheduler abort the allocation, such as a negative one.
         """
         try:
-            return self._on[device]
+            return self._amounts_by_device[device]
         except KeyError:
-            amounts = self._on[device] = self._resolve(device)
+            amounts = self._amounts_by_device[device] = self._resolve(device)
             return amounts
 
     def _resolve(self, device: DeviceRecord) -> Amounts | None:
         if not self._rules.capacity:
             return _NOTHING
 
-        # From 1.38 on, capacities are matched by their full name, however the device and the request spell them.
+        # From 1.38 on, the keys are full names (``DRIVER/links``), however the device and the request spell them.
         published, driver = device.spec.capacity or {}, device.id[0]
-        names = spellings(published, driver) if self._rules.since_1_38 else {name: name for name in published}
-        capacities = {key: published[name] for key, name in names.items()}
+        published_names = spellings(published, driver) if self._rules.since_1_38 else {name: name for name in published}
+        capacities = {key: published[name] for key, name in published_names.items()}
         requests = self._by_full_name(capacities, driver) if self._rules.since_1_38 else self._requests
-        if not capacities.keys() >= requests.keys():
+
+        has_all_requested = capacities.keys() >= requests.keys()
+        if not has_all_requested:
             return None
         if self._passive:
-            return _NOTHING if all(self._within(key, raw, capacities[key]) for key, raw in requests.items()) else None
+            large_enough = all(self._within(key, raw, capacities[key]) for key, raw in requests.items())
+            return _NOTHING if large_enough else None
 
+        # A share takes something of every capacity, even of one that the request does not name.
         amounts = {key: self._amount(key, requests.get(key), capacity) for key, capacity in capacities.items()}
         if any(violates(amounts[key], capacity.request_policy, self._rules) for key, capacity in capacities.items()):
             return None
         if not amounts:
             return _NOTHING
         return Amounts(
-            [(key, amount.value.nanos) for key, amount in amounts.items()],
-            [self._rules.parse(capacity.value).nanos for capacity in capacities.values()],
-            {names[key]: amount.value.text for key, amount in amounts.items()},
+            taken=[(key, amount.value.nanos) for key, amount in amounts.items()],
+            limits=[self._rules.parse(capacity.value).nanos for capacity in capacities.values()],
+            recorded={published_names[key]: amount.value.text for key, amount in amounts.items()},
         )
 
     def _by_full_name(self, capacities: Mapping[str, Capacity], driver: str) -> dict[str, RawQuantity]:
+        """Return the requested amounts by full name. Naming one of the device's capacities twice is an error."""
         requests: dict[str, RawQuantity] = {}
         for name, raw in self._requests.items():
             key = full_name(name, driver)
@@ -120,6 +129,6 @@ class Demand:
             amount = consumed(requested, capacity, self._rules)
         except InvalidInput as problem:
             raise CapacityFault(f'capacity "{name}": {problem}') from problem
-        if amount.value.sign < 0 and self._rules.fixed:  # an error only from 1.37 on
+        if amount.value.sign < 0 and self._rules.fixed:
             raise CapacityFault(f'capacity "{name}": capacity value is negative')
         return amount

@@ -1,6 +1,7 @@
 """Collect the configuration entries of an allocation (``status.allocation.devices.config``).
 
-The entries of the requests' classes come first, then those of the claim itself.
+The entries of the requests' classes come first, then those of the claim itself. Each entry lists the requests to which
+it applies, and an entry without a list applies to all. A *target* is a request, or the subrequest chosen for it.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ def allocation_config(claim: ResourceClaim, targets: Sequence[Target], rules: Ru
     entries = _from_classes(targets) + _from_claim(claim.spec.devices.config or (), targets, rules)
     if not rules.fixed:
         return entries
-    # From 1.37 on, an entry that applies to every request does not list them.
+    # From Kubernetes 1.37 on (``rules.fixed``), an entry that applies to every request does not list them.
     return [replace(entry, requests=None) if _covers_all(entry.requests or (), targets) else entry for entry in entries]
 
 
@@ -39,19 +40,19 @@ def _from_claim(configs: Sequence[ClaimConfig], targets: Sequence[Target], rules
     entries: list[AllocationConfig] = []
     for config in configs:
         entry = AllocationConfig(source="FromClaim", requests=config.requests or None, opaque=config.opaque)
-        named_targets = sum(_names(config.requests or (), target) for target in targets)
         if not config.requests:
             entries.append(entry)
-        elif named_targets:
+        elif named_targets := [target for target in targets if _refers_to(config.requests, target)]:
             # Before 1.37, the entry is repeated for each request that it names.
-            entries += [entry] * (1 if rules.fixed else named_targets)
+            copies = 1 if rules.fixed else len(named_targets)
+            entries += [entry] * copies
     return entries
 
 
-def _names(requests: Sequence[str], target: Target) -> bool:
-    """Return whether the list of request names refers to the target."""
+def _refers_to(requests: Sequence[str], target: Target) -> bool:
+    """Return whether the list names the target, as ``request`` or as ``request/subrequest``."""
     return any(name in requests for name in target.names)
 
 
 def _covers_all(requests: Sequence[str], targets: Sequence[Target]) -> bool:
-    return bool(requests) and all(_names(requests, target) for target in targets)
+    return bool(requests) and all(_refers_to(requests, target) for target in targets)

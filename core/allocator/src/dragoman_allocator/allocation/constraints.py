@@ -15,7 +15,7 @@ from dragoman_allocator.allocation.attributes import UNKNOWN, Value
 
 
 class Constraint(Protocol):
-    """The state of one constraint during one attempt."""
+    """The state of one constraint during one search for devices."""
 
     attribute: str
 
@@ -69,6 +69,7 @@ class MatchSets(_Named):
     def __init__(self, attribute: str, requests: Iterable[str]) -> None:
         super().__init__(attribute, requests)
         self._common: list[Value] = []
+        """For each device, the elements that it and all earlier devices have in common."""
 
     def push(self, value: Value) -> bool:
         """See ``Constraint``."""
@@ -127,7 +128,11 @@ class DistinctSets(_Named):
 
 def _shared(left: Value, right: Value) -> Value | None:
     """Return the intersection of two sets of values, or None if it is empty or their types differ."""
-    if left[0] != right[0] or not isinstance(left[1], frozenset) or not isinstance(right[1], frozenset):
+    left_type, left_elements = left[0], left[1]
+    right_type, right_elements = right[0], right[1]
+    if left_type != right_type:
         return None
-    common = left[1] & right[1]
-    return (left[0], common) if common else None
+    if not isinstance(left_elements, frozenset) or not isinstance(right_elements, frozenset):
+        return None
+    common = left_elements & right_elements
+    return (left_type, common) if common else None

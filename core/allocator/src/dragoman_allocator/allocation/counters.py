@@ -23,7 +23,7 @@ class CounterLedger:
     A device fits only while no counter of the pool is below zero, whether it uses that counter or not.
     """
 
-    __slots__ = ("_left", "_short", "charges")
+    __slots__ = ("_left", "_overdrawn", "charges")
 
     def __init__(self, sets: Mapping[str, CounterSet], devices: Iterable[DeviceRecord]) -> None:
         """Every counter that a device names must exist in ``sets``. Raises ``InvalidInput`` for an invalid quantity."""
@@ -33,7 +33,8 @@ class CounterLedger:
             for counter_name, counter in (counter_set.counters or {}).items():
                 index[set_name, counter_name] = len(self._left)
                 self._left.append(parse(counter.value).nanos)
-        self._short = sum(left < 0 for left in self._left)  # how many counters are below zero
+        self._overdrawn = sum(left < 0 for left in self._left)
+        """How many counters are below zero."""
 
         self.charges: dict[DeviceRecord, Charge] = {}
         for device in devices:
@@ -41,9 +42,9 @@ class CounterLedger:
                 self.charges[device] = tuple(
                     (index[set_name, counter_name], amount) for set_name, counter_name, amount in device.consumption()
                 )
-                device.ledgers.append(self)
+                device.ledgers.append(self)  # so that the device calls ``settle`` when it is allocated or released
                 if device.use.allocated:
-                    self._add(self.charges[device], -1)
+                    self._add(self.charges[device], sign=-1)
 
     def settle(self, device: DeviceRecord, sign: int) -> None:
         """Record that a claim's allocation began (``sign`` 1) or ceased (-1) to use the device."""
@@ -52,19 +53,22 @@ class CounterLedger:
     def take(self, device: DeviceRecord) -> bool:
         """Subtract the device's charge. If a counter would be below zero, return False and change nothing."""
         charge = self.charges[device]
-        self._add(charge, -1)
-        if self._short:
-            self._add(charge, 1)
+        self._add(charge, sign=-1)
+        if self._overdrawn:
+            self._add(charge, sign=1)
             return False
         return True
 
     def give(self, device: DeviceRecord) -> None:
         """Undo ``take``."""
-        self._add(self.charges[device], 1)
+        self._add(self.charges[device], sign=1)
 
     def _add(self, charge: Charge, sign: int) -> None:
         left = self._left
         for index, amount in charge:
             before = left[index]
             after = left[index] = before + sign * amount
-            self._short += (after < 0) - (before < 0)
+            if after < 0 and before >= 0:
+                self._overdrawn += 1
+            elif before < 0 and after >= 0:
+                self._overdrawn -= 1

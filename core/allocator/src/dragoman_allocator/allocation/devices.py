@@ -1,10 +1,10 @@
-"""Index a cluster's ResourceSlices and devices for the search.
+"""Index a cluster's ResourceSlices and devices for the search that allocates devices to claims.
 
 The records here are built once per ``Allocator``. They precompute what the search asks of each device again and again,
 such as its taints, and link the device to the record of who uses it.
 
-``Rules`` has the switches that follow from the cluster's release and feature gates. *Upstream* is Kubernetes' own
-allocator. Amounts are integers in units of 1n, a billionth.
+``Rules`` has the switches that follow from the cluster's release and feature gates. ``rules.fixed`` means
+Kubernetes 1.37 or later. *Upstream* is Kubernetes' own allocator. Amounts are integers in units of 1n, a billionth.
 """
 
 from __future__ import annotations
@@ -52,6 +52,7 @@ class DeviceRecord:
         self.slice = slice_
         self.id = (slice_.spec.driver, slice_.spec.pool.name, spec.name)
         self.use = state.of(self.id)
+        """Which claims use the device. It calls ``settle`` when the device is allocated or released."""
         self.use.watchers.append(self)
         self.ledgers: list[DeviceLedger] = []
         """The pool's records of counters and compatibility groups, which add themselves here to be notified."""
@@ -61,9 +62,8 @@ class DeviceRecord:
         self.consumes = bool(spec.consumes_counters)
         """Whether the device consumes shared counters."""
         self.shareable = rules.capacity and bool(spec.allow_multiple_allocations)
-        self.unbindable = not rules.binding and bool(
-            spec.binding_conditions or (rules.since_1_38 and spec.binds_to_node)
-        )
+        needs_binding = spec.binding_conditions or (rules.since_1_38 and spec.binds_to_node)
+        self.unbindable = bool(needs_binding) and not rules.binding
         """Whether the device needs binding conditions although that feature is off."""
         self.per_device = bool(slice_.spec.per_device_node_selection)
         """Whether the device selects its nodes itself, instead of its slice."""
@@ -105,14 +105,15 @@ class SliceRecord:
 
     @cached_property
     def devices(self) -> list[DeviceRecord]:
-        """The devices in slice order, with the taints of rules after their own."""
+        """The devices in slice order. The taints from DeviceTaintRules follow each device's own."""
         records = [
             DeviceRecord(device, self.object, self._state, self._rules) for device in self.object.spec.devices or ()
         ]
-        if self._taint_rules and self._rules.taints and self._rules.taint_rules:
-            for name, taint in rules_for(self._taint_rules, self.object, fixed=self._rules.fixed):
+        rules_apply = self._rules.taints and self._rules.taint_rules  # both are feature gates
+        if self._taint_rules and rules_apply:
+            for device_name, taint in rules_for(self._taint_rules, self.object, fixed=self._rules.fixed):
                 for record in records:
-                    if name in (None, record.spec.name):
+                    if device_name is None or device_name == record.spec.name:
                         record.blocking += blocking((taint,))
         return records
 
@@ -142,9 +143,9 @@ class Catalog:
         rules: Rules,
     ) -> None:
         self.rules = rules
-        # Slices without a ``nodeName``, which may apply to any node, are filed under the empty name.
         self._all = [SliceRecord(spec, taint_rules, state, rules) for spec in slices]
         self._by_node: dict[str, list[SliceRecord]] = {}
+        """Slices without a ``nodeName``, which may apply to any node, are filed under the empty name."""
         self._by_pool: dict[tuple[str, str], list[SliceRecord]] = {}
         for record in self._all:
             self._by_node.setdefault(record.object.spec.node_name or "", []).append(record)
@@ -153,7 +154,8 @@ class Catalog:
     def possible(self, node_name: str) -> list[SliceRecord]:
         """Return the slices that may apply to a node, in the order in which upstream visits them.
 
-        Its oldest implementation keeps the given order. The others put the node's own slices first.
+        Upstream has three implementations. The oldest, named *stable*, keeps the given order. The others put the node's
+        own slices first.
         """
         if self.rules.stable:
             return self._all

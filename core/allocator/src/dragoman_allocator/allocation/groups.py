@@ -1,7 +1,8 @@
 """Check the compatibility groups of devices that consume from the same counter set (KEP-5963).
 
-With DRADeviceCompatibilityGroups, such devices can be allocated at the same time only if they all have a group in
-common, or if none of them declares any.
+Devices that overlap, such as the partitions of one card, draw from a shared *counter set*. With the feature
+DRADeviceCompatibilityGroups, such devices can be allocated at the same time only if they all have a group in common, or
+if none of them declares any. The search calls ``take`` for each device that it tries, and ``give`` to undo that.
 """
 
 from __future__ import annotations
@@ -26,15 +27,16 @@ class GroupLedger:
         self._devices = [device for device in devices if device.consumes]
         self._common: dict[str, Members] = {}
         self._stale = True
+        """Whether ``_common`` must be recomputed, because the existing allocations have changed."""
         for device in self._devices:
-            device.ledgers.append(self)
+            device.ledgers.append(self)  # so that the device calls ``settle``
 
     def settle(self, device: DeviceRecord, sign: int) -> None:
         """Note that a device was allocated or released. ``take`` then recomputes the common groups from scratch."""
         self._stale = True
 
     def take(self, device: DeviceRecord) -> Saved | None:
-        """Add the device to its counter sets. Return the undo state for ``give``, or None if it is incompatible."""
+        """Add the device to its counter sets. Return the state for ``give``, or None if it is incompatible."""
         if self._stale:
             self._read_stored()
 
@@ -72,11 +74,14 @@ class GroupLedger:
 
 
 def _admits(common: Members, groups: Members) -> bool:
+    """Return whether a device with ``groups`` may join devices that have ``common`` in common."""
     if common is None or groups is None:
-        return common is groups
+        return common is None and groups is None
     return not common.isdisjoint(groups)
 
 
 def _joined(common: Members, groups: Members) -> Members:
     # Existing allocations may break the rule, by mixing devices with and without groups. The earlier state then stays.
-    return common if common is None or groups is None else common & groups
+    if common is None or groups is None:
+        return common
+    return common & groups

@@ -37,7 +37,7 @@ def _holds(term: NodeSelectorTerm, node: Node) -> bool:
     if not all(_label_holds(requirement, labels) for requirement in term.match_expressions or ()):
         return False
     if not node.metadata.name:
-        return True
+        return True  # the scheduler skips ``matchFields`` for a node without a name
     return all(_field_holds(requirement, node.metadata.name) for requirement in term.match_fields or ())
 
 
@@ -62,5 +62,7 @@ def _label_holds(requirement: NodeSelectorRequirement, labels: Mapping[str, str]
 
 
 def _field_holds(requirement: NodeSelectorRequirement, name: str) -> bool:
+    """Evaluate one entry of ``matchFields``. The name is a node's only field, and any other reads as empty."""
     value = name if requirement.key == "metadata.name" else ""
-    return (value in (requirement.values or ())) == (requirement.operator == "In")
+    is_listed = value in (requirement.values or ())
+    return is_listed if requirement.operator == "In" else not is_listed

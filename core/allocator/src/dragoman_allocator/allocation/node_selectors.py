@@ -1,7 +1,7 @@
 """Validate a node selector as the scheduler does before it evaluates one.
 
-The messages are those of ``k8s.io/component-helpers/scheduling/corev1/nodeaffinity``. The helpers' argument ``at`` is
-the path of the field that they check.
+The messages are those of ``k8s.io/component-helpers/scheduling/corev1/nodeaffinity``. Each private function here yields
+the messages for one part of the selector, whose field path is ``at``.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ _FOR_FIELDS: Final = ("In", "NotIn")
 
 def problem(selector: NodeSelector) -> str | None:
     """Return why the selector is invalid, if it is. Empty terms are skipped."""
+    # The keys of a dict keep their order, and drop repeated messages.
     errors = dict.fromkeys(
         text
         for index, term in enumerate(selector.node_selector_terms)

@@ -6,7 +6,8 @@ the result against the policy. The arithmetic follows Go's, including its limits
 A *capacity* is an amount, such as bandwidth, of which each claim on a shared device consumes a part. Its policy has a
 default, and either a list of valid values or a range with a step.
 
-``rules.fixed`` means the rules of Kubernetes 1.37 or later, which report an overflow instead of wrapping around.
+``Rules`` describes the cluster's Kubernetes release, and ``rules.parse`` is that release's parser for quantities.
+``rules.fixed`` means 1.37 or later, which reports an overflow instead of wrapping around.
 """
 
 from __future__ import annotations
@@ -39,7 +40,9 @@ def consumed(requested: RawQuantity | None, capacity: Capacity, rules: Rules) ->
     policy = capacity.request_policy
     if requested is None:
         # Without an amount, the request takes the policy's default, or else the whole capacity.
-        return _written(capacity.value if policy is None or policy.default is None else policy.default, rules)
+        if policy is None or policy.default is None:
+            return _written(capacity.value, rules)
+        return _written(policy.default, rules)
     if rules.since_1_38:
         amount = rules.parse(requested)
         if amount.sign < 0:
@@ -61,11 +64,15 @@ def _written(raw: RawQuantity, rules: Rules) -> Amount:
 
 def violates(amount: Amount, policy: RequestPolicy | None, rules: Rules) -> bool:
     """Return whether the policy forbids the amount. An amount that is spelt like the policy's default is allowed."""
-    if policy is None or (policy.default is not None and _is_default(amount, policy.default)):
+    if policy is None:
+        return False
+    if policy.default is not None and _is_default(amount, policy.default):
         return False
     if policy.valid_range is not None:
         return _out_of_range(amount.value, policy.valid_range, rules)
-    return bool(policy.valid_values) and all(amount.value != rules.parse(raw) for raw in policy.valid_values or ())
+    if policy.valid_values:
+        return all(amount.value != rules.parse(raw) for raw in policy.valid_values)
+    return False
 
 
 def _rounded(raw: RawQuantity, bounds: RequestPolicyRange, raw_min: RawQuantity, rules: Rules) -> Amount:
@@ -78,8 +85,8 @@ def _rounded(raw: RawQuantity, bounds: RequestPolicyRange, raw_min: RawQuantity,
 
     step = rules.parse(bounds.step)
     if _in_millis(bounds, rules):
-        return Amount(_rounded_millis(requested, least, step), None)
-    return Amount(_rounded_units(requested, least, step, rules), None)
+        return Amount(_rounded_millis(requested, least, step), written=None)
+    return Amount(_rounded_units(requested, least, step, rules), written=None)
 
 
 def _rounded_units(requested: Quantity, least: Quantity, step: Quantity, rules: Rules) -> Quantity:
@@ -113,8 +120,12 @@ def _next_step(requested: int, least: int, step: int) -> int:
         raise CapacityFault("the step of the capacity's request policy is zero")
     above = requested - least
     # Go divides towards zero and then adds one for any remainder.
-    steps = abs(above) // abs(step) * (1 if (above < 0) == (step < 0) else -1)
-    return least + step * (steps + (above % step != 0))
+    steps = abs(above) // abs(step)
+    if (above < 0) != (step < 0):
+        steps = -steps
+    if above % step != 0:
+        steps += 1
+    return least + step * steps
 
 
 def _out_of_range(amount: Quantity, bounds: RequestPolicyRange, rules: Rules) -> bool:

@@ -4,8 +4,12 @@ A pool consists of the slices of its newest generation. It is usable only if non
 consistent: no duplicate names, and no unknown counters. A pool's slices for other nodes count towards its completeness
 and its counters, but their devices are not offered.
 
-``rules.stable`` selects the oldest of Kubernetes' three allocators, which sorts neither pools nor slices. The *ledgers*
-here track what is left of a pool's counters, and which compatibility groups are in use.
+``Rules`` has the switches that follow from the cluster's Kubernetes release and feature gates. ``rules.stable`` selects
+the oldest of Kubernetes' three allocators, which sorts neither pools nor slices. A ``Catalog`` indexes all slices.
+
+Devices that overlap, such as the partitions of one card, draw from *counters* that another slice of their pool
+declares. They may also declare *compatibility groups*, and can then be used together only if they have one in common.
+The *ledgers* here track what is left of a pool's counters, and which compatibility groups are in use.
 """
 
 from __future__ import annotations
@@ -76,23 +80,27 @@ class PoolBuilder:
             if self._relevant(record, node):
                 _keep_newest(slices_by_pool, record)
 
-        pools = [
-            pool for pool_id, slices in slices_by_pool.items() if (pool := self._pool(pool_id, slices)) is not None
-        ]
+        pools = []
+        for pool_id, slices in slices_by_pool.items():
+            if (pool := self._pool(pool_id, slices)) is not None:
+                pools.append(pool)
+
         if not self._rules.stable:
             # Pools with binding conditions go last. In 1.38 they do so only if that feature is on.
-            binding = self._rules.binding or not self._rules.since_1_38
-            pools.sort(key=lambda pool: (binding and pool.binds, pool.id))
+            binding_last = self._rules.binding or not self._rules.since_1_38
+            pools.sort(key=lambda pool: (binding_last and pool.binds, pool.id))
         return pools
 
     def _relevant(self, record: SliceRecord, node: Node) -> bool:
         """Return whether the slice concerns the node, and uses no feature that is off."""
         spec = record.object.spec
-        if not self._rules.partitionable and (spec.per_device_node_selection is not None or record.holds_counters):
+        needs_partitionable = spec.per_device_node_selection is not None or record.holds_counters
+        if needs_partitionable and not self._rules.partitionable:
             return False
         if record.uses_groups and not self._rules.groups:
             return False
 
+        # Some of Kubernetes' allocators read a slice with counters whichever nodes it selects.
         if record.holds_counters and self._rules.counter_slices_everywhere:
             return True
         if spec.node_name or spec.all_nodes or spec.node_selector is not None:
@@ -100,7 +108,9 @@ class PoolBuilder:
                 return node_matches(node, spec.node_name, spec.all_nodes, spec.node_selector)
             except InvalidInput as problem:
                 raise _selection_failed(f"slice {record.name}", problem) from problem
-        return bool(spec.per_device_node_selection) and any(_gathered(device, node) for device in record.devices)
+        if spec.per_device_node_selection:
+            return any(_reaches_or_fail(device, node) for device in record.devices)
+        return False
 
     def _pool(self, pool_id: PoolId, slices: list[SliceRecord]) -> Pool | None:
         """Return a pool, given the slices of it that a node sees. Return None if other slices are newer than these."""
@@ -109,14 +119,17 @@ class PoolBuilder:
             return self._built[key]
 
         first = slices[0]
-        expected_count, all_slices = first.object.spec.pool.resource_slice_count, slices
+        expected_count = first.object.spec.pool.resource_slice_count
+        all_slices = slices
         if len(slices) != expected_count:
             # The remaining slices may be for other nodes.
             all_slices = self._catalog.of_pool(pool_id)
             if any(record.generation > first.generation for record in all_slices):
                 return None
             all_slices = [
-                record for record in all_slices if record.generation == first.generation and self._counts(record)
+                record
+                for record in all_slices
+                if record.generation == first.generation and self._counts_towards_pool(record)
             ]
 
         complete = len(all_slices) == expected_count
@@ -124,8 +137,8 @@ class PoolBuilder:
         self._built[key] = pool
         return pool
 
-    def _counts(self, record: SliceRecord) -> bool:
-        """Return whether the slice counts towards its pool's completeness."""
+    def _counts_towards_pool(self, record: SliceRecord) -> bool:
+        """Return False for a slice with compatibility groups while that feature is off. Its pool is then incomplete."""
         return self._rules.groups or not record.uses_groups
 
     def _build(self, pool_id: PoolId, slices: list[SliceRecord], all_slices: list[SliceRecord]) -> Pool:
@@ -136,13 +149,16 @@ class PoolBuilder:
         if not self._rules.stable:
             slices = sorted(slices, key=lambda record: record.name)
         names = {record.name for record in slices}
-        remote_slices = (
-            [record for record in all_slices if record.name not in names] if len(slices) < len(all_slices) else []
-        )
+        remote_slices = []
+        if len(slices) < len(all_slices):
+            remote_slices = [record for record in all_slices if record.name not in names]
+
         # Without the feature DRAPartitionableDevices there are no counters, so only the names need a check.
         if not self._rules.partitionable:
             devices = [device for record in slices for device in record.devices]
-            return _invalid(pool_id, _duplicate(devices)) or Pool(pool_id, devices)
+            if duplicate := _duplicate(devices):
+                return Pool(pool_id, [], Condition.INVALID, duplicate)
+            return Pool(pool_id, devices)
 
         devices = [device for record in slices if not record.holds_counters for device in record.devices]
         remote_devices = [device for record in remote_slices if not record.holds_counters for device in record.devices]
@@ -153,8 +169,9 @@ class PoolBuilder:
             or _collect_sets(sets, (record for record in slices + remote_slices if record.holds_counters))
             or _unknown_counter(sets, devices)
             or _unknown_counter(sets, remote_devices)
-            or (self._rules.since_1_38 and _negative_counter(sets, devices + remote_devices))
         )
+        if not reason and self._rules.since_1_38:
+            reason = _negative_counter(sets, devices + remote_devices)
         if reason:
             return Pool(pool_id, [], Condition.INVALID, reason)
 
@@ -182,7 +199,7 @@ def device_reaches(device: DeviceRecord, node: Node) -> bool:
     return node_matches(node, device.spec.node_name, device.spec.all_nodes, device.spec.node_selector)
 
 
-def _gathered(device: DeviceRecord, node: Node) -> bool:
+def _reaches_or_fail(device: DeviceRecord, node: Node) -> bool:
     """Return ``device_reaches``, but raise its error as the scheduler reports it while it gathers pools."""
     try:
         return device_reaches(device, node)
@@ -203,10 +220,6 @@ def _keep_newest(kept: dict[PoolId, list[SliceRecord]], record: SliceRecord) -> 
         kept[record.pool_id] = [record]
     elif record.generation == slices[0].generation:
         slices.append(record)
-
-
-def _invalid(pool_id: PoolId, reason: str | None) -> Pool | None:
-    return Pool(pool_id, [], Condition.INVALID, reason) if reason else None
 
 
 def _duplicate(devices: Sequence[DeviceRecord]) -> str | None:

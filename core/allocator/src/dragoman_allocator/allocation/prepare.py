@@ -1,12 +1,15 @@
-"""Turn claims into the plans that the search works on (see ``target``).
+"""Turn claims into the plans on which the search for devices works.
 
-This stage also rejects what the scheduler rejects before it searches: an unknown class, a feature that is off, or more
+A plan says for each request how many devices it needs, which devices are candidates, and which constraints apply. This
+stage also rejects what the scheduler rejects before it searches: an unknown class, a feature that is off, or more
 devices than a claim can hold. The order of the checks decides which error is reported.
 
-A *target* is a request, or one of its subrequests, as the search sees it. An *attempt* is one allocation of claims on
-one node. ``rules.fixed`` means the rules of Kubernetes 1.37 or later, and ``rules.stable`` the oldest of its three
-allocators. A ``passive`` target asks for admin access in 1.38 or later, where that takes no capacity or counters.
-An *observer* is an optional callback that is told of every rejected device.
+- A *target* is a request, or one of its subrequests, as the search sees it.
+- An *attempt* is one allocation of claims on one node. A ``NodeView`` has that node's pools and devices.
+- ``Rules`` has the switches that follow from the cluster's Kubernetes release and feature gates. Kubernetes has three
+  allocators: *stable* (the oldest), *incubating* and *experimental*. ``rules.fixed`` means 1.37 or later.
+- A ``passive`` target asks for admin access in 1.38 or later, where that takes no capacity or counters.
+- An *observer* is an optional callback that is told of every rejected device, and of the ``Check`` that it failed.
 """
 
 from __future__ import annotations
@@ -59,7 +62,8 @@ class Library:
 
         Equal amounts that are spelt differently get separate entries, because a result may record the spelling.
         """
-        key = passive, tuple((name, raw if isinstance(raw, str) else parse(raw).text) for name, raw in requests.items())
+        spellings = tuple((name, raw if isinstance(raw, str) else parse(raw).text) for name, raw in requests.items())
+        key = passive, spellings
         if key not in self._demands:
             self._demands[key] = Demand(requests, self.rules, passive=passive)
         return self._demands[key]
@@ -139,27 +143,23 @@ class Preparation:
             if subrequest.capacity is not None:
                 raise AllocationFailed(message, claim, f"subrequest {subrequest.name}")
 
-    def _targets(self, index: int, position: int, claim: str, request: DeviceRequest) -> list[Target]:
-        """Return one target per subrequest, or a single one for a request without subrequests.
-
-        ``index`` is the claim's index in the attempt, and ``position`` the request's index in the claim.
-        """
+    def _targets(self, claim_index: int, request_index: int, claim: str, request: DeviceRequest) -> list[Target]:
+        """Return one target per subrequest, or a single one for a request without subrequests."""
+        build = partial(self._target, claim_index, request_index, claim, of_request=request.name)
         if not request.first_available:
-            exactly = request.exactly or ExactRequest()
-            return [
-                self._target(
-                    index, position, claim, exactly, name=request.name, of_request=request.name, label=request.name
-                )
-            ]
-        return [
-            self._target(
-                index, position, claim, sub, name=f"{request.name}/{sub.name}", of_request=request.name, label=sub.name
-            )
-            for sub in request.first_available
-        ]
+            return [build(request.exactly or ExactRequest(), name=request.name, label=request.name)]
+        return [build(sub, name=f"{request.name}/{sub.name}", label=sub.name) for sub in request.first_available]
 
     def _target(
-        self, index: int, position: int, claim: str, request: Request, *, name: str, of_request: str, label: str
+        self,
+        claim_index: int,
+        request_index: int,
+        claim: str,
+        request: Request,
+        *,
+        name: str,
+        of_request: str,
+        label: str,
     ) -> Target:
         """Build one target. ``name`` is ``request`` or ``request/subrequest``.
 
@@ -172,16 +172,16 @@ class Preparation:
         passive = admin and self._rules.since_1_38
 
         target = Target(
-            claim=index,
-            request=position,
+            claim=claim_index,
+            request=request_index,
             claim_name=claim,
             name=name,
             of_request=of_request,
             label=label,
             device_class=device_class,
             chain=self._library.selectors.chain(
-                _expressions(device_class.spec.selectors),
-                _expressions(request.selectors),
+                of_class=_expressions(device_class.spec.selectors),
+                of_request=_expressions(request.selectors),
             ),
             demand=self._library.demand(capacity or {}, passive=passive),
             tolerations=request.tolerations or (),
@@ -191,7 +191,7 @@ class Preparation:
             derived={attribute.name: attribute.expression for attribute in request.derived_attributes or ()},
             observer=self._observer,
         )
-        self._count(target, request)
+        self._set_candidates(target, request)
         return target
 
     def _checked_class(self, where: tuple[str, str], request: Request) -> DeviceClass:
@@ -201,9 +201,10 @@ class Preparation:
             raise AllocationFailed("cannot handle request with derived attributes, the feature is disabled", *where)
         expressions = _expressions(request.selectors)
         if None in expressions:
+            claim, part = where
             index = expressions.index(None)
             raise AllocationFailed(
-                "CEL expression empty (unsupported selector type?)", where[0], f"{where[1]}, selector #{index}"
+                "CEL expression empty (unsupported selector type?)", claim, f"{part}, selector #{index}"
             )
         if not self._rules.admin_access and isinstance(request, ExactRequest) and request.admin_access is not None:
             raise AllocationFailed("admin access is requested, but the feature is disabled", *where)
@@ -218,7 +219,7 @@ class Preparation:
             )
         return device_class
 
-    def _count(self, target: Target, request: Request) -> None:
+    def _set_candidates(self, target: Target, request: Request) -> None:
         """Set how many devices the target needs, and where its candidates come from."""
         if target.takes_all:
             self._find_all(target)
@@ -262,7 +263,8 @@ class Preparation:
                 raise AllocationFailed(
                     "empty constraint (unsupported constraint type?)", claim, f"constraint #{number}"
                 )
-            if spec.match_attribute is None and self._rules.since_1_38 and not self._rules.capacity:
+            is_distinct = spec.match_attribute is None
+            if is_distinct and self._rules.since_1_38 and not self._rules.capacity:
                 message = "has distinctAttribute, but the DRAConsumableCapacity feature is disabled"
                 raise AllocationFailed(message, claim, f"constraint #{number}")
 
@@ -276,6 +278,7 @@ class Preparation:
 
     def _constraint(self, spec: DeviceConstraint) -> Constraint | None:
         """Return the object that checks a constraint, or None if this allocator does not know its kind."""
+        # With ``rules.lists`` (DRAListTypeAttributes), every attribute is compared as a set of values.
         kind: Callable[[str, list[str]], Constraint]
         if spec.match_attribute is not None:
             kind = MatchSets if self._rules.lists else MatchScalar

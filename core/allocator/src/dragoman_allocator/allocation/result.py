@@ -3,7 +3,11 @@
 That has three parts: one result per device, the configuration, and a selector for the nodes that can use all devices.
 
 A *target* is the request or subrequest that a device was chosen for. Its ``name`` is ``request/subrequest`` or
-``request``, ``of_request`` is the first part of that name, and ``label`` the last. *Upstream* is Kubernetes' allocator.
+``request``, ``of_request`` is the first part of that name, and ``label`` the last. A ``passive`` target has admin
+access that takes no share of the device.
+
+*Upstream* is Kubernetes' allocator. It has three implementations: stable, incubating and experimental. ``Rules`` says
+which one to imitate, and which features are on.
 """
 
 from __future__ import annotations
@@ -53,19 +57,29 @@ def build(claim: ResourceClaim, solution: Solution, node: Node, rules: Rules, id
 
 def _device_result(claim: ResourceClaim, choice: Choice, rules: Rules, ids: ShareIds) -> DeviceResult:
     target, device = choice.target, choice.device
-    spec = device.spec
+    driver, pool, device_name = device.id
     experimental = rules.implementation is Implementation.EXPERIMENTAL
+
+    # The API leaves out empty lists and maps, so they are None here.
+    binding_conditions = failure_conditions = consumed_capacity = None
+    if rules.binding:
+        binding_conditions = device.spec.binding_conditions or None
+        failure_conditions = device.spec.binding_failure_conditions or None
+    if device.shareable:
+        consumed_capacity = dict(choice.amounts.recorded) or None
+
     return DeviceResult(
+        # Upstream takes a subrequest of a nameless request, which only an invalid claim has, for a request.
         request=target.name if target.of_request else target.label,
-        driver=device.id[0],
-        pool=device.id[1],
-        device=device.id[2],
+        driver=driver,
+        pool=pool,
+        device=device_name,
         admin_access=True if target.admin else None,
         tolerations=_tolerations(claim, target) or None,
-        binding_conditions=(spec.binding_conditions or None) if rules.binding else None,
-        binding_failure_conditions=(spec.binding_failure_conditions or None) if rules.binding else None,
+        binding_conditions=binding_conditions,
+        binding_failure_conditions=failure_conditions,
         share_id=ids() if device.shareable and not target.passive else None,
-        consumed_capacity=dict(choice.amounts.recorded) or None if device.shareable else None,
+        consumed_capacity=consumed_capacity,
         skip_node_operations=device.slice.spec.skip_node_operations if experimental else None,
     )
 
@@ -75,10 +89,12 @@ def _tolerations(claim: ResourceClaim, target: Target) -> list[DeviceToleration]
 
     So if two requests have the same name, the results of both record the first request's tolerations.
     """
+    request_name = target.of_request or target.label
+    is_subrequest = bool(target.of_request) and target.name != target.label
     for request in claim.spec.devices.requests or ():
-        if request.name != (target.of_request or target.label):
+        if request.name != request_name:
             continue
-        if target.name == target.label or not target.of_request:
+        if not is_subrequest:
             return request.exactly.tolerations if request.exactly is not None else None
         for subrequest in request.first_available or ():
             if subrequest.name == target.label:
@@ -91,10 +107,13 @@ def _node_selector(devices: Sequence[DeviceRecord], node_name: str, rules: Rules
     expressions: list[NodeSelectorRequirement] = []
     fields: list[NodeSelectorRequirement] = []
     for device in devices:
+        # The nodes are selected either by the device itself or by its slice.
         scope = device.spec if device.per_device else device.slice.spec
 
-        # A device that is tied to one node decides alone.
-        if scope.node_name is not None or (device.spec.binds_to_node and not rules.stable):
+        # A device that is tied to one node decides alone. The stable allocator does not know ``bindsToNode``, and
+        # copies the slice's or device's node name. The others name the node for which they allocate.
+        binds_to_node = device.spec.binds_to_node and not rules.stable
+        if scope.node_name is not None or binds_to_node:
             name = scope.node_name if rules.stable and scope.node_name is not None else node_name
             only_this_node = NodeSelectorRequirement(key="metadata.name", operator="In", values=[name])
             return NodeSelector(node_selector_terms=[NodeSelectorTerm(match_fields=[only_this_node])])

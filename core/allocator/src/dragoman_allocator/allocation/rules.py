@@ -63,7 +63,7 @@ class Rules:
     The rules for 1.37 are those of its patch release 1.37.2.
     """
     since_1_38: bool = False
-    """Whether the rules are those of 1.38, whose three implementations differ only in ``locates_errors``."""
+    """Whether the release is 1.38 or later. Its implementations differ only in ``locates_errors``."""
     parse: Parser = quantity.parse
     """The release's parser for quantities."""
 
@@ -94,7 +94,8 @@ class Rules:
     @property
     def locates_errors(self) -> bool:
         """Whether the error for an unreadable attribute names claim and request, as 1.38's stable allocator does."""
-        return self.since_1_38 and not (self.lists or self.derived or self.groups or self.node_operations)
+        has_experimental_feature = self.lists or self.derived or self.groups or self.node_operations
+        return self.since_1_38 and not has_experimental_feature
 
     @property
     def stable(self) -> bool:
@@ -111,6 +112,7 @@ class Rules:
 
 
 def _implementation(features: Features, *, binding: bool) -> Implementation:
+    # The implementations of 1.38 behave alike, so the one with all features stands for them.
     if features.since("1.38") or any(map(features.on, _EXPERIMENTAL)):
         return Implementation.EXPERIMENTAL
     if binding or any(map(features.on, _INCUBATING)):

@@ -23,7 +23,8 @@ the search: one has the whole device, one has a share, one has a share that reco
 
 An ``admin`` target asks for admin access, and may get devices that other claims use. From Kubernetes 1.38 on, such a
 target is also ``passive``: it takes no capacity or counters, and its marks (``admin_marks``) block only its own claim.
-A ``Check`` names the reason for which a device is rejected.
+A ``Check`` names the reason for which a device is rejected. ``Rules`` has the switches that follow from the cluster's
+Kubernetes release and feature gates.
 """
 
 from __future__ import annotations
@@ -87,7 +88,8 @@ class Choice:
         A rejected device leaves nothing taken. If this raises ``AllocationFailed``, the caller must call ``release``.
         """
         self.device, self.pool, self.amounts = device, pool, amounts
-        if rules.since_1_38 and not (device.shareable or self.target.admin) and device.use.shared:
+        takes_whole_device = not (device.shareable or self.target.admin)
+        if rules.since_1_38 and takes_whole_device and device.use.shared:
             return Check.IN_USE  # no longer shareable, but other claims still hold shares from when it was
 
         # ``consumes``: the device draws from counters. ``blocking``: its taints that a request must tolerate.
@@ -107,7 +109,7 @@ class Choice:
         if not device.shareable:
             self._marks().append(self.target.claim)
         elif not self.target.passive:
-            device.use.share(amounts.taken, 1)  # 1 adds a share, -1 removes it
+            device.use.share(amounts.taken, sign=1)
         return None
 
     def release(self) -> None:
@@ -117,10 +119,11 @@ class Choice:
             if not self.device.shareable:
                 self._marks().pop()
             elif not self.target.passive:
-                self.device.use.share(self.amounts.taken, -1)
+                self.device.use.share(self.amounts.taken, sign=-1)
         while self._pushed:
             self._pushed -= 1
-            self.target.constraints[self._pushed][0].pop()
+            constraint, _ = self.target.constraints[self._pushed]
+            constraint.pop()
         if self._groups is not None and self.pool.groups is not None:
             self.pool.groups.give(self._groups)
             self._groups = None
@@ -140,9 +143,11 @@ class Choice:
 
         # A shared device consumes its counters only once, for its first share. ``rules.fixed`` means Kubernetes 1.37 or
         # later. Earlier releases overlook an existing share unless it records a consumed capacity.
-        use = self.device.use
-        if self.device.shareable and (use.attempt_shares or (use.shared if rules.fixed else use.recorded)):
-            return None
+        if self.device.shareable:
+            use = self.device.use
+            has_existing_share = use.shared if rules.fixed else use.recorded
+            if use.attempt_shares or has_existing_share:
+                return None
 
         if self.pool.groups is not None:
             self._groups = self.pool.groups.take(self.device)
@@ -214,14 +219,14 @@ class Search:
 
         Upstream has three implementations, named stable, incubating and experimental. Only the stable one does this.
         """
-        self._refuse_skips = rules.implementation is Implementation.EXPERIMENTAL and not (
-            rules.node_operations and _NODE_OPERATIONS in (node.status.declared_features or ())
-        )
+        can_skip = rules.node_operations and _NODE_OPERATIONS in (node.status.declared_features or ())
+        self._refuse_skips = rules.implementation is Implementation.EXPERIMENTAL and not can_skip
         """Whether to reject devices with ``skipNodeOperations``, because the cluster or node lacks that feature."""
 
         self._stack: list[Choice | _Preference | _ClaimEnd] = []
-        self._results = [0] * len(plans)  # how many devices each claim has so far
-        self._go_to(0, 0)
+        self._device_counts = [0] * len(plans)
+        """How many devices each claim has so far."""
+        self._go_to(claim=0, request=0)
 
     def run(self) -> list[Solution] | None:
         """Return the choices for each claim, or None if there is no solution.
@@ -270,7 +275,7 @@ class Search:
         requests = self._plans[self._claim].requests
         if self._request == len(requests):
             self._stack.append(_ClaimEnd())
-            self._go_to(self._claim + 1, 0)
+            self._go_to(self._claim + 1, request=0)
             return _Outcome.CALL
 
         plan = requests[self._request]
@@ -287,7 +292,8 @@ class Search:
         if self._index >= target.needed:
             self._go_to(self._claim, self._request + 1)
             return _Outcome.CALL
-        if self._results[self._claim] + target.needed - self._index > RESULTS_LIMIT:
+        still_needed = target.needed - self._index
+        if self._device_counts[self._claim] + still_needed > RESULTS_LIMIT:
             return _Outcome.EXCEEDED
 
         choice = Choice(target, self._index, self._start)
@@ -297,12 +303,14 @@ class Search:
     def _advance(self, choice: Choice) -> _Outcome:
         """Take the next candidate for the choice on top of the stack. If there is none, pop the choice."""
         target = choice.target
-        if not (self._pick_all(choice) if target.takes_all else self._pick(choice)):
+        found = self._pick_all(choice) if target.takes_all else self._pick(choice)
+        if not found:
             self._stack.pop()
             return _Outcome.FAILED
 
-        self._results[target.claim] += 1
-        self._go_to(target.claim, target.request, target, choice.index + 1, 0 if self._permute else choice.position)
+        self._device_counts[target.claim] += 1
+        next_start = 0 if self._permute else choice.position
+        self._go_to(target.claim, target.request, target, choice.index + 1, next_start)
         return _Outcome.CALL
 
     def _go_back(self, outcome: _Outcome) -> _Outcome:
@@ -310,7 +318,7 @@ class Search:
         frame = self._stack[-1]
         if isinstance(frame, Choice):
             frame.release()
-            self._results[frame.target.claim] -= 1
+            self._device_counts[frame.target.claim] -= 1
             if outcome is _Outcome.FAILED and not frame.target.takes_all:
                 return self._advance(frame)
         elif isinstance(frame, _Preference):
@@ -355,25 +363,30 @@ class Search:
             device, pool, amounts = member
             use = device.use
 
-            # Is the whole device taken? For admin access, only a use by the target's own claim counts. For any other
-            # target, an existing allocation or any claim's mark counts. A passive mark counts only for its own claim.
+            # Is the whole device taken? For admin access, only a use by the target's own claim counts.
             # This is ``target.blocked(use)``, inlined to save a call, because most devices are rejected here.
-            if (target.claim in use.marks if admin else use.held or use.marks) or target.claim in use.admin_marks:
-                failed = Check.IN_USE
-            # A candidate has no amounts yet if it was in use when it was listed. It is examined only now.
-            elif amounts is None and (amounts := selection.settle(position - 1, target)) is None:
+            taken = (target.claim in use.marks) if admin else (use.held or use.marks)
+            if taken or target.claim in use.admin_marks:
+                if target.observer is not None:
+                    target.report(device.id, Check.IN_USE)
                 continue
-            elif not amounts.fit(use):
+
+            # A candidate has no amounts yet if it was in use when it was listed. It is examined only now.
+            amounts = amounts or selection.settle(position - 1, target)
+            if amounts is None:
+                continue
+
+            failed: Check | None
+            if not amounts.fit(use):
                 # Either others use too much of the capacity, or the device would be too small even without them.
                 failed = Check.CAPACITY_USED if amounts.fit_alone() else Check.CAPACITY_UNFIT
             elif device.skips and self._refuse_skips:
                 failed = Check.NODE_OPERATIONS
             else:
-                refused = choice.take(device, pool, amounts, self._rules)
-                if refused is None:
+                failed = choice.take(device, pool, amounts, self._rules)
+                if failed is None:
                     choice.position = position
                     return True
-                failed = refused
 
             if target.observer is not None:
                 target.report(device.id, failed)
@@ -402,7 +415,10 @@ class Search:
 
     def _solutions(self) -> list[Solution]:
         """Read each claim's solution off the stack of a successful search."""
-        solutions = [Solution([plan.targets[0] for plan in claim.requests], []) for claim in self._plans]
+        # Each request starts with its first target. A ``_Preference`` frame replaces that with the chosen subrequest.
+        solutions = [
+            Solution(targets=[plan.targets[0] for plan in claim.requests], choices=[]) for claim in self._plans
+        ]
         for frame in self._stack:
             if isinstance(frame, Choice):
                 solutions[frame.target.claim].choices.append(frame)

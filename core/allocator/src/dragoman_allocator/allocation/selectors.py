@@ -40,7 +40,10 @@ class Selector:
     __slots__ = ("_environment", "_hide_sharing", "_program", "expression", "verdicts")
 
     def __init__(self, expression: str, environment: Environment, *, hide_sharing: bool) -> None:
-        """With ``hide_sharing``, ``device.allowMultipleAllocations`` is false, as in upstream's stable allocator."""
+        """With ``hide_sharing``, the expression sees ``device.allowMultipleAllocations`` as false on every device.
+
+        That is how the oldest of Kubernetes' three allocators behaves.
+        """
         self.expression = expression
         self.verdicts: dict[DeviceRecord, bool] = {}
         self._environment = environment
@@ -53,7 +56,8 @@ class Selector:
         if verdict is None:
             if self._program is None:
                 self._program = self._environment.compile(self.expression)
-            verdict = self._program.evaluate(device.id[0], self._view(device.spec))
+            driver = device.id[0]
+            verdict = self._program.evaluate(driver, self._view(device.spec))
             self.verdicts[device] = verdict
         return verdict
 
@@ -69,6 +73,7 @@ class Chain:
     def __init__(self, of_class: Sequence[Selector | None], of_request: Sequence[Selector | None]) -> None:
         self._steps = [(True, index, selector) for index, selector in enumerate(of_class)]
         self._steps += [(False, index, selector) for index, selector in enumerate(of_request)]
+        """For each selector: whether it is the class's, its index in the class or request, and the selector itself."""
 
     def first_false(self, device: DeviceRecord) -> tuple[bool, int] | None:
         """Return the first selector that rejects the device: whether it is the class's, and its index.

@@ -28,8 +28,8 @@ def rules_for(
 
     Each entry is (device name, taint), with None as the name for every device.
 
-    A rule without a selector taints nothing. Before Kubernetes 1.37.1 it tainted everything; pass ``fixed=False``
-    for that behaviour.
+    A rule without a selector taints nothing. Before Kubernetes 1.37.1 it tainted everything. ``fixed`` says whether
+    the cluster has that fix.
     """
     taints: list[tuple[str | None, DeviceTaint]] = []
     for rule in rule_set:

@@ -1,4 +1,4 @@
-"""The plans that ``prepare`` builds from claims, and that the search works on.
+"""The plans that are built from claims, and on which the search for devices works.
 
 A ``ClaimPlan`` has one ``RequestPlan`` per request. That has one ``Target``, or one per subrequest if the request has
 alternatives (``firstAvailable``).
@@ -24,12 +24,16 @@ AttributeLookup = Callable[[DeviceRecord], Value | None]
 
 @dataclass(slots=True, eq=False, kw_only=True)
 class Target(Wanted):
-    """A request or subrequest as the search sees it: ``Wanted``, plus the number of devices and the candidates."""
+    """A request or subrequest as the search sees it.
+
+    The base class ``Wanted`` has what the request requires of each single device, such as selectors and capacity. This
+    class adds the number of devices, the candidates and the constraints between devices.
+    """
 
     needed: int = 0
     """The number of devices to allocate."""
     all_devices: list[tuple[DeviceRecord, Pool, Amounts]] = field(default_factory=list)
-    """For ``allocationMode: All``, every matching device."""
+    """For ``allocationMode: All``, every matching device, with its pool and the capacity that would be taken of it."""
     constraints: list[tuple[Constraint, AttributeLookup]] = field(default_factory=list)
     """The constraints that apply, each with the function that looks up its attribute."""
     selection: Selection | None = None

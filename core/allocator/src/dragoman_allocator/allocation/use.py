@@ -1,8 +1,8 @@
 """Track who uses each device: as a whole, or as shares that consume capacity.
 
-Use by stored results (the allocations that claims already have) is counted apart from use by the running *attempt*, the
-search for new allocations, which takes and returns devices as it goes. Amounts are integers in units of 1n, a
-billionth.
+A *stored result* is a device's entry in the ``status.allocation`` that a claim already has. An *attempt* is a search
+for new allocations, which takes and returns devices as it goes. The two kinds of use are counted separately. Amounts
+are integers in units of 1n, a billionth.
 """
 
 from __future__ import annotations
@@ -70,7 +70,7 @@ class DeviceUse:
 
     @property
     def allocated(self) -> bool:
-        """Return whether a stored result uses the device, so that its counters are taken."""
+        """Return whether a stored result uses the device, as a whole or by a share."""
         return bool(self.held or self.recorded or self.shares)
 
     def share(self, amounts: Iterable[tuple[str, int]], sign: int) -> None:
@@ -142,6 +142,7 @@ def _count_capacity(use: DeviceUse, result: DeviceResult, sign: int, *, full_nam
         return
     use.recorded += sign
     amounts = result.consumed_capacity
+    # From the key under which a capacity is counted to its name as the result spells it.
     names_by_key = spellings(amounts, result.driver) if full_names else {name: name for name in amounts}
     for key, name in names_by_key.items():
         use.consumed[key] = use.consumed.get(key, 0) + sign * parse(amounts[name]).nanos

@@ -1,7 +1,11 @@
 """Find a node's candidate devices for a request: those that match it, regardless of which other devices are chosen.
 
 A ``NodeView`` holds the node's pools. For each kind of request it caches a ``Selection``, which examines devices only
-as far as the search gets.
+as far as the search for an allocation gets.
+
+``Wanted`` describes a request. Its ``chain`` has the CEL selectors of class and request, and its ``demand`` the
+capacity that it asks for. A ``Check`` names the reason for which a device is rejected. ``wanted.report`` passes that
+reason to an optional *observer*, which collects explanations.
 """
 
 from __future__ import annotations
@@ -20,7 +24,7 @@ Member = tuple[DeviceRecord, Pool, Amounts | None]
 
 
 class NodeView:
-    """Pools and devices of one node, kept from attempt to attempt."""
+    """Pools and devices of one node, kept from one search to the next."""
 
     def __init__(self, node: Node, pools: list[Pool]) -> None:
         self.node = node
@@ -48,7 +52,7 @@ class NodeView:
 
         Raises ``AllocationFailed``.
         """
-        if device.unbindable:
+        if device.unbindable:  # it has binding conditions, but that feature is off
             return Check.BINDING_CONDITIONS
 
         try:
@@ -58,9 +62,10 @@ class NodeView:
                 raise AllocationFailed(str(problem), part=f"class {wanted.class_name}") from problem
             raise AllocationFailed(str(problem), wanted.claim_name) from problem
         if rejection is not None:
-            # The first element says whether the selector that rejects the device belongs to the class.
-            return Check.CLASS_SELECTOR if rejection[0] else Check.REQUEST_SELECTOR
+            by_class_selector, _ = rejection
+            return Check.CLASS_SELECTOR if by_class_selector else Check.REQUEST_SELECTOR
 
+        # A device whose slice has ``perDeviceNodeSelection`` selects its nodes itself.
         if device.per_device and not self._reaches(device):
             return Check.NODE
         return self._amounts(wanted, device)
@@ -85,7 +90,8 @@ class NodeView:
 class Selection:
     """The devices of a node that pass ``NodeView.examine``, in search order, computed lazily.
 
-    A device in use is added unexamined, because a selector error on it must not abort the attempt.
+    A device in use is added unexamined. The scheduler skips such a device before it evaluates selectors, so a selector
+    that fails on it must not abort the allocation.
     """
 
     __slots__ = ("_scanned", "_view", "members")

@@ -1,6 +1,7 @@
 """The requirements that a request or subrequest has for each single device.
 
-``view`` finds candidate devices with these. ``target`` adds what only the search needs, such as the number of devices.
+They decide which devices are candidates for the request. The subclass ``Target`` adds what only the search for an
+allocation needs, such as the number of devices.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ class Wanted:
     """A request or subrequest, with what it requires of each device."""
 
     claim: int
-    """The claim's index in the attempt."""
+    """The claim's index among the claims that are allocated together."""
     request: int
     """The request's index in the claim."""
     claim_name: str
@@ -43,8 +44,12 @@ class Wanted:
     derived: dict[str, str]
     """The CEL expressions of derived attributes, by the attribute's name."""
     observer: Observer | None
+    """A callback that is told why each device was rejected."""
     passive: bool = False
-    """Whether this is admin access as in 1.38, which takes no capacity or counters and does not block other claims."""
+    """Whether the request is for admin access in Kubernetes 1.38 or later.
+
+    There, admin access takes no capacity or counters, and does not block other claims.
+    """
 
     @property
     def class_name(self) -> str:
@@ -63,9 +68,13 @@ class Wanted:
 
     def blocked(self, use: DeviceUse) -> bool:
         """Return whether the device is already taken. For admin access, only this claim's own use counts."""
-        # ``held`` counts existing allocations. The marks are the indexes of the claims for which the running search
-        # has taken the device.
-        return (self.claim in use.marks if self.admin else bool(use.held or use.marks)) or self.claim in use.admin_marks
+        # ``held`` counts existing allocations. ``marks`` has the indexes of the claims for which the running search has
+        # taken the device, and ``admin_marks`` has those of passive requests.
+        if self.claim in use.admin_marks:
+            return True
+        if self.admin:
+            return self.claim in use.marks
+        return bool(use.held or use.marks)
 
     def report(self, device: DeviceId, check: Check) -> None:
         """Report a rejected device to the observer, if there is one."""

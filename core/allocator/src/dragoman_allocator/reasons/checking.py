@@ -6,11 +6,13 @@ and adds the details: which selector is false, who holds the device, which count
 Some errors, such as a selector that cannot be evaluated, abort the scheduler's whole attempt. The scheduler never meets
 such an error in a check that comes after a failed one, so this module ignores it there too.
 
-Three flags recur. ``takes_all``: the request has ``allocationMode: All``. ``passive``: the request is for admin access
-under the rules of 1.38, and takes no capacity or counters. ``rules.fixed``: the rules are those of 1.37 or later.
-
-``Facts`` looks up the details in the cluster, such as a device's *holders*, the claims to which it is allocated.
-*Counters* are amounts of a pool from which overlapping devices draw, such as the partitions of one card.
+- The *target* is the request or subrequest as the search sees it. With ``takes_all``, it has ``allocationMode: All``. A
+  ``passive`` target asks for admin access in Kubernetes 1.38 or later, and takes no capacity or counters.
+- ``Facts`` looks up details in the cluster, such as a device's *holders*, the claims to which it is allocated. Its
+  ``rules`` are the switches that follow from the cluster's release and feature gates. ``rules.fixed`` means 1.37 or
+  later.
+- A *capacity*, such as bandwidth, belongs to one shared device, and each claim on that device takes a part of it.
+- *Counters* are amounts of a pool from which overlapping devices draw, such as the partitions of one card.
 """
 
 from __future__ import annotations
@@ -43,6 +45,8 @@ UNWANTED: Final = frozenset(
 """The checks that a device fails because it is not what the request asks for, whether the device is free or not."""
 
 _NODE_OPERATIONS: Final = "DRAOptionalNodeOperations"
+_NAMED_HOLDERS: Final = 3
+"""How many holders a sentence names."""
 _ORDER: Final = {check: rank for rank, check in enumerate(Check)}
 """The position of each check in the scheduler's order."""
 # A request for all devices checks whether a device matches before whether it is in use, and its free capacity last.
@@ -61,9 +65,8 @@ class Checking:
         self._takes_all = takes_all
         self._order = _ORDER_OF_ALL if takes_all else _ORDER
         rules = facts.rules
-        self._refuse_skips = rules.implementation is Implementation.EXPERIMENTAL and not (
-            rules.node_operations and _NODE_OPERATIONS in (view.node.status.declared_features or ())
-        )
+        can_skip = rules.node_operations and _NODE_OPERATIONS in (view.node.status.declared_features or ())
+        self._refuse_skips = rules.implementation is Implementation.EXPERIMENTAL and not can_skip
         """Whether to reject devices with ``skipNodeOperations``, because the cluster or node lacks that feature."""
 
     def findings(self, device: DeviceRecord, pool: Pool, request: Request) -> tuple[Finding, ...]:
@@ -88,12 +91,13 @@ class Checking:
                 Finding(check=Check.NODE_OPERATIONS, text="skips node operations, which the node does not support")
             )
         # ``examine`` has checked the selectors and the node, so only a device that it rejected can fail those.
-        findings += (
-            self._needs(device, findings) if is_candidate else [*self._selectors(device, request), *self._scope(device)]
-        )
+        if is_candidate:
+            findings += self._lacking_attributes(device, findings)
+        else:
+            findings += [*self._selectors(device, request), *self._scope(device)]
         return tuple(sorted(findings, key=lambda finding: self._order[finding.check]))
 
-    def _needs(self, device: DeviceRecord, findings: Iterable[Finding]) -> list[Finding]:
+    def _lacking_attributes(self, device: DeviceRecord, findings: Iterable[Finding]) -> list[Finding]:
         """Return a finding for each attribute that the constraints need and the device lacks.
 
         An error in reading an attribute is ignored if ``findings`` has a check that the scheduler runs earlier.
@@ -106,6 +110,7 @@ class Checking:
             raise
 
     def _held(self, device: DeviceRecord) -> list[Finding]:
+        """Report a device that another claim holds as a whole."""
         if not self._target.blocked(device.use):
             return []
         held = self._facts.holders(device.id)
@@ -113,7 +118,8 @@ class Checking:
 
     def _shared(self, device: DeviceRecord) -> list[Finding]:
         """Report a device that is no longer shareable but still has shares, which blocks it from 1.38 on."""
-        if not self._facts.rules.since_1_38 or device.shareable or self._target.admin or not device.use.shared:
+        takes_whole_device = not (device.shareable or self._target.admin)
+        if not (self._facts.rules.since_1_38 and takes_whole_device and device.use.shared):
             return []
         held = self._facts.holders(device.id)
         text = f"no longer shareable, and still shared by {_named(held)}"
@@ -124,25 +130,28 @@ class Checking:
             yield Finding(check=Check.BINDING_CONDITIONS, text="has binding conditions, which are off in this cluster")
         name = self._target.class_name
         of_class = self._target.device_class.spec.selectors
-        for index, expression in self._false(device, of_class):
+        for index, expression in self._false_selectors(device, of_class):
             yield Finding(
                 check=Check.CLASS_SELECTOR,
                 text=f"selector #{index} of class {name} is false: {expression}",
                 data={"class": name, "selector": index, "expression": expression},
             )
-        for index, expression in self._false(device, request.selectors):
+        for index, expression in self._false_selectors(device, request.selectors):
             yield Finding(
                 check=Check.REQUEST_SELECTOR,
                 text=f"selector #{index} of the request is false: {expression}",
                 data={"selector": index, "expression": expression},
             )
 
-    def _false(self, device: DeviceRecord, selectors: Sequence[DeviceSelector] | None) -> Iterator[tuple[int, str]]:
+    def _false_selectors(
+        self, device: DeviceRecord, selectors: Sequence[DeviceSelector] | None
+    ) -> Iterator[tuple[int, str]]:
         """Yield the index and expression of each selector that rejects the device."""
         for index, selector in enumerate(selectors or ()):
             expression = selector.cel.expression if selector.cel is not None else ""
+            only_this_selector = self._library.selectors.chain(of_class=(expression,), of_request=())
             try:
-                if self._library.selectors.chain((expression,), ()).first_false(device) is not None:
+                if only_this_selector.first_false(device) is not None:
                     yield index, expression
             except SelectorFailed:
                 continue  # the scheduler does not get here: an earlier selector is false
@@ -171,6 +180,7 @@ class Checking:
         # Before 1.37, a request for all devices left out those whose capacity others use.
         check = Check.CAPACITY_UNFIT if self._takes_all and not self._facts.rules.fixed else Check.CAPACITY_USED
 
+        # ``taken`` has each amount in billionths. ``recorded`` has it as text, under the capacity's published name.
         for (key, taken), (name, asked) in zip(amounts.taken, amounts.recorded.items(), strict=True):
             total = parse((device.spec.capacity or {})[name].value)
             free = total - parse(f"{device.use.consumed.get(key, 0)}n")  # amounts are counted in billionths, 1n
@@ -193,8 +203,10 @@ class Checking:
         if not rules.partitionable:
             yield Finding(check=Check.COUNTERS_OFF, text="consumes counters, which are off in this cluster")
             return
-        # A shared device consumes its counters only once, so one that already has shares needs no more.
-        if self._target.passive or (device.shareable and (use.shared if rules.fixed else use.recorded)):
+        # A shared device consumes its counters only once, so one that already has shares needs no more. Before 1.37, a
+        # share is overlooked unless it records a consumed capacity.
+        has_shares = use.shared if rules.fixed else use.recorded
+        if self._target.passive or (device.shareable and has_shares):
             return
 
         # Take the device on trial, and return it at once.
@@ -285,8 +297,8 @@ def _named(held: Sequence[Holder]) -> str:
     if not held:
         return "a claim that is gone"
     names = list(dict.fromkeys(_holder(holder) for holder in held))
-    # Name at most three holders, to keep the sentence short.
-    return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")
+    shown = ", ".join(names[:_NAMED_HOLDERS])
+    return f"{shown} and {len(names) - _NAMED_HOLDERS} more" if len(names) > _NAMED_HOLDERS else shown
 
 
 def _holder(held: Holder) -> str:

@@ -49,8 +49,10 @@ class Core:
         # Try requests for capacity last. Such a request may exist only to count the devices that other requests take.
         # If it fails, it is more helpful to report that one of those other requests lacks devices.
         for part in sorted(self.requests, key=self._asks_for_capacity):
-            if self._misfits([part], []):
-                self.requests, self.constraints, self.minimal = [part], [], True
+            if self._misfits(requests=[part], constraints=[]):
+                self.requests = [part]
+                self.constraints = []
+                self.minimal = True
                 return
 
         for part in list(self.constraints):
@@ -100,6 +102,7 @@ def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals,
     """Return the conflict that remains in ``core``, with the sentence that suits its cause.
 
     ``surveyed`` has the result for every request and subrequest on its own, including those that ``core`` dropped.
+    The functions of ``words`` build the sentences.
     """
     names = [
         RequestName(claim=claim_name(core.claims[claim_index]), request=_requests(core.claims[claim_index])[index].name)
@@ -122,25 +125,27 @@ def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals,
         text = "; ".join(map(words.shortfall, shortfalls))
     else:
         # A device that is shared, or taken for admin access, may serve several requests.
-        exclusive = not core.administers() and not any(map(values.shareable, reasons))
-        text = _cause(names, reasons, _refused(reasons, refusals), alone=exclusive)
+        shares_devices = core.administers() or any(map(values.shareable, reasons))
+        text = _cause(names, reasons, _refused(reasons, refusals), exclusive=not shares_devices)
     return Conflict(
         requests=tuple(names), constraints=tuple(constraints), minimal=core.minimal, text=text, shortfalls=shortfalls
     )
 
 
 def _cause(
-    names: Sequence[RequestName], reasons: Sequence[RequestReasons], refused: Mapping[Check, int], *, alone: bool
+    names: Sequence[RequestName], reasons: Sequence[RequestReasons], refused: Mapping[Check, int], *, exclusive: bool
 ) -> str:
-    """Say why requests do not fit together. ``alone`` means that each device can serve only one of them."""
+    """Say why requests do not fit together. ``exclusive`` means that each device can serve only one of them."""
     least = _least(reasons)
-    if least > RESULTS_LIMIT and len({name.claim for name in names}) == 1:
+    of_one_claim = len({name.claim for name in names}) == 1
+    if of_one_claim and least > RESULTS_LIMIT:  # more devices than a claim can hold
         return words.over_limit(names, least)
 
     fitting = {device.device for request in reasons for device in request.devices if not device.findings}
     # The counts can be added up only if no request has subrequests, and none asks for all devices.
+    counts_add_up = len(reasons) == len(names) and all(request.wanted for request in reasons)
     wanted = sum(request.wanted or 0 for request in reasons)
-    if alone and len(reasons) == len(names) and all(request.wanted for request in reasons) and wanted > len(fitting):
+    if exclusive and counts_add_up and wanted > len(fitting):
         return words.scarce(names, wanted, fitting)
     return words.clash(names, refused)
 
@@ -173,8 +178,10 @@ def _refused(reasons: Iterable[RequestReasons], refusals: Refusals) -> Counter[C
 def _constraint(claim: ResourceClaim, index: int, reasons: Iterable[RequestReasons], values: Values) -> ConstraintName:
     """Describe the claim's constraint number ``index``, with the attribute's values for each request that it binds."""
     spec = _constraints(claim)[index]
-    kind = "matchAttribute" if spec.match_attribute is not None else "distinctAttribute"
-    attribute = spec.match_attribute if spec.match_attribute is not None else spec.distinct_attribute or ""
+    if spec.match_attribute is not None:
+        kind, attribute = "matchAttribute", spec.match_attribute
+    else:
+        kind, attribute = "distinctAttribute", spec.distinct_attribute or ""
     values_by_request = {
         request.request: values.of(claim, request, attribute)
         for request in reasons

@@ -1,4 +1,4 @@
-"""Convert an explanation (``NodeReasons``) to plain JSON values, for programs that read it."""
+"""Convert ``NodeReasons``, the explanation of why claims do not fit on a node, to plain JSON values for programs."""
 
 from __future__ import annotations
 

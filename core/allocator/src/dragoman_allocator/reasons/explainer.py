@@ -1,7 +1,13 @@
 """``Explainer``, the entry point that allocates claims on a node or explains why they do not fit.
 
-If the allocator's search fails, the explainer checks every device for every request (``survey``), lists unusable pools
-(``pools``), narrows the claims down to a minimal conflict (``conflict``), and can try changes (``remedies``).
+If the allocator's search fails, the explainer goes through these steps:
+
+1. ``Survey`` checks every device for every request on its own. Each check that a device fails is a *finding*.
+2. ``faults`` lists the node's unusable pools.
+3. ``Core`` narrows the claims down to a *conflict*: a smallest set of requests and constraints that does not fit.
+4. ``Remedies``, if asked for, tries single changes that would make the claims fit, such as releasing another claim.
+
+The last two steps run *trials*: further searches with changed claims, which share a budget of search steps.
 """
 
 from __future__ import annotations
@@ -78,31 +84,32 @@ class Explainer:
         try:
             outcome = self._allocator.allocate(claims, node, steps_limit=steps, give_up=give_up)
         except TooManySteps as given_up:
-            return self._why(replace(reasons, undecided=True, steps=given_up.steps), claims, node)
-        except FailedOnNode as failure:
-            return self._misfit(
-                replace(reasons, error=str(failure), failure=failure.reason), claims, node, remedies=remedies
-            )
-        except AllocationFailed as failure:
-            return self._why(
-                replace(reasons, error=str(failure), failure=failure.reason, everywhere=True), claims, node
-            )
+            reasons = replace(reasons, undecided=True, steps=given_up.steps)
+            return self._with_findings(reasons, claims, node)
+        except FailedOnNode as failure:  # an error that rules out only this node
+            reasons = replace(reasons, error=str(failure), failure=failure.reason)
+            return self._with_conflict(reasons, claims, node, remedies=remedies)
+        except AllocationFailed as failure:  # an error that aborts scheduling on every node
+            reasons = replace(reasons, error=str(failure), failure=failure.reason, everywhere=True)
+            return self._with_findings(reasons, claims, node)
 
         reasons = replace(reasons, results=outcome.results, steps=outcome.steps)
-        return reasons if reasons.results is not None else self._misfit(reasons, claims, node, remedies=remedies)
+        if reasons.results is not None:
+            return reasons
+        return self._with_conflict(reasons, claims, node, remedies=remedies)
 
-    def _why(self, reasons: NodeReasons, claims: Sequence[ResourceClaim], node: Node) -> NodeReasons:
+    def _with_findings(self, reasons: NodeReasons, claims: Sequence[ResourceClaim], node: Node) -> NodeReasons:
         """Add the findings for every request and device, and the unusable pools."""
         requests = Survey(self._allocator, self._facts, node, self._nearest).of(claims)
         view = self._view(node)
         pools = faults(self._facts, node, view.pools) if view is not None else []
         return replace(reasons, requests=requests, pools=pools)
 
-    def _misfit(
+    def _with_conflict(
         self, reasons: NodeReasons, claims: Sequence[ResourceClaim], node: Node, *, remedies: bool
     ) -> NodeReasons:
         """Explain claims that certainly do not fit: add the findings, the conflict and, if asked for, remedies."""
-        reasons = self._why(reasons, claims, node)
+        reasons = self._with_findings(reasons, claims, node)
 
         trials = Trials(self._allocator, node, limit=TRIAL_STEPS, total=ALL_TRIALS)
         core = Core(trials, claims)
@@ -110,7 +117,7 @@ class Explainer:
 
         refusals = self._refusals(core, trials)
         requests = [_refused(request, refusals) for request in reasons.requests]
-        values = Values(self._allocator.library, self._view(node))
+        values = Values(self._allocator.library, self._view(node))  # looks up the attributes that constraints compare
         conflict = describe(core, requests, refusals, values) if core.requests else None
         reasons = replace(reasons, requests=requests, conflict=conflict)
         return replace(reasons, remedies=self._remedies(trials, claims, requests, conflict)) if remedies else reasons
@@ -137,10 +144,12 @@ class Explainer:
         return refusals
 
     def _view(self, node: Node) -> NodeView | None:
+        """Return the node's pools and devices, which planning for no claims gathers."""
         try:
-            return self._allocator.plan([], node)[0]
+            view, _ = self._allocator.plan([], node)
         except AllocationFailed:
             return None  # a slice's node selector is invalid, which has already been reported as the error
+        return view
 
 
 def _refused(request: RequestReasons, refusals: Refusals) -> RequestReasons:
@@ -152,4 +161,7 @@ def _refused(request: RequestReasons, refusals: Refusals) -> RequestReasons:
 
 
 def _refused_device(device: DeviceReasons, checks: Iterable[Check]) -> DeviceReasons:
-    return device if device.findings else replace(device, refused=tuple(sorted(checks, key=list(Check).index)))
+    if device.findings:
+        return device
+    in_schedulers_order = sorted(checks, key=list(Check).index)
+    return replace(device, refused=tuple(in_schedulers_order))

@@ -1,6 +1,8 @@
-"""Look up the details that explanations name: who holds a device, which rule set a taint, what is left of a counter.
+"""Look up the details for an explanation of why a claim does not fit.
 
-The allocator itself keeps only counts, so these come from the cluster's original objects.
+These are who holds a device, which DeviceTaintRule set a taint, and what is left of a counter. *Counters* are amounts
+of a pool from which overlapping devices draw, such as the partitions of one card. The allocator itself keeps only
+numbers, so the details come from the cluster's original objects.
 """
 
 from __future__ import annotations
@@ -45,6 +47,7 @@ class Facts:
         self.rules = rules
         self.slices: dict[PoolId, list[ResourceSlice]] = {}
         self._pools: dict[str | None, set[PoolId]] = {}
+        """The pools by node name. Slices without a node name are filed under None."""
         for resource_slice in slices:
             pool_id = resource_slice.spec.driver, resource_slice.spec.pool.name
             self.slices.setdefault(pool_id, []).append(resource_slice)
@@ -71,8 +74,9 @@ class Facts:
         """Yield each taint that the request does not tolerate, with its rule's name, or "" if the driver set it."""
         sources: list[tuple[str, Sequence[DeviceTaint]]] = [("", device.spec.taints or ())]
         for rule in self._taint_rules:
-            for name, taint in rules_for([rule], device.slice, fixed=self.rules.fixed):
-                if name in (None, device.spec.name):
+            # ``rules_for`` returns the rule's taint if it concerns the slice. ``fixed`` means Kubernetes 1.37 or later.
+            for device_name, taint in rules_for([rule], device.slice, fixed=self.rules.fixed):
+                if device_name is None or device_name == device.spec.name:  # None stands for every device
                     sources.append((rule.metadata.name, (taint,)))
 
         for rule_name, taints in sources:
@@ -112,8 +116,9 @@ class Facts:
     def _totals(self, device: DeviceRecord) -> dict[tuple[str, str], Quantity]:
         """Return the declared amounts of the counters of the device's pool, by counter set and counter."""
         generation = device.slice.spec.pool.generation
+        driver, pool, _ = device.id
         totals = {}
-        for resource_slice in self.slices.get(device.id[:2], ()):
+        for resource_slice in self.slices.get((driver, pool), ()):
             if resource_slice.spec.pool.generation != generation:
                 continue
             for counter_set in resource_slice.spec.shared_counters or ():
@@ -123,6 +128,7 @@ class Facts:
 
 
 def _left(totals: Mapping[tuple[str, str], Quantity], ledger: CounterLedger) -> dict[tuple[str, str], Quantity]:
+    """Return what the allocated devices leave of the counters. ``ledger.charges`` has the devices that consume any."""
     left = dict(totals)
     for other in ledger.charges:
         if other.use.allocated:

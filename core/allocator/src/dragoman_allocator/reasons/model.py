@@ -1,4 +1,4 @@
-"""The records that ``Explainer`` returns.
+"""The records in which ``Explainer`` says whether claims fit on a node, and why not.
 
 ``NodeReasons`` is the whole answer for one node. It has a ``RequestReasons`` per request, which has a ``DeviceReasons``
 per device, which has a ``Finding`` per failed check.

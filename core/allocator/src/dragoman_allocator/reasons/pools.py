@@ -1,7 +1,8 @@
 """Report the DRA pools that have slices for a node but offer it no devices.
 
 Such a pool is *incomplete* (some of its slices are missing), *invalid* (its slices contradict each other) or *obsolete*
-(the node's slices belong to an older generation than the pool's other slices).
+(the node's slices belong to an older generation than the pool's other slices). ``Facts`` is an index of all the
+cluster's slices by pool.
 """
 
 from __future__ import annotations
@@ -53,11 +54,12 @@ def _fault(facts: Facts, node: Node, pool_id: PoolId, pool: Pool | None) -> Iter
 def _counted(facts: Facts, node: Node, pool_id: PoolId) -> str:
     """Say how many of an incomplete pool's slices exist."""
     slices = facts.slices[pool_id]
-    # No slice may select this node: before 1.37, a slice with counters brings its pool to every node.
+    # Perhaps no slice selects this node, because before 1.37 a slice with counters brings its pool to every node.
     slices_here = [resource_slice for resource_slice in slices if _reaches(resource_slice, node)] or slices
     newest = max((resource_slice.spec.pool for resource_slice in slices_here), key=lambda pool: pool.generation)
 
     current = [resource_slice for resource_slice in slices if resource_slice.spec.pool.generation == newest.generation]
+    # The scheduler does not see slices with compatibility groups while that feature is off.
     ignored = 0 if facts.rules.groups else sum(map(_uses_groups, current))
     text = (
         f"there are {len(current) - ignored} of {newest.resource_slice_count} slices of generation {newest.generation}"

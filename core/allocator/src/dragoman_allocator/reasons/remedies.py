@@ -45,7 +45,9 @@ class Remedies:
 
     def found(self, reasons: Sequence[RequestReasons], conflict: Conflict | None) -> list[Remedy]:
         """Return the changes that help: a claim released, a taint tolerated, a constraint left out."""
+        # Each device contributes its first two findings.
         findings = [finding for request in reasons for device in request.devices for finding in device.findings[:2]]
+        # A change that does not help is yielded as None.
         remedies = [*self._constraints(conflict), *self._releases(findings), *self._tolerations(findings)]
         return [remedy for remedy in remedies if remedy is not None]
 
@@ -57,12 +59,13 @@ class Remedies:
             if holder is None or allocation is None:
                 continue
 
+            # Release the claim for the trial, and count its allocation again afterwards.
             self._allocator.forget(holder, allocation)
             try:
                 verdict = self._trials.verdict(self._claims)
             finally:
                 self._allocator.assume(holder, allocation)
-            yield _if(verdict, Remedy(kind="release", text=f"release claim {name}", data={"claim": name}))
+            yield _if_fits(verdict, Remedy(kind="release", text=f"release claim {name}", data={"claim": name}))
 
     def _tolerations(self, findings: Iterable[Finding]) -> Iterator[Remedy | None]:
         taints = [finding.data["taint"] for finding in findings if finding.check is Check.TAINT]
@@ -73,20 +76,22 @@ class Remedies:
             )
             verdict = self._trials.verdict([_tolerating(claim, toleration) for claim in self._claims])
             text = f"tolerate taint {toleration.key}={toleration.value}:{toleration.effect}"
-            yield _if(verdict, Remedy(kind="tolerate", text=text, data={"toleration": to_json(toleration)}))
+            yield _if_fits(verdict, Remedy(kind="tolerate", text=text, data={"toleration": to_json(toleration)}))
 
     def _constraints(self, conflict: Conflict | None) -> Iterator[Remedy | None]:
-        for constraint in conflict.constraints if conflict is not None else ():
+        if conflict is None:
+            return
+        for constraint in conflict.constraints:
             changed = [
-                _unbound(claim, constraint.index) if _name(claim) == constraint.claim else claim
+                _without_constraint(claim, constraint.index) if _name(claim) == constraint.claim else claim
                 for claim in self._claims
             ]
             text = f"leave out constraint #{constraint.index} of claim {constraint.claim}"
             data = {"claim": constraint.claim, "constraint": constraint.index}
-            yield _if(self._trials.verdict(changed), Remedy(kind="unbind", text=text, data=data))
+            yield _if_fits(self._trials.verdict(changed), Remedy(kind="unbind", text=text, data=data))
 
 
-def _if(verdict: Verdict, remedy: Remedy) -> Remedy | None:
+def _if_fits(verdict: Verdict, remedy: Remedy) -> Remedy | None:
     return remedy if verdict is Verdict.FITS else None
 
 
@@ -94,8 +99,7 @@ def _name(claim: ResourceClaim) -> str:
     return "/".join(filter(None, (claim.metadata.namespace, claim.metadata.name)))
 
 
-def _unbound(claim: ResourceClaim, index: int) -> ResourceClaim:
-    """Return the claim without the constraint at ``index``."""
+def _without_constraint(claim: ResourceClaim, index: int) -> ResourceClaim:
     devices = claim.spec.devices
     rest = [constraint for number, constraint in enumerate(devices.constraints or ()) if number != index]
     return replace(claim, spec=ClaimSpec(devices=ClaimDevices(requests=devices.requests, constraints=rest)))

@@ -1,7 +1,9 @@
-"""Check every device of a node against each request on its own, to produce the ``RequestReasons`` of an explanation.
+"""Check every device of a node against each request on its own, to explain why claims do not fit.
 
 The scheduler's search skips most of these checks, because it stops as soon as it knows the outcome. A check that a
-device fails is a *finding*. The fewer findings a device has, the *nearer* it is to fitting.
+device fails is a *finding*. The fewer findings a device has, the *nearer* it is to fitting. The checks in ``UNWANTED``
+mean that the request does not ask for such a device, for example a false selector. The others mean that the device is
+unavailable.
 """
 
 from __future__ import annotations
@@ -40,6 +42,7 @@ class Survey:
         ]
 
     def _request(self, claim: ResourceClaim, request: DeviceRequest, name: str, part: Request) -> RequestReasons:
+        """Survey one ``part`` of a request, that is, a subrequest or the request itself. ``name`` is its full name."""
         takes_all = part.allocation_mode == "All"
         devices: list[DeviceReasons] = []
         error = None
@@ -49,8 +52,13 @@ class Survey:
             error = str(failure)
 
         fits = sum(not device.findings for device in devices)
-        # A request for all devices lacks each matching device that it cannot get, or one device if none matches.
-        missing = (_blocking(devices) or int(not fits)) if takes_all else max(0, part.count - fits)
+        if takes_all:
+            # Such a request lacks each matching device that it cannot get, or one device if none matches.
+            missing = _count_unavailable(devices)
+            if missing == 0 and fits == 0:
+                missing = 1
+        else:
+            missing = max(0, part.count - fits)
         return RequestReasons(
             claim=claim_name(claim),
             request=name,
@@ -59,6 +67,8 @@ class Survey:
             fits=fits,
             missing=missing,
             devices=self._near(devices, missing),
+            # Count the rejected devices twice: by the first finding in the scheduler's order, and by the first finding
+            # when those that waiting would resolve come last.
             tally=Counter(device.findings[0].check for device in devices if device.findings),
             causes=Counter(device.ranked[0].check for device in devices if device.findings),
             error=error,
@@ -73,6 +83,7 @@ class Survey:
         return [*(device for device in near if not device.findings), *others[: max(self._nearest, missing)]]
 
     def _devices(self, claim: ResourceClaim, request: Request, *, takes_all: bool) -> Iterator[DeviceReasons]:
+        """Yield the findings of each of the node's devices. ``claim`` has only the one request."""
         view, plans = self._allocator.plan([claim], self._node)
         (target,) = plans[0].requests[0].targets
         checking = Checking(self._facts, self._allocator.library, view, target, takes_all=takes_all)
@@ -101,7 +112,7 @@ def _alone(claim: ResourceClaim, request: DeviceRequest, name: str) -> ResourceC
     return replace(claim, spec=ClaimSpec(devices=devices))
 
 
-def _blocking(devices: Iterable[DeviceReasons]) -> int:
+def _count_unavailable(devices: Iterable[DeviceReasons]) -> int:
     """Count the devices that match a request for all devices but cannot be allocated."""
     return sum(bool(device.findings) and device.findings[0].check not in UNWANTED for device in devices)
 
@@ -112,4 +123,5 @@ def _nearness(device: DeviceReasons) -> tuple[bool, int, bool, tuple[str, str, s
     Among equals, a device that is only unavailable comes before one that the request does not ask for.
     """
     unwanted = any(finding.check in UNWANTED for finding in device.findings)
-    return device.foreign, len(device.findings), unwanted, device.device
+    outside_class = device.foreign
+    return outside_class, len(device.findings), unwanted, device.device

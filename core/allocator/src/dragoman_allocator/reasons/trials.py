@@ -1,4 +1,6 @@
-"""Try whether reduced or changed claims would fit, for finding conflicts and remedies.
+"""Try whether reduced or changed claims would fit on a node, to explain why the real claims do not.
+
+Such trials show which requests and constraints conflict, and which change would help.
 
 The library has no clock, so all trials for one node share a budget of search steps.
 """
@@ -24,6 +26,7 @@ class Verdict(Enum):
 
     FITS = auto()
     MISFITS = auto()
+    """The claims certainly do not fit."""
     UNKNOWN = auto()
 
 

@@ -1,4 +1,8 @@
-"""List the attribute values that a constraint compares, to show in an explanation why it cannot be satisfied."""
+"""List the attribute values that a constraint compares, to show in an explanation why it cannot be satisfied.
+
+``RequestReasons`` is the result of checking the node's devices against one request on its own. A device without
+``findings`` fits that request. A ``Value`` is a pair of a type and a value or set of values, or else ``UNKNOWN``.
+"""
 
 from __future__ import annotations
 
@@ -40,8 +44,8 @@ class Values:
                 with suppress(AllocationFailed):
                     typed_values.update(_pairs(lookup(self._devices[device.device])))
 
-        kinds = Counter(text for text, _ in typed_values)
-        texts = [f"{text} ({kind})" if kinds[text] > 1 else text for text, kind in sorted(typed_values)]
+        types_per_text = Counter(text for text, _ in typed_values)
+        texts = [f"{text} ({kind})" if types_per_text[text] > 1 else text for text, kind in sorted(typed_values)]
         return texts if len(texts) <= _SHOWN else [*texts[:_SHOWN], "…"]
 
     def shareable(self, request: RequestReasons) -> bool:
@@ -66,5 +70,8 @@ def _pairs(value: Value | None) -> Iterator[tuple[str, str]]:
         # With DRAListTypeAttributes off, a list is the only stored attribute that has no comparable value.
         yield "a list", UNKNOWN
     elif isinstance(value, tuple):
-        for element in value[1] if isinstance(value[1], frozenset) else (value[1],):
-            yield str(element).lower() if isinstance(element, bool) else str(element), value[0]
+        kind, content = value
+        elements = content if isinstance(content, frozenset) else (content,)
+        for element in elements:
+            text = str(element).lower() if isinstance(element, bool) else str(element)
+            yield text, kind

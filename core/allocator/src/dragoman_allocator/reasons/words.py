@@ -1,4 +1,4 @@
-"""Put the records of an explanation into English. No sentence ends with a full stop, so that they can be joined.
+"""Say in English why claims do not fit on a node. No sentence ends with a full stop, so that they can be joined.
 
 A *finding* is a check that a device fails for a request. The *nearest* device is the rejected one that comes closest to
 fitting. A *tally* counts the rejected devices per check. An error with ``everywhere`` set, such as a broken selector,
@@ -25,23 +25,33 @@ _SHOWN = 3
 
 def summary(reasons: NodeReasons) -> str:
     """Summarise the outcome on the node in one sentence. If a request lacks devices, name its nearest device."""
-    near = [] if reasons.everywhere else [nearest(request) for request in reasons.requests if request.missing]
-    return "; nearest: ".join(filter(None, [gist(reasons), *near[:1]]))
+    text = gist(reasons)
+    lacking = next((request for request in reasons.requests if request.missing), None)
+    if reasons.everywhere or lacking is None:
+        return text
+    nearest_device = nearest(lacking)
+    return f"{text}; nearest: {nearest_device}" if nearest_device else text
 
 
 def gist(reasons: NodeReasons, describe: Callable[[RequestReasons], str] | None = None) -> str:
     """Return the summary without the nearest device. ``describe`` words the clause for a request that lacks devices."""
     if reasons.results is not None:
         return "the claims fit"
-    parts = (
-        [reasons.error] if reasons.error is not None and reasons.everywhere else _parts(reasons, describe or shortfall)
-    )
+    if reasons.error is not None and reasons.everywhere:
+        parts = [reasons.error]
+    else:
+        parts = _parts(reasons, describe or shortfall)
     if reasons.undecided:
         parts.append(f"the search was given up after {reasons.steps} steps")
     return "; ".join(parts) or "the claims do not fit"
 
 
 def _parts(reasons: NodeReasons, describe: Callable[[RequestReasons], str]) -> list[str]:
+    """Return the clauses about the requests, then those about unusable pools.
+
+    A ``conflict`` is a smallest set of requests and constraints that does not fit. It has ``shortfalls`` if it is only
+    that one request lacks devices.
+    """
     if reasons.conflict is None:
         parts = [describe(request) for request in reasons.requests if request.missing or request.error]
     elif reasons.conflict.shortfalls:
@@ -93,8 +103,9 @@ def nearest(request: RequestReasons) -> str:
     first = next((device for device in request.devices if device.findings), None)
     if first is None:
         return ""
-    # ``first.device`` is (driver, pool, name).
-    return f"{first.device[2]}: {', and '.join(finding.text for finding in first.ranked[:_SHOWN])}"
+    _, _, name = first.device
+    # ``ranked`` starts with the findings that waiting will not resolve.
+    return f"{name}: {', and '.join(finding.text for finding in first.ranked[:_SHOWN])}"
 
 
 def unsatisfied(requests: Sequence[RequestName], constraints: Sequence[ConstraintName]) -> str:
@@ -133,7 +144,7 @@ def listed(names: Sequence[str]) -> str:
 
 
 def _devices(devices: Iterable[DeviceId]) -> str:
-    names = sorted(device[2] for device in devices)  # each is (driver, pool, name)
+    names = sorted(name for _driver, _pool, name in devices)
     return ", ".join(names[:_SHOWN]) + (f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else "")
 
 
