@@ -1,8 +1,8 @@
-"""Evaluate chains of field selections and indexes, such as ``device.attributes["d"].?name``.
+"""Evaluate CEL's chains of field selections and indexes, such as ``device.attributes["d"].?name``.
 
-cel-go calls such a chain an *attribute*, which has nothing to do with a device's attributes. It is a root value and the
-steps from it. A step on an optional value, and every step from ``.?`` or ``[?`` on, yields ``optional.none()`` where a
-plain step would fail.
+cel-go, the implementation that Kubernetes uses, calls such a chain an *attribute*. That has nothing to do with a
+device's attributes. A chain is a root value and the steps from it. A plain step fails if it finds nothing. From the
+first ``.?`` or ``[?`` on, or if the root is an optional value, the chain yields ``optional.none()`` instead.
 
 Kubernetes limits what an evaluation may *cost*, so each closure adds to the cost in the ``Frame``, the state of one
 evaluation, exactly what cel-go would count: 1 per step, plus the cost of reading the root.
@@ -81,16 +81,18 @@ class Attribute:
         """Return the closure for the chain. Without ``counted`` the root is free, as in a branch of ``?:``."""
         cost = self.base_cost if counted else 0
         if self.test:
+            if not counted:
+                return _bare_presence(self.root, self.steps)
             # cel-go counts a presence test as 1 less than the selection that it tests.
-            return _presence(self.root, self.steps, cost - 1) if counted else _bare_presence(self.root, self.steps)
+            return _presence(self.root, self.steps, cost - 1)
         if not self.steps:
-            return _bare(self.root, cost) if cost else self.root
+            return _root_only(self.root, cost) if cost else self.root
         if all(step.evaluate is None and not step.optional for step in self.steps):
             return _constant_steps(self.root, tuple(step.key for step in self.steps), cost)
         return _any_steps(self.root, self.steps, cost)
 
 
-def _bare(root: Evaluate, cost: int) -> Evaluate:
+def _root_only(root: Evaluate, cost: int) -> Evaluate:
     def run(frame: Frame) -> Value:
         frame.cost += cost
         return root(frame)
@@ -98,18 +100,18 @@ def _bare(root: Evaluate, cost: int) -> Evaluate:
     return run
 
 
-def _constant_steps(root: Evaluate, keys: tuple[Value, ...], cost: int) -> Evaluate:
+def _constant_steps(root: Evaluate, keys: tuple[Value, ...], root_cost: int) -> Evaluate:
     """Return the closure for the usual case, in which all keys are constants and no step is optional."""
-    cost += len(keys)
+    total_cost = root_cost + len(keys)
     steps = tuple(Step(key) for key in keys)
 
     def run(frame: Frame) -> Value:
         value = root(frame)
         if type(value) is Optional:
-            return walk(frame, value, steps, cost - len(keys))
+            return walk(frame, value, steps, root_cost)
 
         # Pay for all steps at once, and refund those after a step that fails.
-        frame.cost += cost
+        frame.cost += total_cost
         taken = 0
         try:
             for key in keys:
@@ -128,12 +130,15 @@ def _any_steps(root: Evaluate, steps: tuple[Step, ...], cost: int) -> Evaluate:
 
 
 def _presence(root: Evaluate, steps: tuple[Step, ...], cost: int) -> Evaluate:
+    """Return the closure for ``has(...)``, which adds ``cost`` and always returns a bool."""
     bare = _bare_presence(root, steps)
 
     def run(frame: Frame) -> bool:
         frame.cost += cost
         value = bare(frame)
-        return value.value is not MISSING if type(value) is Optional else value
+        if type(value) is Optional:
+            return value.value is not MISSING
+        return value
 
     return run
 
@@ -147,7 +152,7 @@ def _bare_presence(root: Evaluate, steps: tuple[Step, ...]) -> Evaluate:
     *before, last = steps
 
     def run(frame: Frame) -> Value:
-        value = walk(frame, root(frame), tuple(before), 0)
+        value = walk(frame, root(frame), tuple(before), cost=0)
         if type(value) is not Optional:
             frame.cost += 1
             return find(value, last.key) is not MISSING

@@ -1,4 +1,4 @@
-"""Build the closures that evaluate CEL's operators and function calls. ``plan`` chooses among them.
+"""Build the closures that evaluate CEL's operators and function calls, while an expression is compiled.
 
 Each function here takes the closures of the operands and returns a new one. That closure adds the operation's cost to
 the ``Frame``, the state of one evaluation, because Kubernetes limits the total cost. It treats errors as cel-go
@@ -52,7 +52,7 @@ def _absorbing(terms: tuple[Evaluate, ...], *, decisive: bool) -> Evaluate:
                 failure = failure or error
                 continue
             if value is decisive:
-                return not other
+                return decisive
             if value is not other:  # not a boolean
                 failure = failure or no_such_overload()
         if failure is not None:
@@ -99,8 +99,10 @@ def equality(left: Evaluate, right: Evaluate) -> Evaluate:
 
     def run(frame: Frame) -> bool:
         a, b, failure = _both(frame, left, right)
-        # A tenth of the smaller operand's size, rounded up. Kubernetes' own types, such as quantities, cost 1.
-        frame.cost += -(-min(size(a), size(b)) // 10) if type(a) not in WRAPPERS else 1
+        if type(a) in WRAPPERS:  # Kubernetes' own types, such as quantities
+            frame.cost += 1
+        else:
+            frame.cost += (min(size(a), size(b)) + 9) // 10  # a tenth of the smaller operand's size, rounded up
         if failure is not None:
             raise failure.with_traceback(None)
         return equal(a, b)
@@ -113,7 +115,7 @@ def inequality(left: Evaluate, right: Evaluate) -> Evaluate:
 
     def run(frame: Frame) -> bool:
         a, b, failure = _both(frame, left, right)
-        frame.cost += -(-min(size(a), size(b)) // 10)  # a tenth of the smaller operand's size, rounded up
+        frame.cost += (min(size(a), size(b)) + 9) // 10  # a tenth of the smaller operand's size, rounded up
         if failure is not None:
             raise failure.with_traceback(None)
         try:
@@ -237,7 +239,7 @@ def _evaluated(frame: Frame, args: tuple[Evaluate, ...]) -> tuple[tuple[Value, .
 
 
 def implementation(function: Function, overload: str | None, constants: Sequence[Value]) -> Run:
-    """Return the function that runs a call: the overload that the checker chose, or else one that fits at run time.
+    """Return the function that runs a call: the ``overload`` that the type checker chose, or one that fits at run time.
 
     ``constants`` are arguments known already (``MISSING`` if not); a constant regular expression is compiled here.
     Raises ``ProgramError``.
@@ -248,7 +250,7 @@ def implementation(function: Function, overload: str | None, constants: Sequence
         except InvalidPattern as error:
             raise ProgramError(f"program instantiation failed: {error}") from None
 
-    if function.run is not None:
+    if function.run is not None:  # one implementation serves all overloads
         return function.run
     candidates = [
         candidate
@@ -260,9 +262,8 @@ def implementation(function: Function, overload: str | None, constants: Sequence
 
 def _dispatch(name: str, candidates: tuple[Overload, ...]) -> Run:
     """Return a function that calls the first candidate that accepts its arguments."""
-    # The choice can be cached by the arguments' classes, unless it depends on the elements of a list or map. It does if
-    # a candidate checks its arguments' types (``guarded``) and has a parameter such as ``list<int>``.
-    cacheable = all(not param.params for candidate in candidates if candidate.guarded for param in candidate.params)
+    # The choice can be cached by the arguments' classes, unless it depends on the elements of a list or map.
+    cacheable = not any(map(_checks_elements, candidates))
     chosen: dict[Any, Run] = {}
 
     def choose(args: tuple[Value, ...]) -> Run:
@@ -282,3 +283,8 @@ def _dispatch(name: str, candidates: tuple[Overload, ...]) -> Run:
         return overload_run(*args)
 
     return run
+
+
+def _checks_elements(overload: Overload) -> bool:
+    """Return whether an overload checks types at run time (``guarded``) and has a parameter such as ``list<int>``."""
+    return overload.guarded and any(param.params for param in overload.params)

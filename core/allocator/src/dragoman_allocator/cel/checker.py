@@ -1,7 +1,7 @@
-"""The type checker: infer the type of every node of a parsed expression, and the overloads that each call may run.
+"""CEL's type checker: infer the type of every node of a parsed expression, and the overloads that each call may run.
 
-It follows cel-go's checker, including its error messages, and writes its results into the tree. ``unify`` decides which
-types fit each other.
+It follows cel-go, the implementation that Kubernetes uses, down to the error messages. It writes its results into the
+tree. A ``Type`` has a ``kind``, a ``name`` and ``params``, such as a list's element type or a map's key and value.
 
 An *overload* is one signature of a function. ``dyn`` is the type of a value that is known only at run time. Operators
 are calls with names such as ``_&&_`` or ``_?._``, and a ``Fold`` is the loop into which a macro like ``all`` expands.
@@ -84,7 +84,8 @@ class Checker:
         return CompileError("compilation failed: " + place(self._text, node.at, message))
 
     def _mismatch(self, node: Node, expected: Type, actual: Type) -> CompileError:
-        expected, actual = self._types.substitute(expected), self._types.substitute(actual)
+        expected = self._types.substitute(expected)
+        actual = self._types.substitute(actual)
         return self._error(node, f"expected type '{expected}' but found '{actual}'")
 
     def _undeclared(self, node: Node, name: str) -> CompileError:
@@ -97,7 +98,7 @@ class Checker:
         """Resolve a name to a declared variable or type, note that in the node, and return its type or None."""
         name = name.removeprefix(".")
         if name in self._declared.variables:
-            node.root = True
+            node.root = True  # the name is a declared variable, and not that of a loop
             return self._declared.variables[name]
 
         named = self._declared.type_names.get(name)
@@ -176,9 +177,12 @@ class Checker:
     def _namespaced(self, node: Call, target: Node) -> bool:
         """If ``target.function`` is a function's full name, such as ``sets.contains``, rename the call to it."""
         prefix = qualified_name(target)
-        if prefix is None or f"{prefix}.{node.function}".removeprefix(".") not in self._declared.functions:
+        if prefix is None:
             return False
-        node.function = f"{prefix}.{node.function}".removeprefix(".")
+        full_name = f"{prefix}.{node.function}".removeprefix(".")
+        if full_name not in self._declared.functions:
+            return False
+        node.function = full_name
         return True
 
     def _resolve(self, node: Call, function: Function) -> Type:
@@ -231,9 +235,10 @@ class Checker:
         joined: Type | None = None
         for index, element in enumerate(node.elements):
             element_type = self._check(element)
-            joined = self._join(
-                joined, self._unwrapped(element, element_type) if index in node.optional else element_type
-            )
+            if index in node.optional:
+                element_type = self._unwrapped(element, element_type)
+            joined = self._join(joined, element_type)
+        # The elements of an empty list get a new type parameter.
         return list_of(joined or self._types.variable())
 
     def _unwrapped(self, node: Node, t: Type) -> Type:
@@ -250,7 +255,9 @@ class Checker:
         for entry in node.entries:
             keys = self._join(keys, self._check(entry.key))
             value_type = self._check(entry.value)
-            values = self._join(values, self._unwrapped(entry.value, value_type) if entry.optional else value_type)
+            if entry.optional:
+                value_type = self._unwrapped(entry.value, value_type)
+            values = self._join(values, value_type)
         return map_of(keys or self._types.variable(), values or self._types.variable())
 
     def _join(self, previous: Type | None, current: Type) -> Type:
@@ -269,6 +276,7 @@ class Checker:
         )
 
     def _fold(self, node: Fold) -> Type:
+        """Check a loop: it sets an accumulator to ``init``, runs ``step`` over ``range``, and yields ``result``."""
         self._check(node.range)
         accumulator = self._check(node.init)
         names = self._loop_variables(node)
@@ -295,9 +303,8 @@ class Checker:
         """
         over = self._types.substitute(self._check(node.range))
         if over.kind is Kind.LIST:
-            first, second = over.params[0], over.params[0]
-            if node.variable2 is not None:
-                first = INT
+            second = over.params[0]
+            first = second if node.variable2 is None else INT
         elif over.kind is Kind.MAP:
             first, second = over.params
         elif over.kind in _UNKNOWN_RANGE:

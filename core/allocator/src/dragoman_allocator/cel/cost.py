@@ -1,8 +1,8 @@
-"""Estimate the most that an expression can cost on any device. The API server rejects expressions by this estimate.
+"""Estimate the most that a CEL expression can cost on any device. The API server rejects expressions by this estimate.
 
-This is the static estimate; ``costs`` counts the actual cost during an evaluation. The rules are those of cel-go's
-``checker/cost.go``, with the largest sizes that devices can have (``DeviceAttributeMaxValueLength`` and the like).
-Every cost and size is a ``Span`` from least to most, which stops at 2**64 - 1. That also stands for "unknown".
+The estimate is made without evaluating anything. The rules are those of ``checker/cost.go`` in cel-go, the
+implementation that Kubernetes uses, with the largest sizes that the API allows in a device. Every cost and size is a
+``Span`` from least to most. Its numbers stop at 2**64 - 1, which also stands for "unknown".
 
 Many calls cost more for longer strings or lists. So the estimator tracks each value's possible *size*, and its *path*,
 which says from which part of the device the value comes and therefore how large it can be.
@@ -48,14 +48,21 @@ _SIZES: Final[dict[Path, int]] = {
     (): 0,
     ("driver",): 63,
     ("allowMultipleAllocations",): 1,
-    **{(name,): _ENTRIES for name in ("attributes", "capacity")},
-    **{(name, "@keys"): _DOMAIN for name in ("attributes", "capacity")},
-    **{(name, "@values"): _ENTRIES for name in ("attributes", "capacity")},
-    **{(name, "@values", "@keys"): _IDENTIFIER for name in ("attributes", "capacity")},
-    ("capacity", "@values", "@values"): 0,
+    ("attributes",): _ENTRIES,
+    ("attributes", "@keys"): _DOMAIN,
+    ("attributes", "@values"): _ENTRIES,
+    ("attributes", "@values", "@keys"): _IDENTIFIER,
     ("attributes", "@values", "@values"): _ATTRIBUTE,
+    ("capacity",): _ENTRIES,
+    ("capacity", "@keys"): _DOMAIN,
+    ("capacity", "@values"): _ENTRIES,
+    ("capacity", "@values", "@keys"): _IDENTIFIER,
+    ("capacity", "@values", "@values"): 0,
 }
-"""The largest sizes of the parts of a device: characters of texts, entries of maps."""
+"""The largest sizes of the parts of a device: characters of texts, entries of maps.
+
+``attributes`` and ``capacity`` are maps of maps: first by domain, then by name.
+"""
 
 
 def _size_of_path(path: Path) -> Span | None:
@@ -89,7 +96,7 @@ class _Local:
 
     path: Path
     size: Span | None
-    entries: _Entries | None
+    entries: _Entries | None = None
 
 
 class Estimator:
@@ -197,16 +204,20 @@ class Estimator:
         entries = self._entries_of(node.range)
         path = self._path(node.range)
         assert node.range.type is not None
-        of_list = node.range.type.kind is Kind.LIST if entries is None else entries.of_list
-        keys, values = ("@indices", "@items") if of_list else ("@keys", "@values")
-        key_size, value_size = (None, None) if entries is None else (entries.keys, entries.values)
-        if node.variable2 is not None:
-            self._push(node.variable, _Local((*path, keys), key_size, None))
-            self._push(node.variable2, _Local((*path, values), value_size, None))
-        elif of_list:
-            self._push(node.variable, _Local((*path, values), value_size, None))
+        if entries is None:
+            of_list = node.range.type.kind is Kind.LIST
+            key_size = value_size = None
         else:
-            self._push(node.variable, _Local((*path, keys), key_size, None))
+            of_list = entries.of_list
+            key_size, value_size = entries.keys, entries.values
+        key = _Local((*path, "@indices" if of_list else "@keys"), key_size)
+        value = _Local((*path, "@items" if of_list else "@values"), value_size)
+
+        if node.variable2 is not None:
+            self._push(node.variable, key)
+            self._push(node.variable2, value)
+        else:
+            self._push(node.variable, value if of_list else key)
 
     def _call(self, node: Call) -> Span:
         """Return the cost of a call with its operands, and record the size of its result."""
@@ -254,14 +265,15 @@ class Estimator:
         if node.function in ("_&&_", "_||_"):
             return Estimate(Span(costs[0].least, spent.most))
         if node.function == "_?_:_":
-            first, second = self._entries_of(node.args[1]), self._entries_of(node.args[2])
-            self._set_entries(node, None if first is None else first.union(second))
-            return Estimate(costs[0] + costs[1].union(costs[2]), args[1].sized.union(args[2].sized))
+            self._set_entries_of_either(node, node.args[1], node.args[2])
+            condition_cost, then_cost, else_cost = costs
+            _, then, otherwise = args
+            return Estimate(condition_cost + then_cost.union(else_cost), size=then.sized.union(otherwise.sized))
         if overload in ("add_string", "add_bytes", "add_list"):
-            first, second = self._entries_of(node.args[0]), self._entries_of(node.args[1])
-            self._set_entries(node, None if first is None else first.union(second))
+            self._set_entries_of_either(node, node.args[0], node.args[1])
 
-        # The first table that prices the call wins. A call that no table prices costs 1.
+        # ``PRICES`` has several tables of functions that estimate a call. The first one that returns an estimate wins.
+        # A call that no table prices costs 1.
         for table, key in PRICES.ordered(overload, node.function):
             estimate = table[key](overload, target, args) if key in table else None
             if estimate is not None:
@@ -274,8 +286,8 @@ class Estimator:
         assert node.type is not None
         is_accumulator = bool(path) and path[0] in _ACCUMULATORS
         literal = node.value if isinstance(node, Literal) else None
-        items = () if is_accumulator or not path else (*path, "@items")
-        return Operand(node.type, self._size(node), literal, _size_of_path(items))
+        item_size = _size_of_path((*path, "@items")) if path and not is_accumulator else None
+        return Operand(node.type, self._size(node), literal, item_size)
 
     def _size_or_unknown(self, node: Node) -> Span:
         return self._size(node) or UNKNOWN
@@ -320,6 +332,12 @@ class Estimator:
     def _set_entries(self, node: Node, entries: _Entries | None) -> None:
         if entries is not None:
             self._entries[id(node)] = entries
+
+    def _set_entries_of_either(self, node: Node, first: Node, second: Node) -> None:
+        """Record that the entries of ``node`` come from ``first`` or ``second``, if both are known."""
+        first_entries = self._entries_of(first)
+        if first_entries is not None:
+            self._set_entries(node, first_entries.union(self._entries_of(second)))
 
     def _local(self, name: str) -> _Local | None:
         stack = self._locals.get(name)

@@ -1,13 +1,14 @@
-"""The tables from which ``cost`` estimates a function call: what it may cost, and how large its result may be.
+"""Estimate a call of a CEL function before any evaluation: what it may cost, and how large its result may be.
 
-The rules are those of cel-go's ``checker/cost.go`` and ``ext/lists.go``, and of Kubernetes'
-``k8s.io/apiserver/pkg/cel/library/cost.go``, and so are all the factors here.
+The API server rejects an expression whose estimated cost is too high. The rules and all factors are those of cel-go's
+``checker/cost.go`` and ``ext/lists.go``, and of Kubernetes' ``k8s.io/apiserver/pkg/cel/library/cost.go``.
 
 Every cost and size is a ``Span`` from least to most. A *price* is a function that estimates one call. Its ``target`` is
 the value on which a method is called, and an *overload* is one signature of a function. A *size* is the number of
 characters of a string, or of entries of a list or map. ``span.times(factor)`` scales both ends of a span.
 
-Most private functions here are prices, or build one. ``PRICES``, at the end, shows which CEL function each one is for.
+Most private functions here are prices, or build one. Every price takes the overload's ID, the target and the arguments,
+and names with underscores those that it ignores. ``PRICES``, at the end, shows which CEL function each one is for.
 """
 
 from __future__ import annotations
@@ -88,7 +89,10 @@ def _scan_argument(factor: float, *, sized: bool = False) -> Price:
     """Return the price of reading the first argument. With ``sized``, the result is as large as that argument."""
 
     def price(_: str, __: Operand | None, args: list[Operand]) -> Estimate | None:
-        return Estimate(args[0].sized.times(factor), args[0].sized if sized else None) if args else None
+        if not args:
+            return None
+        size = args[0].sized
+        return Estimate(size.times(factor), size if sized else None)
 
     return price
 
@@ -103,7 +107,10 @@ def _format(_: str, target: Operand | None, __: list[Operand]) -> Estimate | Non
 
 
 def _list_function(*, includes: bool = False) -> Price:
-    """Return the price of visiting each element of a list once, as ``sum`` does. Text elements are also read."""
+    """Return the price of visiting each element of a list once, as ``sum`` does. Text elements are also read.
+
+    The function ``includes`` pays for each unit of size even if its target is not known to be a list.
+    """
 
     def price(_: str, target: Operand | None, __: list[Operand]) -> Estimate | None:
         if target is None:
@@ -124,22 +131,20 @@ def _replace(_: str, target: Operand | None, args: list[Operand]) -> Estimate | 
     if target is None or len(args) < 2:
         return None
     size, old, new = target.sized, args[0].sized, args[1].sized
-    most_replacements, kept_most = _replaced(size.most, old.least, new.most <= old.least)
-    least_replacements, kept_least = _replaced(size.least, old.most, old.most <= new.least)
+    # Each bound assumes that nothing is replaced if a replacement cannot move the size towards that bound.
+    most_replacements, kept_most = _replaced(size.most, old.least, unchanged=new.most <= old.least)
+    least_replacements, kept_least = _replaced(size.least, old.most, unchanged=old.most <= new.least)
     result = Span(least_replacements, most_replacements) * new + Span(kept_least, kept_most)
     return Estimate(size.times(2 * SCAN), result)
 
 
-def _replaced(size: int, old: int, none: bool) -> tuple[int, int]:
-    """Return how often a text of length ``old`` is replaced in one of length ``size``, and how many characters stay.
-
-    With ``none``, assume that nothing is replaced. The caller sets it for the upper bound if a replacement cannot
-    lengthen the text, and for the lower bound if it cannot shorten it. An empty ``old`` matches at every position,
-    including the end.
-    """
+def _replaced(size: int, old: int, *, unchanged: bool) -> tuple[int, int]:
+    """Return how often a text of length ``old`` is replaced in one of length ``size``, and how many characters stay."""
     if old == 0:
-        return min(size + 1, LARGEST), size
-    return (0, size) if none else (min(ceil(float(size) / float(old)), LARGEST), 0)
+        return min(size + 1, LARGEST), size  # an empty text matches at every position, including the end
+    if unchanged:
+        return 0, size
+    return min(ceil(float(size) / float(old)), LARGEST), 0
 
 
 def _split(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
@@ -181,13 +186,17 @@ def _ip(overload: str, target: Operand | None, args: list[Operand]) -> Estimate 
 def _contains_ip(overload: str, _: Operand | None, args: list[Operand]) -> Estimate | None:
     """Estimate ``cidr.containsIP``: read two addresses, and parse the argument if it is a string."""
     cost = (_ADDRESS + _ADDRESS).times(SCAN)
-    return Estimate(cost + args[0].sized.times(SCAN) if overload == "cidr_contains_ip_string" else cost)
+    if overload == "cidr_contains_ip_string":
+        cost += args[0].sized.times(SCAN)
+    return Estimate(cost)
 
 
 def _contains_cidr(overload: str, _: Operand | None, args: list[Operand]) -> Estimate | None:
     """Estimate ``cidr.containsCIDR``: as for ``containsIP``, plus masking an address and comparing the lengths."""
     cost = (_ADDRESS + _ADDRESS).times(SCAN) + _ADDRESS.times(SCAN) + ONE
-    return Estimate(cost + args[0].sized.times(SCAN) if overload == "cidr_contains_cidr_string" else cost)
+    if overload == "cidr_contains_cidr_string":
+        cost += args[0].sized.times(SCAN)
+    return Estimate(cost)
 
 
 def _validate(_: str, __: Operand | None, args: list[Operand]) -> Estimate | None:
@@ -222,17 +231,22 @@ def _slice(_: str, target: Operand | None, args: list[Operand]) -> Estimate | No
     if target is None:
         return None
     # The size is end minus start. A negative difference wraps around, as Go's unsigned integers do.
-    size = (_number(args[1], target.sized.most) - _number(args[0], 0)) % 2**64
+    start = _number(args[0], default=0)
+    end = _number(args[1], default=target.sized.most)
+    size = (end - start) % 2**64
     return _new_list(Span(size, size))
 
 
 def _flatten(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
     """Estimate ``list.flatten(depth)``: the cost grows with the depth, which is 1 by default."""
-    return None if target is None else _new_list(target.sized, _number(args[0], LARGEST) if args else 1)
+    if target is None:
+        return None
+    depth = _number(args[0], default=LARGEST) if args else 1
+    return _new_list(target.sized, factor=depth)
 
 
 def _range(_: str, __: Operand | None, args: list[Operand]) -> Estimate | None:
-    size = _number(args[0], LARGEST)
+    size = _number(args[0], default=LARGEST)
     return _new_list(Span(size, size))
 
 
@@ -297,6 +311,7 @@ def _added(overload: str, _: Operand | None, args: list[Operand]) -> Estimate | 
 
 
 def _all(names: str, price: Price) -> dict[str, Price]:
+    """Return table entries that give the same price to several names, which are separated by spaces."""
     return dict.fromkeys(names.split(), price)
 
 

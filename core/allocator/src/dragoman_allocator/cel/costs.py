@@ -1,9 +1,12 @@
-"""Count the actual cost of an evaluation in Kubernetes' units, and abort it at the limit (KEP-2876).
+"""Count the actual cost of evaluating a CEL expression, and abort the evaluation at Kubernetes' limit (KEP-2876).
 
 A name and every step of ``a.b[c]`` cost 1, building a list 10 and a map 30, and a call what the tables here say.
 Strings cost a tenth of their length. The rules and all factors are those of cel-go (*upstream*) for its own functions,
-and of the API server for Kubernetes' functions. A *price* is a function that computes the cost of one call, and an
-*overload* is one signature of a function. The estimate that is made before any evaluation is in ``cost``.
+and of the API server for Kubernetes' functions.
+
+A *price* is a function that computes the cost of one call from its arguments and its result. For a method, the first
+argument is the value before the dot. An *overload* is one signature of a function, and has an ID such as
+``list_slice``. ``price_of``, at the end, looks a call up in the three tables.
 """
 
 from __future__ import annotations
@@ -19,7 +22,7 @@ from dragoman_allocator.cel.values import LISTS, MAPS, MISSING, Optional, Value
 LIMIT: Final = 1_000_000
 NEW_LIST: Final = 10
 NEW_MAP: Final = 30
-_WHOLE: Final = frozenset((str, bytes)) | LISTS | MAPS
+_WITH_LENGTH: Final = frozenset((str, bytes)) | LISTS | MAPS
 """The classes whose size is their length."""
 
 Price: TypeAlias = Callable[[tuple[Value, ...], Value], int]
@@ -54,7 +57,7 @@ _SIZES: Final[dict[type, Callable[[Value], int]]] = {}
 def size(value: Value) -> int:
     """Return what counts as the length of a value; 1 for all that have none."""
     cls = type(value)
-    if cls in _WHOLE:
+    if cls in _WITH_LENGTH:
         return len(value)
     if cls is Optional and value.value is not MISSING:
         return size(value.value)
@@ -106,6 +109,7 @@ def _contains_cidr(args: tuple[Value, ...], result: Value) -> int:
 
 
 def _flatten(args: tuple[Value, ...], _: Value) -> int:
+    """Return the cost of ``list.flatten(depth)``, which grows with the depth. A negative depth counts as 1."""
     depth = args[1] if len(args) == 2 else 1
     if type(depth) is not int:
         raise Abort("internal error: the depth is not an int")

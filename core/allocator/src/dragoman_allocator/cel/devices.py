@@ -1,6 +1,9 @@
 """Convert between API objects and CEL values: a device into the variable ``device``, and a result back.
 
-The result of a selector becomes a bool, and that of a derived attribute an ``Attribute``.
+The result of a selector becomes a bool. A request can also *derive* an attribute with an expression, whose result
+becomes an ``Attribute``. That is the API's struct, with one optional field for each type of value and of list.
+
+``Map``, ``Named`` and ``Domains`` are CEL maps. An ``Optional`` is CEL's optional value, and ``MISSING`` is no value.
 """
 
 from __future__ import annotations
@@ -30,6 +33,7 @@ def device_value(driver: str, device: Device, features: Features | None = None) 
     attributes, capacity = device.attributes or {}, device.capacity or {}
     attribute, parse = _attribute, quantity.parse
     if features is not None and features.since("1.38"):
+        # If a name is published both with and without the driver's domain, keep only the one with the domain.
         attributes = {name: attributes[name] for name in spellings(attributes, driver).values()}
         capacity = {name: capacity[name] for name in spellings(capacity, driver).values()}
         attribute, parse = _readable_attribute, _saturating.parse
@@ -65,6 +69,7 @@ def _capacity(parse: _saturating.Parser, name: str, capacity: Capacity) -> Value
 
 
 def _attribute(name: str, attribute: Attribute) -> Value:
+    """Convert an attribute as releases before 1.38 do. Raises ``EvaluationError`` if it is invalid or has no value."""
     for member in (*_LISTS, *_SCALARS):
         if (value := getattr(attribute, member)) is not None:
             return _member(name, member, value)
@@ -75,12 +80,14 @@ def _readable_attribute(name: str, attribute: Attribute) -> Value:
     """Convert an attribute as 1.38 does, or return ``MISSING`` if it is invalid or has no value."""
     with suppress(EvaluationError):
         for member in (*_SCALARS, *_LISTS):
-            if (value := getattr(attribute, member)) not in (None, []):
+            value = getattr(attribute, member)
+            if value is not None and value != []:
                 return _member(name, member, value)
     return MISSING
 
 
 def _member(name: str, member: str, value: Value) -> Value:
+    """Return the CEL value for the field ``member`` of the attribute ``name``. Only versions need converting."""
     if member == "version":
         return _version(name, value)
     return [_version(name, text) for text in value] if member == "versions" else value
@@ -138,6 +145,7 @@ _GO_TYPES: Final = {
     "map": "map[ref.Val]ref.Val",
     "list": "[]ref.Val",
 }
+"""Go's names for CEL's types, as the scheduler's errors have them."""
 
 
 def to_attribute(value: Value) -> Attribute:

@@ -1,6 +1,11 @@
 """``Environment`` and ``Program``, the entry points for compiling and running CEL expressions over devices.
 
-An environment declares the variable ``device`` and the functions that a release and its feature gates provide.
+An environment declares the variable ``device`` and the functions that a Kubernetes release and its feature gates
+provide. An expression is either a *selector*, which says whether a device matches, or computes a *derived* attribute.
+
+Compiling parses the text, checks the types, validates the literals, and *plans* the tree: turns it into nested
+closures. These run on a ``Frame``, which holds the device, the variables of loops (``slots``) and the cost so far.
+Kubernetes limits that cost, and ``work`` is this library's own limit on time and memory.
 """
 
 from __future__ import annotations
@@ -33,6 +38,7 @@ STORED_LONGEST: Final = 100_000
 
 _CACHED: Final = 4096
 _DERIVED: Final = (BOOL, INT, STRING, ANY, DYN, SEMVER)
+"""The types that a derived attribute, or each of its elements, may have."""
 _SCALARS: Final = "must evaluate to a primitive scalar (string, integer, boolean, semver)"
 
 
@@ -85,15 +91,15 @@ class Environment:
     """
 
     def __init__(self, features: Features | None = None, *, stored: bool = True) -> None:
-        gates = self.features = features or Features()
-        since_1_38 = gates.since("1.38")
-        self.lists = stored or gates.on("DRAListTypeAttributes")
+        self.features = features or Features()
+        since_1_38 = self.features.since("1.38")
+        self.lists = stored or self.features.on("DRAListTypeAttributes")
         self._stored = stored
         self.attribute_type = DYN if self.lists else ANY
         """The type of an attribute's value. It is ``dyn`` if attributes can be lists, so that loops accept them."""
         self._declarations = _declarations(
             self.attribute_type,
-            shared=stored or gates.on("DRAConsumableCapacity"),
+            shared=stored or self.features.on("DRAConsumableCapacity"),
             includes=self.lists or since_1_38,
             since_1_38=since_1_38,
             stored=stored,
@@ -108,14 +114,19 @@ class Environment:
 
         Results are cached, errors too.
         """
-        result = (self._derived if derived else self._selector)(expression)
+        compile_cached = self._derived if derived else self._selector
+        result = compile_cached(expression)
         if isinstance(result, CompileError):
             raise result.with_traceback(None)
         return result
 
     def _estimate(self, expression: str) -> int:
         """Return what the expression may cost at most; 2**64 - 1 also for "unknown". Raises ``CompileError``."""
-        return with_deep_recursion(lambda: Estimator().cost(self._checked(expression)[0]).most)
+        return with_deep_recursion(lambda: self._most_cost(expression))
+
+    def _most_cost(self, expression: str) -> int:
+        tree, _ = self._checked(expression)
+        return Estimator().cost(tree).most
 
     def _compiled_selector(self, expression: str) -> Program | CompileError:
         try:
@@ -132,7 +143,8 @@ class Environment:
         except CompileError as error:
             return error
 
-        element = program.type.params[0] if self.lists and program.type.kind is Kind.LIST else program.type
+        is_list = self.lists and program.type.kind is Kind.LIST
+        element = program.type.params[0] if is_list else program.type
         if element in _DERIVED:
             return program
         wanted = f"{_SCALARS} or a list of these scalars" if self.lists else _SCALARS
@@ -169,6 +181,11 @@ def printed(t: Type) -> str:
 
 @cache
 def _declarations(attribute: Type, *, shared: bool, includes: bool, since_1_38: bool, stored: bool) -> Declarations:
+    """Return what expressions may use.
+
+    ``attribute`` is the type of an attribute's value. ``shared`` adds the field ``allowMultipleAllocations``, and
+    ``includes`` the function of that name.
+    """
     fields = {
         "driver": STRING,
         "attributes": map_of(STRING, map_of(STRING, attribute)),

@@ -1,4 +1,4 @@
-"""Build the closures that run the loops into which macros such as ``all`` and ``map`` expand (``syntax.Fold``).
+"""Build the closures that run the loops into which CEL's macros, such as ``all`` and ``map``, expand.
 
 A loop keeps its variables and its accumulator, the result so far, in numbered *slots* of the ``Frame``, the state of
 one evaluation. ``frame.check()`` aborts the evaluation if its cost so far is above the limit.
@@ -113,15 +113,19 @@ def _elements(value: Value) -> Iterator[Value]:
 def loop_over_entries(
     over: Evaluate, slots: tuple[int, int, int], condition: Evaluate, step: Evaluate, result: Evaluate
 ) -> Evaluate:
-    """Loop over the entries of a map, or over the elements of a list with their positions."""
+    """Loop over the entries of a map, or over the elements of a list with their positions.
+
+    ``slots`` are for the accumulator, the key or position, and the value.
+    """
     accumulated, key, value = slots
 
     def run(frame: Frame) -> Value:
         entries = over(frame)
         frame.slots[accumulated] = MISSING
         frame.check()
-        # The loop assigns directly to the two slots.
-        for frame.slots[key], frame.slots[value] in _entries(entries):
+        for entry_key, entry_value in _entries(entries):
+            frame.slots[key] = entry_key
+            frame.slots[value] = entry_value
             if not _advance(frame, accumulated, condition, step):
                 break
         return _finished(result(frame))

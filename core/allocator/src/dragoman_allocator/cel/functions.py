@@ -1,7 +1,8 @@
-"""The records that declare CEL functions and their overloads. The checker resolves a call by them, ``calls`` runs it.
+"""The records that declare CEL functions and their *overloads*, that is, their signatures.
 
-Each module in ``libraries`` is a table of overloads, written with ``function`` and ``method``. An overload without
-``run`` is served by its function's common implementation, or is an operator that the planner evaluates itself.
+The type checker uses them to resolve a call, and the evaluator to run it. Each library of functions is a table of
+overloads, written with ``function`` and ``method``. An overload usually has its implementation, ``run``. If not, one
+implementation serves the whole function, or the function is an operator that the evaluator handles itself.
 """
 
 from __future__ import annotations
@@ -33,7 +34,9 @@ class Overload:
 
     def takes(self, args: Sequence[Value]) -> bool:
         """Return whether these values fit the parameters. Of a list or map, only the first element is checked."""
-        return len(args) == len(self.params) and (not self.guarded or all(map(_takes, self.params, args)))
+        if len(args) != len(self.params):
+            return False
+        return not self.guarded or all(map(_takes, self.params, args))
 
 
 @dataclass(slots=True)
@@ -45,32 +48,34 @@ class Function:
     run: Run | None = None
 
 
-def _overload(name: str, member: bool, signature: str, id_: str, run: Run | None, guarded: bool) -> Overload:
+def _overload(name: str, signature: str, id_: str, run: Run | None, *, member: bool, guarded: bool) -> Overload:
     params, _, result = signature.partition("->")
     return Overload(name, id_, member, parse_types(params), parse_type(result), run, guarded)
 
 
 def function(name: str, signature: str, id_: str, run: Run | None = None, *, guarded: bool = True) -> Overload:
     """Declare ``name(params)``, with a signature such as ``"string, int -> list<string>"``."""
-    return _overload(name, False, signature, id_, run, guarded)
+    return _overload(name, signature, id_, run, member=False, guarded=guarded)
 
 
 def method(name: str, signature: str, id_: str, run: Run | None = None, *, guarded: bool = True) -> Overload:
     """Declare ``receiver.name(params)``; the receiver is the first type of the signature."""
-    return _overload(name, True, signature, id_, run, guarded)
+    return _overload(name, signature, id_, run, member=True, guarded=guarded)
 
 
 def table(overloads: Iterable[Overload], singletons: dict[str, Run]) -> dict[str, Function]:
     """Group overloads by function. ``singletons`` are implementations that serve all overloads of a function."""
     functions: dict[str, Function] = {}
     for overload in overloads:
-        functions.setdefault(
-            overload.function, Function(overload.function, run=singletons.get(overload.function))
-        ).overloads.append(overload)
+        name = overload.function
+        if name not in functions:
+            functions[name] = Function(name, run=singletons.get(name))
+        functions[name].overloads.append(overload)
     return functions
 
 
 def _takes(t: Type, value: Value) -> bool:
+    """Return whether a value has the type ``t``. ``t.params`` are the types of a list's elements or a map's entries."""
     if t.dynamic or t.kind is Kind.PARAM:
         return True
     kind = KINDS[type(value)]

@@ -60,7 +60,9 @@ def tokens(text: str) -> list[Token]:
         assert kind is not None
         if kind != "skip":
             written = match[0]
-            result.append(Token(written if kind == "op" or written in _KEYWORDS else kind, written, at))
+            if kind == "op" or written in _KEYWORDS:
+                kind = written
+            result.append(Token(kind, written, at))
         at = match.end()
 
     result.append(Token("end", "<EOF>", len(text)))

@@ -11,8 +11,10 @@ _SIMPLE: Final = {
     "a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v",
     "\\": "\\", "'": "'", '"': '"', "`": "`", "?": "?",
 }  # fmt: skip
-_ESCAPED: Final = re.compile(r"\\(?:([xX])(..)|u(....)|U(........)|([0-3][0-7]{2})|(.))", re.DOTALL)
-"""An escape. Its groups are: the x, two hex digits, four hex digits, eight hex digits, octal digits, one character."""
+_ESCAPED: Final = re.compile(
+    r"\\(?:[xX](?P<hex2>..)|u(?P<hex4>....)|U(?P<hex8>........)|(?P<octal>[0-3][0-7]{2})|(?P<simple>.))", re.DOTALL
+)
+"""An escape: two, four or eight hexadecimal digits, three octal digits, or one character of ``_SIMPLE``."""
 
 
 def int_value(text: str) -> int:
@@ -70,18 +72,20 @@ def _unquote(text: str) -> tuple[str, bool]:
     """Return a literal's text without its quotes, and whether it is a raw string."""
     text = text.replace("\r\n", "\n").replace("\r", "\n")
     raw = text[0] in "rR"
-    text = text[raw:]
-    width = 3 if len(text) >= 6 and text[:3] in ('"""', "'''") else 1
+    if raw:
+        text = text[1:]
+    has_triple_quotes = len(text) >= 6 and text[:3] in ('"""', "'''")
+    width = 3 if has_triple_quotes else 1
     return text[width:-width], raw
 
 
 def _character(match: re.Match[str]) -> str:
-    code = match[2] or match[3] or match[4]
-    if code is not None:
-        return _code_point(int(code, 16))
-    if match[5] is not None:
-        return _code_point(int(match[5], 8))
-    return _SIMPLE[match[6]]
+    hex_digits = match["hex2"] or match["hex4"] or match["hex8"]
+    if hex_digits is not None:
+        return _code_point(int(hex_digits, 16))
+    if match["octal"] is not None:
+        return _code_point(int(match["octal"], 8))
+    return _SIMPLE[match["simple"]]
 
 
 def _code_point(value: int) -> str:
@@ -91,10 +95,10 @@ def _code_point(value: int) -> str:
 
 
 def _byte(match: re.Match[str]) -> bytes:
-    if match[2] is not None:
-        return bytes([int(match[2], 16)])
-    if match[5] is not None:
-        return bytes([int(match[5], 8)])
-    if match[6] is None:
+    if match["hex2"] is not None:
+        return bytes([int(match["hex2"], 16)])
+    if match["octal"] is not None:
+        return bytes([int(match["octal"], 8)])
+    if match["simple"] is None:  # the escapes with four and eight digits are only for strings
         raise ValueError("unable to unescape string")
-    return _SIMPLE[match[6]].encode()
+    return _SIMPLE[match["simple"]].encode()

@@ -36,7 +36,7 @@ _Macro: TypeAlias = Callable[[Node, Sequence[Node], int], Node | None]
 def expand(name: str, target: Node | None, args: Sequence[Node], at: int) -> Node | None:
     """Return what a call expands to, or None if it is not a macro. Raises ``MacroError``."""
     if target is None:
-        return _has(args[0], at) if name.removeprefix(".") == "has" and name == "has" and len(args) == 1 else None
+        return _has(args[0], at) if name == "has" and len(args) == 1 else None
     macro = _MACROS.get((name, len(args)))
     return macro(target, args, at) if macro else None
 
@@ -89,6 +89,7 @@ def _exists(target: Node, names: tuple[str, str | None], body: Node, at: int) ->
 
 
 def _exists_one(target: Node, names: tuple[str, str | None], body: Node, at: int) -> Node:
+    """Count the elements for which the body is true, and compare the count with 1."""
     add = Call("_+_", [_accumulated(at), Literal(value=1, at=at)], at=at)
     step = Call("_?_:_", [body, add, _accumulated(at)], at=at)
     result = Call("_==_", [_accumulated(at), Literal(value=1, at=at)], at=at)
@@ -154,10 +155,21 @@ def _transform_map_entry(target: Node, args: Sequence[Node], at: int) -> Node:
 def _binding(name: str, value: Node, body: Node, at: int) -> Node:
     """Evaluate the body with a name for a value: a loop over nothing, whose accumulator has that name."""
     condition = Literal(value=False, at=at)
-    return Fold(ListNode([], at=at), UNUSED, None, name, value, condition, Ident(name, at=at), body, at=at)
+    return Fold(
+        range=ListNode([], at=at),
+        variable=UNUSED,
+        variable2=None,
+        accumulator=name,
+        init=value,
+        condition=condition,
+        step=Ident(name, at=at),
+        result=body,
+        at=at,
+    )
 
 
 def _bind(target: Node, args: Sequence[Node], at: int) -> Node | None:
+    """Expand ``cel.bind(name, value, body)``. A method ``bind`` of anything else is no macro."""
     if not isinstance(target, Ident) or target.name != "cel":
         return None
     if not isinstance(args[0], Ident):

@@ -1,7 +1,8 @@
 """Implement CEL's equality, ordering, ``in`` and arithmetic on values.
 
-They follow cel-go's rules for operands of mixed types, and its errors for an overflow of 64 bits. ``values`` has the
-classes that stand for CEL's types. Calls of ``work`` count towards a limit on an evaluation's time and memory.
+They follow cel-go, the implementation that Kubernetes uses, in the rules for operands of mixed types and in the errors
+for an overflow of 64 bits. A value's exact Python class decides its CEL type: ``Uint``, ``Duration`` and ``Timestamp``
+are subclasses of ``int``. Calls of ``work`` count towards a limit on an evaluation's time and memory.
 
 Some of those classes mark how a value came about. A ``Joined`` list is the result of ``+``. A ``Growing`` list is one
 that a loop is building, and is extended in place. A ``Sum`` is the result of arithmetic on quantities. ``MISSING``
@@ -11,7 +12,7 @@ stands for no value. ``no_such_overload()`` is CEL's error for operands of unsui
 from __future__ import annotations
 
 from collections.abc import Callable
-from math import inf, isnan, nan
+from math import copysign, inf, isnan, nan
 from typing import Final
 
 from dragoman_allocator._saturating import SaturatingQuantity
@@ -61,7 +62,7 @@ def register_equality(cls: type, equal_values: Callable[[Value, Value], bool]) -
 def equal(a: Value, b: Value) -> bool:
     """Return whether ``a == b``.
 
-    Raises ``EvaluationError`` if a quantity, version, address ... is compared with another type.
+    Raises ``EvaluationError`` if a value of a library's type, such as a quantity, is compared with another type.
     """
     cls = type(a)
     if cls is type(b) and cls in _PLAIN:
@@ -186,12 +187,12 @@ def _unordered(a: Value, b: Value) -> bool:
 
 def _compare_numbers(a: float, b: float) -> int:
     """Return -1, 0 or 1 for two numbers of any classes. If one is a double, they are compared as doubles."""
-    if type(a) is float or type(b) is float:
-        if type(a) is not float:
-            return -_compare_numbers(b, a)
-        # Now ``a`` is a double. If it is beyond the range of ``b``'s integer type, that alone decides the order.
+    if type(a) is not float and type(b) is float:
+        return -_compare_numbers(b, a)
+    if type(a) is float and type(b) is not float:
+        # If the double is beyond the range of the other's integer type, that alone decides the order.
         low, high = (0.0, float(UINT_MAX)) if type(b) is Uint else (float(INT_MIN), float(INT_MAX))
-        if type(b) is not float and not low <= a <= high:
+        if not low <= a <= high:
             return -1 if a < low else 1
         b = float(b)
     return (a > b) - (a < b)
@@ -253,8 +254,10 @@ def add(a: Value, b: Value) -> Value:
 
     if cls in LISTS and type(b) in LISTS:
         return _join(a, b)
-    if {cls, type(b)} == {Duration, Timestamp}:
-        return _moved(a if cls is Timestamp else b, int(b if cls is Timestamp else a))
+    if cls is Timestamp and type(b) is Duration:
+        return _moved(a, int(b))
+    if cls is Duration and type(b) is Timestamp:
+        return _moved(b, int(a))
     raise no_such_overload()
 
 
@@ -262,8 +265,10 @@ def _join(a: list[Value], b: list[Value]) -> list[Value]:
     if type(a) is Growing:
         a.extend(b)
         return a
-    if not a or not b:
-        return a or b
+    if not a:
+        return b
+    if not b:
+        return a
     work.elements(len(a) + len(b))
     return Joined((*a, *b))
 
@@ -315,8 +320,8 @@ def _divide_doubles(a: float, b: float) -> float:
         return a / b
     if isnan(b) or isnan(a) or a == 0:
         return nan
-    # The divisor is 0.0 or -0.0, which differ only in their text.
-    return inf if (a > 0) == (str(b)[0] != "-") else -inf
+    # The divisor is 0.0 or -0.0, and its sign counts.
+    return copysign(inf, a) * copysign(1.0, b)
 
 
 def modulo(a: Value, b: Value) -> Value:
@@ -364,14 +369,18 @@ _HASHED: Final = frozenset((bool, int, Uint, float, str))
 
 
 def _equal_keys(element: Value) -> list[Value]:
-    """Return the map keys of all values that equal the element: 1, 1u and 1.0 are equal."""
+    """Return the keys of all values that equal the element: 1, 1u and 1.0 are equal.
+
+    A number's key, as ``key_of`` returns it, is the pair of its class and its value.
+    """
     cls = type(element)
-    if cls is float:
-        if isnan(element):
-            return []
-        whole = element.is_integer() and -(2.0**63) <= element < 2.0**64
-        return [key_of(element), *([(int, int(element)), (Uint, int(element))] if whole else [])]
+    if cls is float and isnan(element):
+        return []
+
     keys = [key_of(element)]
-    if cls in (int, Uint):
+    if cls is float:
+        if element.is_integer() and -(2.0**63) <= element < 2.0**64:
+            keys += [(int, int(element)), (Uint, int(element))]
+    elif cls in (int, Uint):
         keys += [(float, float(element)), (int, int(element)), (Uint, int(element))]
     return keys

@@ -1,6 +1,6 @@
-"""Parse the text of a CEL expression into the tree of ``syntax``, and expand macros on the way.
+"""Parse the text of a CEL expression into a syntax tree, and expand macros such as ``all`` on the way.
 
-Operators become calls with cel-go's names for them, such as ``_+_`` or ``_?_:_``.
+Operators become calls with names such as ``_+_`` or ``_?_:_``, as in cel-go, the implementation that Kubernetes uses.
 
 cel-go limits nesting in two ways, which this parser copies so as to reject the same expressions. It counts how deep
 each rule of the grammar is nested (``_enter``), and how deep the operators and selections of the tree are (``depth``).
@@ -158,7 +158,8 @@ class Parser:
     def _unary(self) -> Node:
         kind, at = self._token.kind, self._token.at
         # A minus before a number is part of the literal, or the smallest int could not be written.
-        if kind not in ("!", "-") or (kind == "-" and self._tokens[self._next + 1].kind in _NUMBERS):
+        is_negative_number = kind == "-" and self._tokens[self._next + 1].kind in _NUMBERS
+        if kind not in ("!", "-") or is_negative_number:
             return self._member()
 
         # Pairs of the same operator cancel out.
@@ -215,8 +216,9 @@ class Parser:
             raise self.error(error.at, str(error)) from None
 
         # A method call counts towards the depth, but a function call does not.
-        _as_deep(node, *args, *([] if target is None else [target]))
-        return node if target is None else _counted(node)
+        if target is None:
+            return _as_deep(node, *args)
+        return _counted(_as_deep(node, *args, target))
 
     def _primary(self, *, signed: bool) -> Node:
         token = self._token
@@ -242,11 +244,13 @@ class Parser:
         if token.text in RESERVED:
             raise self.error(token.at, f"Syntax error: reserved identifier: {token.text}")
         name = "." + token.text if leading_dot else token.text
-        return self._call(name, None) if self._token.kind == "(" else Ident(name, at=token.at)
+        return self._call(name, target=None) if self._token.kind == "(" else Ident(name, at=token.at)
 
     def _message_ahead(self) -> bool:
         """Return whether the next tokens begin a message, such as ``a.b.Name{``."""
-        index = self._next + (self._token.kind == ".")  # past a leading dot
+        index = self._next
+        if self._token.kind == ".":  # a leading dot
+            index += 1
         while self._tokens[index].kind == "ident" and self._tokens[index + 1].kind == ".":
             index += 2
         return self._tokens[index].kind == "ident" and self._tokens[index + 1].kind == "{"

@@ -1,4 +1,4 @@
-"""Find the parts of a selector because of which a device does not match, for explanations to users.
+"""Find the parts of a CEL selector because of which a device does not match, for explanations to users.
 
 The expression is split at ``&&``, ``||`` and ``?:`` by its tokens, so that each part keeps the user's spelling. Each
 part is then compiled and evaluated on its own.
@@ -29,6 +29,8 @@ _DEEPEST: Final = 32
 """Levels that are taken apart; anything deeper counts as one operand."""
 _OPENING: Final = ("(", "[", "{")
 _CLOSING: Final = (")", "]", "}")
+_LONGEST_CHAIN: Final = 15
+"""Enough tokens for what follows ``device`` in the longest chain, ``device.attributes[?"DOMAIN"][?"NAME"]``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,9 +56,13 @@ class _Operand:
     @property
     def text(self) -> str:
         """The tokens on one line, without comments."""
-        gaps = (" " * (after.at > before.at + len(before.text)) for before, after in pairwise(self.tokens))
-        # Keep one space wherever the user's text has anything between two tokens.
-        return "".join(gap + token.text for gap, token in zip(("", *gaps), self.tokens, strict=True))
+        pieces = [self.tokens[0].text]
+        for before, token in pairwise(self.tokens):
+            # Keep one space wherever the user's text has anything between two tokens.
+            if token.at > before.at + len(before.text):
+                pieces.append(" ")
+            pieces.append(token.text)
+        return "".join(pieces)
 
     def cut(self, start: int, stop: int | None = None) -> _Operand:
         """Return the tokens from ``start`` to ``stop``, with the same bindings."""
@@ -64,11 +70,12 @@ class _Operand:
 
     def split(self, kind: str) -> list[_Operand]:
         """Split at the tokens of a kind that are outside all brackets."""
-        depth, cuts = 0, [-1]
+        depth = 0
+        cuts = [-1]  # the indexes of the separators, as if there were one before the first token
         for index, token in enumerate(self.tokens):
-            depth += (token.kind in _OPENING) - (token.kind in _CLOSING)
+            depth += _depth_change(token)
             # The question mark of a.?b is no operator.
-            if not depth and token.kind == kind and self.tokens[index - 1].kind != ".":
+            if depth == 0 and token.kind == kind and self.tokens[index - 1].kind != ".":
                 cuts.append(index)
         return [self.cut(start + 1, stop) for start, stop in pairwise([*cuts, len(self.tokens)])]
 
@@ -79,12 +86,19 @@ class _Operand:
         """
         if tuple(token.text for token in self.tokens[: len(opening)]) != opening:
             return None
-        inner, depth = self.cut(len(opening), -1), 0
+        inner = self.cut(len(opening), -1)
+        depth = 0
         for token in inner.tokens:
-            depth += (token.kind in _OPENING) - (token.kind in _CLOSING)
-            if depth < 0:
+            depth += _depth_change(token)
+            if depth < 0:  # the bracket closes early, as in (a) && (b)
                 return None
         return inner
+
+
+def _depth_change(token: Token) -> int:
+    if token.kind in _OPENING:
+        return 1
+    return -1 if token.kind in _CLOSING else 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,10 +121,9 @@ def failing_parts(environment: Environment, expression: str, driver: str, device
     ``&&``, ``||``, ``?:``, brackets and ``cel.bind`` are taken apart. Raises ``CompileError``, or ``EvaluationError``
     for a device with an invalid attribute.
     """
-    environment.compile(expression)
-    return list(
-        _Evaluation(environment, device_value(driver, device, environment.features)).failing(_parse(expression))
-    )
+    environment.compile(expression)  # raises if the selector is invalid
+    evaluation = _Evaluation(environment, device_value(driver, device, environment.features))
+    return list(evaluation.failing(_parse(expression)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,15 +144,17 @@ class _Evaluation:
             condition_verdict = self._verdict(condition)
             branch = then if condition_verdict else otherwise
             # Blame the condition if it is an error, or in ``a ? b : false``, which is another spelling of ``a && b``.
+            is_error = isinstance(condition_verdict, str)
             is_guard = condition_verdict is False and branch.text == "false"
-            yield from self.failing(condition if isinstance(condition_verdict, str) or is_guard else branch)
+            yield from self.failing(condition if is_error or is_guard else branch)
         elif causes := [operand for operand in node.operands if self._verdict(operand) == verdict]:
             # An error beside a false operand of && is ignored, so only operands with the node's own outcome count.
             for cause in causes:
                 yield from self.failing(cause)
         else:
             values = {name: shown for name, program in node.reads if (shown := self._shown(program))}
-            yield Part(node.text, verdict or "", values, node.program)
+            error = verdict if isinstance(verdict, str) else ""
+            yield Part(node.text, error, values, node.program)
 
     def _verdict(self, node: _Node) -> bool | str:
         """Return the node's result, or its error message."""
@@ -184,11 +199,12 @@ def _node(operand: _Operand, levels: int) -> _Node:
 
 def _operands(operand: _Operand) -> tuple[str, list[_Operand]]:
     """Split at the operator that binds least, and return it with its operands. Otherwise unwrap one level, if any."""
-    around = operand.split("?")
-    if len(around) > 1:
-        rest = operand.cut(len(around[0].tokens) + 1)
-        then = rest.split(":")[0]
-        return "?", [around[0], then, rest.cut(len(then.tokens) + 1)]
+    condition, *after_question_mark = operand.split("?")
+    if after_question_mark:
+        branches = operand.cut(len(condition.tokens) + 1)
+        then = branches.split(":")[0]
+        otherwise = branches.cut(len(then.tokens) + 1)
+        return "?", [condition, then, otherwise]
 
     for operator in ("||", "&&"):
         operands = operand.split(operator)
@@ -204,22 +220,24 @@ def _operands(operand: _Operand) -> tuple[str, list[_Operand]]:
 
 def _reads(operand: _Operand) -> Iterator[tuple[str, str]]:
     """Yield the last name and the text of each chain of fields and keys that starts at the device or a bound name."""
-    roots, operand_tokens = {"device", *(name for name, _ in operand.bindings)}, operand.tokens
-    for start, root in enumerate(operand_tokens):
-        if root.text not in roots or (start and operand_tokens[start - 1].kind == "."):
+    roots = {"device", *(name for name, _ in operand.bindings)}
+    for start, root in enumerate(operand.tokens):
+        is_field = start > 0 and operand.tokens[start - 1].kind == "."
+        if root.text not in roots or is_field:
             continue
 
         # Drop the question marks of optional reads, so that a missing attribute is an error and is shown as missing.
-        # Fifteen tokens are enough for the longest chain, device.attributes[?"DOMAIN"][?"NAME"].
-        rest = [token for token in operand_tokens[start + 1 : start + 16] if token.kind != "?"]
+        following = operand.tokens[start + 1 : start + 1 + _LONGEST_CHAIN]
+        rest = [token for token in following if token.kind != "?"]
         name = path = root.text
-        while step := _step(rest):
-            name, path = rest[1].text.strip("\"'`"), path + "".join(token.text for token in rest[:step])
-            rest = rest[step:]
+        while length := _step_length(rest):
+            name = rest[1].text.strip("\"'`")  # the token after the dot or the bracket
+            path += "".join(token.text for token in rest[:length])
+            rest = rest[length:]
         yield name, path
 
 
-def _step(rest: Sequence[Token]) -> int:
+def _step_length(rest: Sequence[Token]) -> int:
     """Return the number of tokens of a leading field or constant key; 0 for anything else, such as a method."""
     match [token.kind for token in rest[:3]]:
         case ["[", "string", "]"]:

@@ -1,4 +1,6 @@
-"""Turn a type-checked tree into nested closures that evaluate it. cel-go calls this step planning.
+"""Turn the type-checked tree of a CEL expression into nested closures that evaluate it.
+
+cel-go, the implementation that Kubernetes uses, calls this step planning.
 
 The closures come from ``attributes``, ``calls`` and ``folds``. An ``Attribute`` here is cel-go's name for a chain of
 selections and indexes, such as ``device.capacity["d"].links``, and a ``Fold`` is the loop into which a macro expands.
@@ -7,8 +9,8 @@ Constant parts are evaluated at compile time exactly where cel-go does so. That 
 time, and which errors are found before any device is evaluated.
 
 Each closure takes a ``Frame``, the state of one evaluation: the device, the loops' variables, and the cost so far,
-which Kubernetes limits. A chain starts at a *root*, such as a variable, whose cost is the second argument of
-``Attribute``. Operators are calls with names such as ``_[_]``, in which ``_`` stands for an operand.
+which Kubernetes limits. A chain starts at a *root*, such as a variable, and reading that costs ``base_cost``. Operators
+are calls with names such as ``_[_]``, in which ``_`` stands for an operand.
 """
 
 from __future__ import annotations
@@ -104,9 +106,9 @@ class Planner:
         if node.stands_for is not None:
             return constant(node.stands_for)
         if node.root:
-            return chain(Attribute(lambda frame: frame.device, 1))
+            return chain(Attribute(lambda frame: frame.device, base_cost=1))
         read = next(scope[node.name] for scope in reversed(self._scopes) if node.name in scope)
-        return chain(Attribute(read, 1))
+        return chain(Attribute(read, base_cost=1))
 
     def _select(self, node: Select) -> Plan:
         # ``ident`` is set if the whole of ``a.b`` is one declared name, such as ``net.IP``.
@@ -121,7 +123,7 @@ class Planner:
         """Return the node as a chain to which a step can be added."""
         planned = self.plan(node)
         if planned.attribute is None or planned.attribute.test:
-            return Attribute(planned.run, 1)
+            return Attribute(planned.run, base_cost=1)
         return planned.attribute
 
     def _call(self, node: Call) -> Plan:
@@ -147,7 +149,7 @@ class Planner:
         condition = self.plan(node.args[0]).run
         then, other = (self._branch(arg) for arg in node.args[1:])
         # cel-go treats ``?:`` as a chain with a free root. It does not charge for the root of a branch either.
-        return chain(Attribute(calls.conditional(condition, then, other), 0))
+        return chain(Attribute(calls.conditional(condition, then, other), base_cost=0))
 
     def _branch(self, node: Node) -> Evaluate:
         planned = self.plan(node)
@@ -183,7 +185,8 @@ class Planner:
         return Plan(calls.or_value(first, second) if node.function == "orValue" else calls.or_optional(first, second))
 
     def _function(self, node: Call) -> Plan:
-        args = [self.plan(arg) for arg in (node.args if node.target is None else [node.target, *node.args])]
+        operands = node.args if node.target is None else [node.target, *node.args]
+        args = [self.plan(operand) for operand in operands]
         function = self._functions[node.function]
         # If the type checker found several possible overloads (signatures), one is chosen at run time.
         overload = node.overloads[0] if len(node.overloads) == 1 else None
@@ -213,6 +216,7 @@ class Planner:
         return self.slots - 1
 
     def _fold(self, node: Fold) -> Plan:
+        """Plan a loop over ``range``. Its accumulator starts as ``init``, and ``step`` updates it for each element."""
         init, over = self.plan(node.init).run, self.plan(node.range).run
         accumulator, first = self._slot(), self._slot()
         second = self._slot() if node.variable2 is not None else None
@@ -240,7 +244,7 @@ def _unplanned(message: str) -> ProgramError:
 def _fold_constant(planned: Plan) -> Plan:
     """Evaluate a plan now, at compile time, and return its value as a constant."""
     try:
-        return constant(planned.run(Frame(None, 0)))
+        return constant(planned.run(Frame(device=None, slots=0)))
     except (EvaluationError, Abort) as error:
         raise _unplanned(str(error)) from None
 

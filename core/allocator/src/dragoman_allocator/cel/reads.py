@@ -1,10 +1,11 @@
-"""Analyse selectors without a device: which attributes they read, and which values they ask for.
+"""Analyse CEL selectors without a device: which attributes they read, and which values they ask for.
 
 The parse tree is reduced to a formula of *and* and *or* over tests of single attributes. Negations are pushed down to
 the tests, and variables are replaced by their values, so equivalent spellings give the same answers. A part that is not
 understood counts as possibly true. So "cannot match" is certain, and "may match" is not.
 
-The tree is that of ``syntax``: operators are calls with names such as ``_&&_``, and macros have become ``Fold`` loops.
+In the tree, operators are calls with names such as ``_&&_``, and macros have become ``Fold`` loops. A ``Call`` has a
+function, arguments and, for a method, the value before the dot. ``Select`` is ``a.b``, or ``has(a.b)`` with ``test``.
 An *outcome* is the result, true or false, that a part must have. ``_?._`` and ``_[?_]`` are the *optional* forms of
 selection and indexing, which yield an empty value instead of an error if the key is missing. ``@in`` is ``in``.
 
@@ -128,7 +129,10 @@ class _Test:
         if self.path not in known:
             return True
         value = known[self.path]
-        return self.holds_if_absent if value is _ABSENT else (value in self.values) == self.equals
+        if value is _ABSENT:
+            return self.holds_if_absent
+        is_listed = value in self.values
+        return is_listed if self.equals else not is_listed
 
     def tests(self) -> Iterator[_Test]:
         yield self
@@ -204,26 +208,25 @@ class _Reducer:
             case Literal(bool(value)):
                 # An empty *and* (always true) if the literal is the wanted outcome, otherwise an empty *or* (never).
                 formula = _Junction((), needs_all=value == outcome)
-            case Call("!_" | "dyn" as function, [operand]):
+            case Call("!_" | "dyn" as function, [operand]):  # ``dyn(x)`` is just ``x``
                 formula = part(operand, outcome=outcome if function == "dyn" else not outcome)
             case Call("_&&_" | "_||_" as operator, operands):
-                # For the outcome false, *and* and *or* swap (De Morgan's laws).
-                formula = _Junction(list(map(part, operands)), needs_all=(operator == "_&&_") == outcome)
+                formula = _Junction(list(map(part, operands)), needs_all=_needs_all(operator, outcome=outcome))
             case Call("_==_" | "_!=_" as operator, [operand, Literal(bool(value))] | [Literal(bool(value)), operand]):
-                # ``x == false`` and ``x != true`` both mean ``!x``.
-                is_negation = (operator == "_==_") != value
-                formula = part(operand, outcome=outcome != is_negation)
+                is_negation = (operator, value) in (("_==_", False), ("_!=_", True))
+                formula = part(operand, outcome=not outcome if is_negation else outcome)
             case Call("_?_:_", [condition, then, otherwise]):
                 if_true = _all([part(condition, outcome=True), part(then)])
                 if_false = _all([part(condition, outcome=False), part(otherwise)])
                 formula = _Junction([if_true, if_false], needs_all=False)
-            case Fold() as binding if binding.variable == UNUSED:  # cel.bind
+            case Fold() as binding if binding.variable == UNUSED:
+                # ``cel.bind(name, value, body)`` is a loop with that accumulator, initial value and result.
                 formula = part(binding.result, {binding.accumulator: term.child(binding.init)})
             case Fold(items, variable, None, step=Call("_&&_" | "_||_" as operator, [_, body])):  # all, exists
                 # Only a loop over a list literal is understood. It is unrolled, with one formula per element.
                 if elements := _elements(term.child(items)):
                     rounds = [part(body, {variable: element}) for element in elements]
-                    formula = _Junction(rounds, needs_all=(operator == "_&&_") == outcome)
+                    formula = _Junction(rounds, needs_all=_needs_all(operator, outcome=outcome))
         return formula
 
     def _not_understood(self, term: _Term) -> _Formula:
@@ -240,6 +243,11 @@ class _Reducer:
         return _all(tests)
 
 
+def _needs_all(operator: str, *, outcome: bool) -> bool:
+    """Return whether every operand must have the outcome: true for ``&&``, or false for ``||`` (De Morgan's laws)."""
+    return outcome if operator == "_&&_" else not outcome
+
+
 def _test(term: _Term, *, outcome: bool) -> _Test | None:
     """Reduce a test of one value of the device, or return None if the term is not one."""
     if path := _tested_for_presence(term):
@@ -248,10 +256,11 @@ def _test(term: _Term, *, outcome: bool) -> _Test | None:
 
     match term.node:
         case Call("_==_" | "_!=_" as operator, [first, second]):
-            left, right, equals = term.child(first), term.child(second), (operator == "_==_") == outcome
-            return _compare(left, [_constant(right)], equals=equals) or _compare(
-                right, [_constant(left)], equals=equals
-            )
+            left, right = term.child(first), term.child(second)
+            equals = outcome if operator == "_==_" else not outcome
+            # The device's value may be on either side.
+            left_test = _compare(left, [_constant(right)], equals=equals)
+            return left_test or _compare(right, [_constant(left)], equals=equals)
         case Call("@in", [operand, items]) if elements := _elements(term.child(items)):
             return _compare(term.child(operand), list(map(_constant, elements)), equals=outcome)
         case Call("@in", [element, operand]) | Call("includes", [element], Node() as operand):

@@ -76,13 +76,19 @@ def _as_re2(match: re.Match[str], *, in_brackets: bool) -> str:
     name = re.sub("[ _-]", "", written).lower()
     if name in _COMPOSED:
         members, complement = _COMPOSED[name]
-        # ``\P`` and ``^`` each negate the class.
-        negated = complement ^ (match["sign"] == "P") ^ bool(match["negated"])
+        # ``\P`` and ``^`` each negate the class, and two negations cancel out.
+        negations = [complement, match["sign"] == "P", bool(match["negated"])]
+        negated = negations.count(True) % 2 == 1
         if negated and in_brackets:
             raise UnsupportedPattern(f"{match[0]} inside brackets is not supported by this library")
-        return members if in_brackets else f"[{'^' * negated}{members}]"
+        if in_brackets:
+            return members
+        return f"[^{members}]" if negated else f"[{members}]"
+
     # A script name of several words, such as Old_Italic, has lost its underscore, so RE2 rejects it. Go does too.
-    return f"\\{match['sign']}{{{match['negated'] or ''}{_NAMES.get(name) or name.capitalize()}}}"
+    re2_name = _NAMES.get(name) or name.capitalize()
+    caret = match["negated"] or ""
+    return "\\" + match["sign"] + "{" + caret + re2_name + "}"
 
 
 _WORDS_OF_GO: Final = {

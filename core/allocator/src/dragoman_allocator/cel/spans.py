@@ -1,6 +1,6 @@
-"""Ranges from least to most, with which ``cost`` estimates the costs and sizes of expressions.
+"""Ranges from least to most, for estimating the cost of a CEL expression and the sizes of its values.
 
-As in cel-go, the numbers are unsigned and have 64 bits. Their arithmetic saturates at ``LARGEST``.
+As in cel-go, which Kubernetes uses, the numbers are unsigned and have 64 bits. They stop at ``LARGEST``.
 """
 
 from __future__ import annotations

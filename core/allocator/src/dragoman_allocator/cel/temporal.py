@@ -30,15 +30,16 @@ _UNITS: Final = {
     "m": 60 * _SECOND,
     "h": 3600 * _SECOND,
 }
-_PART: Final = re.compile(r"([0-9]*)(?:(\.)([0-9]*))?(ns|us|µs|μs|ms|s|m|h)(?![a-zµμ])")
-"""One part of a duration, such as ``1.5h``. The groups are the whole number, the point, the fraction and the unit."""
+_PART: Final = re.compile(r"(?P<whole>[0-9]*)(?:\.(?P<fraction>[0-9]*))?(?P<unit>ns|us|µs|μs|ms|s|m|h)(?![a-zµμ])")
+"""One part of a duration, such as ``1.5h``."""
 _TIME: Final = re.compile(
-    r"([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{1,2}):([0-9]{2}):([0-9]{2})(?:[.,]([0-9]+))?"
-    r"(?:Z|([+-])([0-9]{2}):([0-9]{2}))"
+    r"(?P<year>[0-9]{4})-(?P<month>[0-9]{2})-(?P<day>[0-9]{2})"
+    r"T(?P<hour>[0-9]{1,2}):(?P<minute>[0-9]{2}):(?P<second>[0-9]{2})(?:[.,](?P<fraction>[0-9]+))?"
+    r"(?:Z|(?P<sign>[+-])(?P<offset_hours>[0-9]{2}):(?P<offset_minutes>[0-9]{2}))"
 )
-"""A timestamp. Groups 1 to 6 are year to second, 7 the fraction, and 8 to 10 the offset's sign, hours and minutes."""
 _EPOCH: Final = date(1970, 1, 1).toordinal()
 _LIMIT: Final = 2**63
+"""The magnitude of the most negative duration. The most positive one is 1 less."""
 _NUMBER: Final = re.compile("[+-]?[0-9]+")
 _LOOKING_UP: Final = 128
 """The work that looking up a time zone counts as, because an unknown one is searched for in files every time."""
@@ -63,9 +64,9 @@ def parse_duration(text: str) -> Duration:
     while at < len(rest):
         work.elements(1)
         match = _PART.match(rest, at)
-        if match is None or not (match[1] or match[3]):
+        if match is None or not (match["whole"] or match["fraction"]):
             raise _no_duration()
-        total += _nanoseconds(match[1], match[3] or "", _UNITS[match[4]])
+        total += _nanoseconds(match["whole"], match["fraction"] or "", _UNITS[match["unit"]])
         if total > _LIMIT:
             raise _no_duration()
         at = match.end()
@@ -76,7 +77,7 @@ def parse_duration(text: str) -> Duration:
 
 
 def _nanoseconds(whole: str, part: str, unit: int) -> int:
-    if len(whole.lstrip("0")) > 19:
+    if len(whole.lstrip("0")) > 19:  # more digits than 64 bits hold
         raise _no_duration()
     return int(whole.lstrip("0") or "0") * unit + _part_of_unit(part, unit)
 
@@ -106,24 +107,30 @@ def parse_timestamp(text: str) -> Timestamp:
     match = _TIME.fullmatch(text)
     if match is None or not _valid(match):
         raise EvaluationError("type conversion error from 'string' to 'google.protobuf.Timestamp'")
-    year, month, day, hour, minute, second = (int(match[group]) for group in range(1, 7))
+    year, month, day, hour, minute, second = map(int, match.group("year", "month", "day", "hour", "minute", "second"))
     if year == 0:
         raise EvaluationError("timestamp overflow")
 
-    offset = (int(match[9]) * 3600 + int(match[10]) * 60) * (-1 if match[8] == "-" else 1) if match[8] else 0
+    offset = 0
+    if match["sign"]:
+        offset = int(match["offset_hours"]) * 3600 + int(match["offset_minutes"]) * 60
+        if match["sign"] == "-":
+            offset = -offset
     seconds = (date(year, month, day).toordinal() - _EPOCH) * 86400 + hour * 3600 + minute * 60 + second - offset
-    timestamp: Timestamp = bounded(Timestamp, seconds * _SECOND + int((match[7] or "0")[:9].ljust(9, "0")))
-    return timestamp.at(offset)
+    nanos = int((match["fraction"] or "0")[:9].ljust(9, "0"))
+    timestamp: Timestamp = bounded(Timestamp, seconds * _SECOND + nanos)  # raises outside the years 1 to 9999
+    return timestamp.at(offset)  # remembers the offset for printing
 
 
 def _valid(match: re.Match[str]) -> bool:
-    year, month, day = int(match[1]), int(match[2]), int(match[3])
-    # Year 0, which Python lacks, is a leap year like year 4. Go accepts offsets up to 24 hours and 60 minutes.
+    year, month, day = map(int, match.group("year", "month", "day"))
+    # Year 0, which Python lacks, is a leap year like year 4.
     if not 1 <= month <= 12 or not 1 <= day <= monthrange(year or 4, month)[1]:
         return False
-    if int(match[4]) > 23 or int(match[5]) > 59 or int(match[6]) > 59:
+    if int(match["hour"]) > 23 or int(match["minute"]) > 59 or int(match["second"]) > 59:
         return False
-    return not match[8] or (int(match[9]) <= 24 and int(match[10]) <= 60)
+    # Go accepts offsets up to 24 hours and 60 minutes.
+    return not match["sign"] or (int(match["offset_hours"]) <= 24 and int(match["offset_minutes"]) <= 60)
 
 
 def text_of_timestamp(value: Timestamp) -> str:
@@ -146,7 +153,11 @@ class Civil(NamedTuple):
 def civil(seconds: int) -> Civil:
     """Return date and time of seconds since 1970."""
     # Move a time near the limits of ``datetime`` by 400 years towards 1970, and correct the year afterwards.
-    cycles = (seconds > _SAFE) - (seconds < -_SAFE)
+    cycles = 0
+    if seconds > _SAFE:
+        cycles = 1
+    elif seconds < -_SAFE:
+        cycles = -1
     moment = datetime(1970, 1, 1) + timedelta(seconds=seconds - cycles * _CYCLE)
     return Civil(moment.year + 400 * cycles, moment)
 

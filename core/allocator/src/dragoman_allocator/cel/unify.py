@@ -1,7 +1,8 @@
-"""Decide for the type checker whether one type is assignable to another, and infer type parameters on the way.
+"""Decide for CEL's type checker whether one type is assignable to another, and infer type parameters on the way.
 
-The rules are those of cel-go's checker. The bindings of parameters are kept in one table with a journal, so that they
-can be rolled back when an overload turns out not to fit.
+The rules are those of cel-go, the implementation that Kubernetes uses. The checker tries each signature (*overload*) of
+a function in turn. The bindings of parameters are therefore kept with a journal, so that they can be rolled back
+when an overload turns out not to fit.
 
 A *type parameter*, or variable, is a placeholder such as the ``A`` in ``list<A>``. It is *bound* once the checker knows
 which type it stands for. ``dyn`` is the type of a value that is known only at run time, and fits every type.
@@ -94,13 +95,16 @@ class Unifier:
             if valid or was_bound:
                 return valid
         if a.kind is Kind.PARAM:
-            return self._substitutes(b, a)[0]
+            valid, _ = self._substitutes(b, a)
+            return valid
         return _open(a) or _open(b) or self._fits_closed(a, b)
 
     def _fits_closed(self, a: Type, b: Type) -> bool:
         """Return whether two types fit, of which neither is a parameter, dynamic or an error."""
-        if a.kind is Kind.NULL or b.kind is Kind.NULL:
-            return _nullable(b if a.kind is Kind.NULL else a)
+        if a.kind is Kind.NULL:
+            return _nullable(b)
+        if b.kind is Kind.NULL:
+            return _nullable(a)
         if a.kind in _COMPOUND:
             return a.kind is b.kind and a.name == b.name and self._list(a.params, b.params)
         return a == b or (a.kind is Kind.TYPE and b.kind is Kind.TYPE)
@@ -153,6 +157,7 @@ def _nullable(t: Type) -> bool:
 
 
 def _less_specific(a: Type, b: Type) -> bool:
+    """Return whether ``a`` is at least as general as ``b``, as ``list<dyn>`` is compared with ``list<int>``."""
     if a.dynamic or a.kind is Kind.PARAM:
         return True
     if b.dynamic or b.kind is Kind.PARAM or a.kind is not b.kind:

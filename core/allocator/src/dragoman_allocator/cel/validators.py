@@ -1,4 +1,4 @@
-"""Reject invalid literals at compile time, after the types are checked, as Kubernetes does.
+"""Reject invalid literals in a CEL expression at compile time, after the types are checked, as Kubernetes does.
 
 That covers constant regular expressions, durations, timestamps and format strings, and list or map literals whose
 elements have different types.
@@ -38,7 +38,8 @@ class _Validator:
         self._seen.add(id(node))
 
         check = _CHECKS.get(type(node))
-        if check is not None and not (exempt and type(node) is not Call):
+        # The exemption is only from the checks of list and map literals.
+        if check is not None and (type(node) is Call or not exempt):
             check(self, node)
         exempt = exempt or (isinstance(node, Call) and node.function == "format")
         for child in children(node):
@@ -48,6 +49,7 @@ class _Validator:
         return CompileError("compilation failed: " + place(self._text, node.at, message))
 
     def call(self, node: Call) -> None:
+        """Check a literal argument of ``duration``, ``timestamp`` or ``matches``, and a literal format string."""
         check_literal = _ARGUMENTS.get(node.function)
         if check_literal is not None and node.args and isinstance(node.args[0], Literal):
             try:
@@ -83,6 +85,7 @@ class _Validator:
 
 
 def _type(node: Node, *, optional: bool = False) -> Type:
+    """Return a node's type. For an element written as ``?x``, return the type inside the optional."""
     assert node.type is not None
     return node.type.params[0] if optional and node.type.params else node.type
 
@@ -105,11 +108,13 @@ def children(node: Node) -> Iterator[Node]:
 
 
 def _conversion(target: str) -> Callable[[Value], object]:
+    """Return a function that tries to convert a value to the type ``target``, and raises if that fails."""
+
     def run(value: Value) -> object:
         for overload in conversions.OVERLOADS:
             if overload.function == target and overload.takes((value,)) and overload.run is not None:
                 return overload.run(value)
-        return type_of(value)
+        return type_of(value)  # no conversion takes this type, so there is nothing to check
 
     return run
 

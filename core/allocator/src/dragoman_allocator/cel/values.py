@@ -115,8 +115,7 @@ class Map(dict[Value, Value]):
 
     def cel_keys(self) -> Iterator[Value]:
         """Return the keys as CEL sees them."""
-        # Undo ``key_of``: a string is itself, a pair ends with the value, and an ``_Identity`` wraps it.
-        return (key if type(key) is str else key[-1] if type(key) is tuple else key.value for key in self)
+        return map(_cel_key, self)
 
 
 class GrowingMap(Map):
@@ -181,6 +180,16 @@ def key_of(key: Value) -> Value:
     if cls in UNHASHABLE:
         raise Abort(f"internal error: runtime error: hash of unhashable type {type_of(key).name}")
     return _Identity(key)
+
+
+def _cel_key(stored: Value) -> Value:
+    """Undo ``key_of``."""
+    if type(stored) is str:
+        return stored
+    if type(stored) is tuple:
+        _, key = stored
+        return key
+    return stored.value
 
 
 _KEYS_BY_VALUE: Final[set[type]] = {bool, int, Uint, float, Duration, Timestamp, type(None), Type}

@@ -1,4 +1,4 @@
-"""Limit the time and memory of an evaluation, in addition to Kubernetes' limit on its cost.
+"""Limit the time and memory of a CEL evaluation, in addition to Kubernetes' limit on its cost.
 
 The cost of many calls does not grow with the data that they build or read. Kubernetes would go on with
 ``s.replace("", s)`` until it runs out of memory. Here, functions report their work to a budget per thread, and the

@@ -1,7 +1,7 @@
 """The functions that CEL expressions can call: those of Kubernetes' base environment, and those that DRA adds.
 
-Each module is one library. Its ``OVERLOADS`` declare the signatures, mostly with their implementations. Its optional
-``SINGLETONS`` are implementations that serve all overloads of a function.
+Each module is one library. Its ``OVERLOADS`` declare the signatures of its functions, mostly with their
+implementations. Its optional ``SINGLETONS`` are implementations that serve all signatures of a function.
 """
 
 from __future__ import annotations
@@ -47,9 +47,13 @@ def functions(*, includes: bool = True, since_1_38: bool = False, stored: bool =
     """
     overloads = [overload for library in _LIBRARIES for overload in library.OVERLOADS]
     if since_1_38:
+        # Kubernetes 1.38 parses quantities by other rules, so the two functions that parse them are replaced.
         overloads = [overload for overload in overloads if overload.function not in ("quantity", "isQuantity")]
         overloads += quantities.constructors(_saturating.parse_text)
-        overloads += [network.IS_MASK] if stored else []
+        if stored:
+            overloads.append(network.IS_MASK)
+    if not includes:
+        overloads = [overload for overload in overloads if overload.function != "includes"]
 
     singletons = {name: run for library in _LIBRARIES for name, run in getattr(library, "SINGLETONS", {}).items()}
-    return table((overload for overload in overloads if includes or overload.function != "includes"), singletons)
+    return table(overloads, singletons)

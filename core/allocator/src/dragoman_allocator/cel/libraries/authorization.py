@@ -1,6 +1,7 @@
 """The signatures of Kubernetes' CEL library for authorization checks, without implementations.
 
-Kubernetes declares these methods for all expressions, although a selector has no authorizer to call them on.
+Kubernetes declares these methods for all expressions, although a selector has no authorizer to call them on. Each entry
+has the method's name, its signature with the receiver first, and Kubernetes' ID for that signature.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""CEL's type conversions, such as ``int("3")`` and ``string(1.5)``, with the texts and ranges that Go accepts."""
+"""CEL's type conversions, such as ``int("3")`` and ``string(1.5)``, with the texts and ranges that Go accepts.
+
+``OVERLOADS``, at the end, declares each conversion's signatures. Calls of ``work`` count towards a limit on an
+evaluation's time and memory. ``bounded`` converts an integer to a CEL type, and raises if it is out of range.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,6 @@ _HEX: Final = re.compile(r"([+-]?)0[xX]_?([0-9a-fA-F_]*\.?[0-9a-fA-F_]*)[pP]([+-
 """A hexadecimal float such as ``0x1.8p3``. The groups are the sign, the digits and the power of two."""
 _TRUE: Final = ("1", "t", "T", "TRUE", "true", "True")
 _FALSE: Final = ("0", "f", "F", "FALSE", "false", "False")
-_MOST_DIGITS: Final = 400
 _EXPONENT_FROM: Final = 6
 """The power of ten from which a double is printed with an exponent."""
 
@@ -36,7 +39,7 @@ def _failed(source: str, target: str) -> EvaluationError:
 def _integer(text: str, form: re.Pattern[str], low: int, high: int, target: str) -> int:
     work.characters(len(text))
     digits = text.lstrip("+-").lstrip("0")
-    if form.fullmatch(text) is None or len(digits) > 20:
+    if form.fullmatch(text) is None or len(digits) > 20:  # more digits than 64 bits hold
         raise _failed("string", target)
 
     # By way of Decimal, because int() refuses a text of more than 4,300 digits, even if they are leading zeros.
@@ -84,10 +87,14 @@ def double_of_text(text: str) -> float:
 
 def _hexadecimal(text: str) -> float:
     match = _HEX.fullmatch(text)
-    if match is None or not match[2].strip("._") or "__" in match[2] or match[2].endswith("_"):
+    if match is None:
+        raise _failed("string", "double")
+    sign, digits, power = match.groups()
+    has_misplaced_underscore = "__" in digits or digits.endswith("_")
+    if not digits.strip("._") or has_misplaced_underscore:
         raise _failed("string", "double")
     try:
-        return float.fromhex(f"{match[1]}0x{match[2].replace('_', '')}p{match[3]}")
+        return float.fromhex(f"{sign}0x{digits.replace('_', '')}p{power}")
     except (OverflowError, ValueError):
         raise _failed("string", "double") from None
 
@@ -101,11 +108,12 @@ def text_of_double(value: float) -> str:
     if value == 0:
         return "-0" if str(value)[0] == "-" else "0"
 
-    sign, digits, exponent = Decimal(repr(value)).normalize().as_tuple()
+    is_negative, digits, exponent = Decimal(repr(value)).normalize().as_tuple()
     assert isinstance(exponent, int)
     power = exponent + len(digits) - 1
     if not -4 <= power < _EXPONENT_FROM:
-        return "-" * sign + _scientific("".join(map(str, digits)), power)
+        sign = "-" if is_negative else ""
+        return sign + _scientific("".join(map(str, digits)), power)
     return f"{Decimal(repr(value)).normalize():f}"
 
 

@@ -1,6 +1,7 @@
 """Kubernetes' CEL library ``format``, which validates strings: ``format.dns1123Label().validate(name)``.
 
-The messages are those of the API server. The method ``format`` of strings is in ``formatting``.
+The messages are those of the API server. ``OVERLOADS``, at the end, declares the CEL functions with their signatures.
+An ``Optional`` is CEL's optional value, and ``NONE`` an empty one.
 """
 
 from __future__ import annotations
@@ -70,16 +71,20 @@ def _unless(test: Callable[[str], object], complaint: str) -> Callable[[str], Se
 
 def _is_date(text: str) -> bool:
     match = _DATE.fullmatch(text)
-    if match is None or not 1 <= int(match[2]) <= 12:
+    if match is None:
         return False
+    year, month, day = map(int, match.groups())
     # Year 0, which Python lacks, is a leap year like year 4.
-    return 1 <= int(match[3]) <= monthrange(int(match[1]) or 4, int(match[2]))[1]
+    return 1 <= month <= 12 and 1 <= day <= monthrange(year or 4, month)[1]
 
 
 def _is_datetime(text: str) -> bool:
     date, _, rest = text.lower().partition("t")
     match = _TIME.fullmatch(rest.partition("t")[0])
-    return _is_date(date) and match is not None and match[1] <= "23" and match[2] <= "59" and match[3] <= "59"
+    if not _is_date(date) or match is None:
+        return False
+    hour, minute, second = map(int, match.group(1, 2, 3))
+    return hour <= 23 and minute <= 59 and second <= 59
 
 
 FORMATS: Final = {

@@ -1,7 +1,7 @@
 """The CEL method ``format`` of strings, as in ``"%s: %d".format([name, 1])``.
 
-It follows version 2 of cel-go's strings extension, in the English locale. Doubles are grouped by thousands and rounded
-from their exact value. cel-go (*upstream*) treats the precision of ``%e`` as a width, and so does this module.
+It follows version 2 of the strings extension of cel-go (*upstream*), which Kubernetes uses, in the English locale.
+Doubles are grouped by thousands and rounded from their exact value. The precision of ``%e`` is treated as a width.
 
 A *clause* is a placeholder such as ``%d`` or ``%.2f``. ``_format`` fills the clauses in at run time, and
 ``check_format`` checks a constant format string at compile time. Calls of ``work`` count towards a limit on an
@@ -115,7 +115,8 @@ def _list(elements: list[Value]) -> str:
 def _map(entries: Value) -> str:
     work.container(len(entries))
     pairs = [(_key(key), _member(value)) for key, value in zip(entries.cel_keys(), entries.values(), strict=True)]
-    return f"{{{', '.join(f'{key}:{value}' for key, value in sorted(pairs, key=lambda pair: pair[0].encode()))}}}"
+    pairs.sort(key=lambda pair: pair[0].encode())
+    return "{" + ", ".join(f"{key}:{value}" for key, value in pairs) + "}"
 
 
 def _key(key: Value) -> str:
@@ -201,7 +202,9 @@ def _infinite(value: float) -> str | None:
     """Return the text for NaN or an infinity, or None for any other number."""
     if isnan(value):
         return "NaN"
-    return ("∞" if value > 0 else "-∞") if isinf(value) else None
+    if isinf(value):
+        return "∞" if value > 0 else "-∞"
+    return None
 
 
 def _fixed(value: Value, precision: int | None) -> str:
@@ -215,11 +218,14 @@ def _fixed(value: Value, precision: int | None) -> str:
 
     # Upstream stores the precision twice, and both overflow: as the least number of places in 8 unsigned bits, and as
     # the most in 16 signed bits. If the most is negative, all digits are printed.
-    least, most = places % 2**8, (places + 2**15) % 2**16 - 2**15
+    least = places % 2**8
+    most = (places + 2**15) % 2**16 - 2**15
     digits = f"{abs(number):.{most}f}" if most >= 0 else f"{Decimal(repr(abs(number))):f}"
     whole, _, fraction = digits.partition(".")
     fraction = fraction.rstrip("0").ljust(least, "0")
-    return f"{'-' * (number < 0)}{int(whole):,}{'.' * bool(fraction)}{fraction}"
+    sign = "-" if number < 0 else ""
+    point = "." if fraction else ""
+    return f"{sign}{int(whole):,}{point}{fraction}"
 
 
 def _scientific(value: Value, precision: int | None) -> str:

@@ -1,8 +1,8 @@
 """CEL's functions on lists, such as ``slice``, ``sort``, ``sets.contains``, ``sum`` and ``includes``.
 
-They come from version 3 of cel-go's lists extension, its sets extension, and Kubernetes' own list library. The
-insertion into maps, which the ``transformMap`` macros use, is here too. Calls of ``work`` count towards a limit on an
-evaluation's time and memory.
+They come from the lists extension (version 3) and the sets extension of cel-go, which Kubernetes uses, and from
+Kubernetes' own list library. The insertion into maps, which the ``transformMap`` macros use, is here too. Calls of
+``work`` count towards a limit on an evaluation's time and memory.
 
 ``OVERLOADS`` declares each signature of each function, with cel-go's ID for it and the Python function that runs it.
 A name with ``@`` cannot be written in an expression: only macros, such as ``sortBy``, generate calls of it.
@@ -117,9 +117,9 @@ def _range(count: int) -> list[int]:
 
 def _distinct(elements: list[Value]) -> list[Value]:
     unique: list[Value] = []
-    for position, element in enumerate(elements):
+    for element in elements:
         work.elements(len(unique))
-        if not any(_equal(element, other) for index, other in enumerate(unique) if index != position):
+        if not any(_equal(element, other) for other in unique):
             unique.append(element)
     return unique
 
@@ -199,8 +199,8 @@ def _includes(target: Value, value: Value) -> bool:
 def _kubernetes() -> Iterator[Overload]:
     for kind, _ in _COMPARABLE:
         yield method("isSorted", f"list<{kind}> -> bool", f"list_{kind}_is_sorted_bool", _is_sorted)
-        yield method("max", f"list<{kind}> -> {kind}", f"list_{kind}_max_{kind}", _best("max", -1))
-        yield method("min", f"list<{kind}> -> {kind}", f"list_{kind}_min_{kind}", _best("min", 1))
+        yield method("max", f"list<{kind}> -> {kind}", f"list_{kind}_max_{kind}", _best("max", prefers=-1))
+        yield method("min", f"list<{kind}> -> {kind}", f"list_{kind}_min_{kind}", _best("min", prefers=1))
     for kind, zero in _SUMMABLE:
         yield method("sum", f"list<{kind}> -> {kind}", f"list_{kind}_sum_{kind}", _sum(zero))
 

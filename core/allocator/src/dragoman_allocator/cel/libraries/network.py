@@ -1,6 +1,7 @@
 """Kubernetes' CEL libraries for IP addresses (``ip``) and prefixes (``cidr``).
 
-They reject addresses with a zone, and IPv4-mapped IPv6 addresses.
+They reject addresses with a zone, and IPv4-mapped IPv6 addresses. ``OVERLOADS``, at the end, declares each signature of
+each function, with Kubernetes' ID for it and the Python function that runs it.
 """
 
 from __future__ import annotations
@@ -53,12 +54,13 @@ class Prefix:
         return type(ip) is type(self.ip) and int(ip) >> host_bits == int(self.ip) >> host_bits
 
 
+# Tell the evaluator each class's CEL type, how to compare it, and its size in bytes, by which calls are priced.
 values.register(Address, IP)
 values.register(Prefix, CIDR)
 operators.register_equality(Address, lambda a, b: a == b)
 operators.register_equality(Prefix, lambda a, b: a == b)
 costs.register_size(Address, lambda address: address.ip.max_prefixlen // 8)
-costs.register_size(Prefix, lambda prefix: -(-prefix.length // 8))
+costs.register_size(Prefix, lambda prefix: (prefix.length + 7) // 8)
 
 
 def _parse(text: str) -> _Address:
@@ -116,18 +118,16 @@ def _global_unicast(address: Address) -> bool:
     ip = address.ip
     if ip.version == 4 and int(ip) in (0, 2**32 - 1):  # 0.0.0.0 and 255.255.255.255
         return False
-    return not (ip.is_unspecified or ip.is_loopback or ip.is_multicast or _link_local(ip))
-
-
-def _link_local(ip: _Address) -> bool:
-    """Return whether the address is in 169.254.0.0/16 or fe80::/10."""
-    return int(ip) >> 16 == 0xA9FE if ip.version == 4 else int(ip) >> 118 == 0x3FA
+    return not (ip.is_unspecified or ip.is_loopback or ip.is_multicast or ip.is_link_local)
 
 
 def _link_local_multicast(address: Address) -> bool:
     """Return whether the address is in 224.0.0.0/24, or is IPv6 multicast with link-local scope."""
     ip = address.ip
-    return int(ip) >> 8 == 0xE00000 if ip.version == 4 else int(ip) >> 112 & 0xFF0F == 0xFF02
+    if ip.version == 4:
+        return ip.packed[:3] == bytes((224, 0, 0))
+    scope = ip.packed[1] & 0x0F
+    return ip.is_multicast and scope == 2
 
 
 OVERLOADS: Final = (
@@ -139,7 +139,7 @@ OVERLOADS: Final = (
     method("isUnspecified", "IP -> bool", "ip_is_unspecified", lambda address: int(address.ip) == 0),
     method("isLoopback", "IP -> bool", "ip_is_loopback", lambda address: address.ip.is_loopback),
     method("isLinkLocalMulticast", "IP -> bool", "ip_is_link_local_multicast", _link_local_multicast),
-    method("isLinkLocalUnicast", "IP -> bool", "ip_is_link_local_unicast", lambda address: _link_local(address.ip)),
+    method("isLinkLocalUnicast", "IP -> bool", "ip_is_link_local_unicast", lambda address: address.ip.is_link_local),
     method("isGlobalUnicast", "IP -> bool", "ip_is_global_unicast", _global_unicast),
     function("cidr", "string -> CIDR", "string_to_cidr", _prefix),
     function("isCIDR", "string -> bool", "is_cidr", _is_prefix),
@@ -153,3 +153,4 @@ OVERLOADS: Final = (
     method("masked", "CIDR -> CIDR", "cidr_masked", Prefix.masked),
 )
 IS_MASK: Final = method("isMask", "CIDR -> bool", "cidr_is_mask", lambda prefix: prefix.masked().ip == prefix.ip)
+"""Apart from the others, because it exists only from Kubernetes 1.38 on."""

@@ -1,6 +1,8 @@
 """CEL's functions on optional values, such as ``optional.of`` and ``hasValue``.
 
-``or`` and ``orValue`` are only declared here. The planner evaluates them, because they may skip their argument.
+An ``Optional`` holds a value or ``MISSING``, and ``NONE`` is an empty one. ``OVERLOADS`` declares each signature of
+each function, with Kubernetes' ID for it and the Python function that runs it. The evaluator itself runs ``or`` and
+``orValue``, because they may skip their argument, and the index operators ``a[k]`` (``_[_]``) and ``a[?k]``.
 """
 
 from __future__ import annotations
@@ -19,7 +21,8 @@ def _of_non_zero(value: Value) -> Optional:
     """Wrap a value unless it is zero: empty, null, or the first moment of year 1. Library types are never zero."""
     if type(value) is Timestamp:
         return NONE if value == _FIRST_MOMENT else Optional(value)
-    return Optional(value) if value or type(value) not in _ZERO_IF_FALSE else NONE
+    is_zero = not value and type(value) in _ZERO_IF_FALSE
+    return NONE if is_zero else Optional(value)
 
 
 def _value(optional: Optional) -> Value:

@@ -1,4 +1,9 @@
-"""Kubernetes' CEL libraries ``quantity`` and ``semver``: the types of a device's capacities and version attributes."""
+"""Kubernetes' CEL libraries ``quantity`` and ``semver``: the types of a device's capacities and version attributes.
+
+``OVERLOADS``, at the end, declares each signature of each function, with Kubernetes' ID for it and the Python function
+that runs it. The result of ``add`` or ``sub`` is wrapped in a ``Sum``, because ``==`` treats it differently from other
+quantities in Kubernetes.
+"""
 
 from __future__ import annotations
 
@@ -54,6 +59,7 @@ def _as_float(value: Value) -> float:
 
 
 def _compare_amounts(accepts: Callable[[int], Value]) -> Run:
+    """Return a function that compares two quantities, and passes the order (-1, 0 or 1) through ``accepts``."""
     return lambda a, b: accepts(_amount(a).compare(_amount(b)))
 
 

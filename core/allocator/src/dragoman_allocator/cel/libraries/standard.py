@@ -1,6 +1,11 @@
 """The functions of CEL's language definition: operators, ``size``, ``matches`` and the tests on strings.
 
 Kubernetes' ``find`` and ``findAll`` are declared here too.
+
+``OVERLOADS`` declares each signature of each function, with Kubernetes' ID for it. In an operator's name, ``_`` stands
+for an operand. Most have no implementation of their own, because one in ``SINGLETONS`` serves all signatures of the
+function. The evaluator itself runs the logical operators and equality. With ``guarded=False``, the implementation
+checks the types of its arguments itself.
 """
 
 from __future__ import annotations
@@ -22,8 +27,10 @@ _NUMBER_PAIRS: Final = (
     ("double", "int", "double_int64"),
     ("double", "uint", "double_uint64"),
 )
+"""The different types of number that can be compared, and how the IDs name each pair."""
 _COMPARED: Final = ("bool", "int", "uint", "double", "string", "bytes", "timestamp", "duration")
 _NAMES: Final = {"int": "int64", "uint": "uint64"}
+"""The types that the IDs name differently."""
 
 
 def _orders() -> Iterator[Overload]:

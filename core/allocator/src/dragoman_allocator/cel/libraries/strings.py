@@ -1,6 +1,7 @@
 """CEL's functions on strings, such as ``split`` and ``replace``, as in version 2 of cel-go's strings extension.
 
-Positions count code points. Calls of ``work`` count towards a limit on an evaluation's time and memory.
+Positions count code points. Calls of ``work`` count towards a limit on an evaluation's time and memory. ``OVERLOADS``,
+at the end, declares each signature of each function, with cel-go's ID for it and the Python function that runs it.
 """
 
 from __future__ import annotations
@@ -76,6 +77,7 @@ def _replace(text: str, old: str, new: str, limit: int = -1) -> str:
 
 
 def _split(text: str, separator: str, limit: int = -1) -> list[str]:
+    """Split into at most ``limit`` parts, or into all if it is negative. An empty separator splits into characters."""
     if limit == 0:
         return []
     work.elements(text.count(separator) + 1)

@@ -1,4 +1,8 @@
-"""CEL's methods that return a part of a timestamp or a duration, such as ``getFullYear`` and ``getHours``."""
+"""CEL's methods that return a part of a timestamp or a duration, such as ``getFullYear`` and ``getHours``.
+
+Both are integers of nanoseconds. ``local`` converts a timestamp to ``Civil``, the date and time in a zone. An
+*overload* is one signature of a method, with Kubernetes' ID for it and the Python function that runs it.
+"""
 
 from __future__ import annotations
 

@@ -108,7 +108,7 @@ def _unescape(text: str, *, host: bool = False, zone: bool = False) -> bytes:
         # A host may escape only "%" and bytes beyond ASCII. A zone may also escape a space and a host's characters.
         if host and code < 0x80 and code != ord("%"):
             raise _Invalid("invalid URL escape")
-        if zone and code not in b"% " and code < 0x80 and code not in _IN_HOST:
+        if zone and code < 0x80 and not (code in b"% " or code in _IN_HOST):
             raise _Invalid("invalid URL escape")
         return bytes([code])
 
@@ -146,17 +146,27 @@ def parse(text: str, *, request: bool) -> Location:
     # the first segment of a relative path is refused, because it could be mistaken for the end of a scheme.
     if not rest.startswith("/"):
         if scheme:
-            return Location(scheme, rest, query=query, forced_query=forced, fragment=fragment)
+            return Location(scheme=scheme, opaque=rest, query=query, forced_query=forced, fragment=fragment)
         if request or ":" in rest.partition("/")[0]:
             raise _Invalid("invalid URI for request")
 
     # "//" begins the user and host. If there is no scheme, it belongs to the path in a request, or as part of "///".
     user, host = None, ""
-    if rest.startswith("//") and (scheme or (not request and not rest.startswith("///"))):
+    may_have_authority = scheme or not (request or rest.startswith("///"))
+    if rest.startswith("//") and may_have_authority:
         authority, slash, path = rest[2:].partition("/")
         user, host = _authority(scheme, authority)
         rest = slash + path
-    return Location(scheme, "", user, host, _unescape(rest), rest, query, forced, fragment)
+    return Location(
+        scheme=scheme,
+        user=user,
+        host=host,
+        path=_unescape(rest),
+        raw_path=rest,
+        query=query,
+        forced_query=forced,
+        fragment=fragment,
+    )
 
 
 def _split_scheme(text: str) -> tuple[str, str]:
@@ -187,7 +197,8 @@ def _host(scheme: str, host: str) -> str:
     # For http and https, all that follows the first colon must be the port. Other schemes allow colons in the host.
     first_colon, last_colon = host.find(":"), host.rfind(":")
     if first_colon >= 0:
-        port = host[first_colon if scheme in ("http", "https") else last_colon :]
+        port_start = first_colon if scheme in ("http", "https") else last_colon
+        port = host[port_start:]
         if not _PORT.fullmatch(port):
             raise _Invalid(f"invalid port {port} after host")
     return _text(_unescape(host, host=True))
@@ -239,10 +250,10 @@ def _query(url: Location) -> Map:
         if not part or ";" in part:
             continue
         try:
-            names = [_text(_unescape(text.replace("+", " "))) for text in (key, value)]
+            key, value = [_text(_unescape(text.replace("+", " "))) for text in (key, value)]
         except _Invalid:
             continue
-        parameters.setdefault(names[0], []).append(names[1])
+        parameters.setdefault(key, []).append(value)
     return Map(parameters)
 
 
