@@ -65,15 +65,16 @@ def check(
     """
     gates = features or Features()
     reading = read(_text(obj), gates)
-    new = internal(reading)
+    new = internal(reading)  # in the shape of v1, with defaults
     stored = None if old is None else internal(_read_old(old, gates))
     if stored is not None and _allows_unconditional_update(reading):
         new["metadata"].setdefault("resourceVersion", stored["metadata"].get("resourceVersion", "1"))
 
     setting = Setting(gates, CelCompiler(gates), admin)
     handwritten_errors = strategy(reading.kind, subresource).check(new, stored, setting)
-    walk = Walk(table(reading.version, since_1_38=gates.since("1.38")), gates, stored is not None)
-    errors = merged(handwritten_errors, walk.struct(reading.kind, "", new, stored))
+    walk = Walk(table(reading.version, since_1_38=gates.since("1.38")), gates, update=stored is not None)
+    declared_errors = walk.struct(reading.kind, path="", new=new, old=stored)
+    errors = merged(handwritten_errors, declared_errors)
     return Report(errors, reading.unknown, reading.repeated)
 
 

@@ -12,7 +12,7 @@ _FORM: Final = "must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:
 
 
 def interface(value: str, path: str) -> Errors:
-    """Check an address with its prefix length, in canonical form."""
+    """Check an interface's address: it must have a prefix length, and be in canonical form."""
     text, slash, prefix = value.partition("/")
     address = _address(text)
     bits = 0 if address is None else address.max_prefixlen
@@ -43,6 +43,10 @@ def _shown(address: IPv4Address | IPv6Address) -> str:
 
 
 def _prefix(address: IPv4Address | IPv6Address, prefix: int) -> int:
-    """Return the prefix length for the canonical text. An IPv4-mapped address loses its first 96 bits there."""
+    """Return the prefix length for the canonical text. An IPv4-mapped address loses its first 96 bits there.
+
+    A length of at most 32 already suits an IPv4 address, and stays. One from 33 to 95 becomes negative, which matters
+    only for the message: an IPv4-mapped address is never in canonical form.
+    """
     mapped = isinstance(address, IPv6Address) and address.ipv4_mapped
     return prefix - 96 if mapped and prefix > 32 else prefix

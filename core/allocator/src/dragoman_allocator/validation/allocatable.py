@@ -1,9 +1,10 @@
 """Validate a device's ``nodeAllocatableResources``: how much of the node's cpu or memory it takes (KEP-5517).
 
-A *mapping* is an amount that the device stands for, and an *overhead* is an extra cost per pod or per container.
+A *mapping* is an amount that the device stands for, and an *overhead* is an extra cost per pod or per container. The
+device is plain JSON in which each quantity is already parsed, and has a ``sign`` and a ``text``.
 
-``covered`` marks an error that a generated rule of Kubernetes may replace, and the *origin* names that rule (see
-``merging``).
+Kubernetes has some rules twice: as handwritten code, like those here, and generated from tags on its API types.
+``covered`` marks an error that is dropped if the generated rule reports it too. The *origin* is that rule's name.
 """
 
 from __future__ import annotations
@@ -65,7 +66,7 @@ def _capacity_key(key: str, capacities: JsonObject, path: str, features: Feature
 
 
 def _overhead(value: JsonObject, path: str) -> Errors:
-    if not value.keys() & {"perPod", "perContainer"}:
+    if "perPod" not in value and "perContainer" not in value:
         return [invalid(path, "", "at least one of perPod or perContainer must be set")]
     return [
         invalid(f"{path}.{name}", value[name].text, "must be non-negative")

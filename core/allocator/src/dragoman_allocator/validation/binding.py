@@ -13,35 +13,38 @@ from dragoman_allocator.validation import formats
 from dragoman_allocator.validation.errors import Errors, invalid
 
 MOST_CONDITIONS: Final = 4
-_BEFORE: Final = "bindingConditions"
-_FAILED: Final = "bindingFailureConditions"
+_CONDITIONS: Final = "bindingConditions"
+_FAILURES: Final = "bindingFailureConditions"
 _NOT_ALONE: Final = "NodePrepareResources cannot be skipped unless NodeUnprepareResources is also skipped"
 
 
 def binding(value: JsonObject, path: str) -> Errors:
     """Check the binding conditions and the failure conditions: both or neither are set, and no entry occurs twice."""
-    conditions, failure_conditions = value.get(_BEFORE, []), value.get(_FAILED, [])
+    conditions, failure_conditions = value.get(_CONDITIONS, []), value.get(_FAILURES, [])
     errors: Errors = []
-    for name, entries in ((_BEFORE, conditions), (_FAILED, failure_conditions)):
-        # Check the list's length and each entry's format, then look for duplicates, which no declared rule does.
+    for name, entries in ((_CONDITIONS, conditions), (_FAILURES, failure_conditions)):
+        # Check the list's length and each entry's format.
         errors += formats.listed(entries, f"{path}.{name}", MOST_CONDITIONS, formats.label_key)
+        # ``by_rule=False``: none of the rules that Kubernetes generates from its API types reports these duplicates.
         errors += formats.repeated(entries, f"{path}.{name}", by_rule=False)
     errors += [
-        invalid(f"{path}.{_FAILED}[{index}]", condition, f"{_FAILED} must not overlap with {_BEFORE}")
+        invalid(f"{path}.{_FAILURES}[{index}]", condition, f"{_FAILURES} must not overlap with {_CONDITIONS}")
         for index, condition in enumerate(failure_conditions)
         if condition in conditions
     ]
 
     if failure_conditions and not conditions:
-        errors.append(invalid(f"{path}.{_BEFORE}", conditions, f"{_BEFORE} are required to use {_FAILED}"))
+        errors.append(invalid(f"{path}.{_CONDITIONS}", conditions, f"{_CONDITIONS} are required to use {_FAILURES}"))
     if conditions and not failure_conditions:
-        errors.append(invalid(f"{path}.{_FAILED}", failure_conditions, f"{_FAILED} are required to use {_BEFORE}"))
+        text = f"{_FAILURES} are required to use {_CONDITIONS}"
+        errors.append(invalid(f"{path}.{_FAILURES}", failure_conditions, text))
     return errors
 
 
 def node_operations(value: JsonObject, path: str) -> Errors:
     """Check what the kubelet is told to skip (1.37, DRAOptionalNodeOperations)."""
     skipped = value.get("skipNodeOperations", [])
-    if "NodePrepareResources" in skipped and not {"NodeUnprepareResources", "*"} & {*skipped}:
+    skips_unprepare = "NodeUnprepareResources" in skipped or "*" in skipped
+    if "NodePrepareResources" in skipped and not skips_unprepare:
         return [invalid(f"{path}.skipNodeOperations", skipped, _NOT_ALONE)]
     return []

@@ -2,7 +2,11 @@
 
 A *result* is an entry of ``status.allocation.devices.results``, in which the scheduler assigns a device. A *report* is
 an entry of ``status.devices``, in which a driver describes an allocated device. The argument ``known`` has the names of
-the claim's requests. ``covered`` marks an error that a generated rule of Kubernetes may replace (see ``merging``).
+the claim's requests. Objects are plain JSON values. ``formats.listed`` checks a list's length and each of its items,
+and ``formats.unique`` also rejects duplicates.
+
+Kubernetes has some rules twice: as handwritten code, like those here, and generated from tags on its API types.
+``covered`` marks an error that is dropped if the generated rule reports it too. Its *origin* is that rule's name.
 """
 
 from __future__ import annotations
@@ -46,6 +50,7 @@ _DELETING: Final = "new entries may not be added while `deallocationRequested` o
 def drop_deallocated(new: JsonObject, old: JsonObject, features: Features) -> None:
     """Remove the status entries of devices that this update deallocates."""
     status = new["status"]
+    # With the feature off, there are reports only if the stored claim already has some.
     if not features.on("DRAResourceClaimDeviceStatus") and not old["status"].get("devices"):
         return
 
@@ -78,7 +83,7 @@ def update(claim: JsonObject, old: JsonObject, features: Features = Features(), 
     if "allocation" not in stored:
         return errors + _allocation(status["allocation"], "status.allocation", References.of(claim["spec"]), features)
     if not same(status["allocation"], stored["allocation"]):
-        errors += covered([invalid("status.allocation", status["allocation"], IMMUTABLE)], "update")
+        errors += covered([invalid("status.allocation", status["allocation"], IMMUTABLE)], origin="update")
     return errors
 
 
@@ -150,7 +155,9 @@ def _config(value: JsonObject, path: str, known: References) -> Errors:
 
 
 def _reports(reports: list[JsonObject], allocated: set[tuple[str, ...]]) -> Errors:
-    errors = formats.listed(reports, "status.devices", None, lambda report, at: _report(report, at, allocated))
+    errors = formats.listed(
+        reports, "status.devices", most=None, check=lambda report, at: _report(report, at, allocated)
+    )
     return errors + formats.repeated((device_key(report) for report in reports), "status.devices")
 
 
@@ -177,5 +184,5 @@ def _network(value: dict[str, Any], path: str) -> Errors:
     errors: Errors = []
     for name, max_bytes in (("interfaceName", INTERFACE_SIZE), ("hardwareAddress", ADDRESS_SIZE)):
         if names.size(value.get(name, "")) > max_bytes:
-            errors += covered([too_long(f"{path}.{name}", max_bytes, "maxBytes")])
+            errors += covered([too_long(f"{path}.{name}", max_bytes, origin="maxBytes")])
     return errors + formats.unique_texts(value.get("ips", []), f"{path}.ips", MOST_ADDRESSES, addresses.interface)

@@ -1,7 +1,9 @@
-"""Validate the creation and update of ResourceClaims and ResourceClaimTemplates.
+"""Validate the creation and update of ResourceClaims and ResourceClaimTemplates, given as plain JSON values.
 
-``requests`` checks the content of their spec, and ``claim_status`` a claim's status. ``covered`` marks an error that a
-generated rule of Kubernetes may replace (see ``merging``).
+``requests.claim`` checks the content of their spec, for which the ``Compiler`` compiles CEL expressions.
+
+Kubernetes has some rules twice: as handwritten code, like those here, and generated from tags on its API types.
+``covered`` marks an error that is dropped if the generated rule reports it too. Its *origin* is that rule's name.
 """
 
 from __future__ import annotations
@@ -31,7 +33,7 @@ def update(claim: JsonObject, old: JsonObject) -> Errors:
     errors = metadata.check(claim["metadata"], namespaced=True)
     errors += metadata.check_update(claim["metadata"], old["metadata"])
     if not same(claim["spec"], old["spec"]):
-        errors += covered([invalid("spec", claim["spec"], IMMUTABLE)], "immutable")
+        errors += covered([invalid("spec", claim["spec"], IMMUTABLE)], origin="immutable")
     return errors
 
 

@@ -1,6 +1,9 @@
 """Validate the creation and update of DeviceClasses, DeviceTaintRules and ResourcePoolStatusRequests.
 
-``covered`` marks an error that a generated rule of Kubernetes may replace (see ``merging``).
+The objects are plain JSON values. ``value`` is the object in the request, and ``old`` the stored one.
+
+Kubernetes has some rules twice: as handwritten code, like those here, and generated from tags on its API types.
+``covered`` marks an error that is dropped if the generated rule reports it too. Its *origin* is that rule's name.
 """
 
 from __future__ import annotations
@@ -22,7 +25,7 @@ EXTENDED: Final = "format=k8s-extended-resource-name"
 
 def create_class(value: JsonObject, compiler: Compiler) -> Errors:
     """Check a new class."""
-    return metadata.check_class(value["metadata"]) + _class(value["spec"], None, compiler)
+    return metadata.check_class(value["metadata"]) + _class(value["spec"], old=None, compiler=compiler)
 
 
 def update_class(value: JsonObject, old: JsonObject, compiler: Compiler) -> Errors:
@@ -52,13 +55,13 @@ def _class(spec: JsonObject, old: JsonObject | None, compiler: Compiler) -> Erro
     name = spec.get("extendedResourceName")
     if name is not None and not names.extended_resource(name):
         text = "must be a valid extended resource name"
-        errors += covered([invalid("spec.extendedResourceName", name, text)], EXTENDED)
+        errors += covered([invalid("spec.extendedResourceName", name, text)], origin=EXTENDED)
     return errors
 
 
 def create_taint_rule(value: JsonObject) -> Errors:
     """Check a new DeviceTaintRule."""
-    return metadata.check(value["metadata"], namespaced=False) + _taint_rule(value["spec"], None)
+    return metadata.check(value["metadata"], namespaced=False) + _taint_rule(value["spec"], old_taint=None)
 
 
 def update_taint_rule(value: JsonObject, old: JsonObject) -> Errors:
@@ -70,21 +73,20 @@ def update_taint_rule(value: JsonObject, old: JsonObject) -> Errors:
 def update_taint_rule_status(value: JsonObject, old: JsonObject) -> Errors:
     """Check an update of a DeviceTaintRule's status."""
     rule_conditions = value["status"].get("conditions", [])
-    errors = metadata.check_update(value["metadata"], old["metadata"]) + conditions.check(
-        rule_conditions, "status.conditions"
-    )
+    errors = metadata.check_update(value["metadata"], old["metadata"])
+    errors += conditions.check(rule_conditions, "status.conditions")
     if len(rule_conditions) > MOST_CONDITIONS:
         errors.append(too_many("status.conditions", len(rule_conditions), MOST_CONDITIONS))
     return errors
 
 
-def _taint_rule(spec: JsonObject, old: JsonObject | None) -> Errors:
+def _taint_rule(spec: JsonObject, old_taint: JsonObject | None) -> Errors:
     selector, path = spec.get("deviceSelector", {}), "spec.deviceSelector"
     errors: Errors = []
     for name, check in (("driver", formats.driver), ("pool", formats.pool), ("device", formats.label)):
         if name in selector:
             errors += check(selector[name], f"{path}.{name}")
-    return errors + tolerations.taint(spec["taint"], "spec.taint", old)
+    return errors + tolerations.taint(spec["taint"], "spec.taint", old_taint)
 
 
 def update_pool_request_status(value: JsonObject, old: JsonObject, features: Features = Features()) -> Errors:
@@ -95,28 +97,27 @@ def update_pool_request_status(value: JsonObject, old: JsonObject, features: Fea
     """
     errors = metadata.check_update(value["metadata"], old["metadata"])
     can_wait = features.since("1.38")
-    was_waiting = can_wait and _is_waiting(old.get("status", {})) and not _beside_waiting(old["status"])
+    was_waiting = can_wait and _is_waiting(old.get("status", {})) and not _premature_results(old["status"])
+    replaces_waiting = was_waiting and "status" in value
 
-    if "status" in old and not (was_waiting and "status" in value):
+    if "status" in old and not replaces_waiting:
         if not same(value.get("status"), old["status"]):
             errors.append(invalid("status", value.get("status"), IMMUTABLE))
     elif "status" in value:
         errors += conditions.check(value["status"].get("conditions", []), "status.conditions")
         if can_wait and _is_waiting(value["status"]):
-            errors += _beside_waiting(value["status"])
+            errors += _premature_results(value["status"])
     return errors
 
 
 def _is_waiting(status: JsonObject) -> bool:
-    statuses = (
-        condition.get("status")
-        for condition in status.get("conditions", [])
-        if condition.get("type") == "WaitingForPools"
-    )
-    return next(statuses, None) == "True"
+    for condition in status.get("conditions", []):
+        if condition.get("type") == "WaitingForPools":
+            return bool(condition.get("status") == "True")
+    return False
 
 
-def _beside_waiting(status: JsonObject) -> Errors:
+def _premature_results(status: JsonObject) -> Errors:
     """Return an error for each result that a status has although it is still waiting for pools."""
     when = "while WaitingForPools is True"
     errors = [forbidden("status.pools", f"must be empty {when}")] if status.get("pools") else []

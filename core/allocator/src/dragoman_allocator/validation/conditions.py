@@ -1,7 +1,8 @@
 """Validate a list of status conditions (``metav1.Condition``) by the API server's handwritten rules.
 
-Kubernetes also has *declared* rules, generated from tags on its API types. ``covered`` marks an error that the error
-of such a rule may replace (see ``merging``).
+Kubernetes also has *declared* rules, generated from tags on its API types. ``covered`` marks an error that is dropped
+if a declared rule reports it too. An error's *origin* is the name of that rule. A function of ``names`` returns what is
+wrong with a name, and ``complaints`` turns those texts into errors.
 """
 
 from __future__ import annotations
@@ -42,7 +43,7 @@ def check(conditions: list[JsonObject], path: str) -> Errors:
 def _condition(condition: JsonObject, path: str) -> Errors:
     kind, status = condition.get("type", ""), condition.get("status", "")
     if kind:
-        errors = complaints(f"{path}.type", kind, names.label_key(kind), "format=k8s-label-key")
+        errors = complaints(f"{path}.type", kind, names.label_key(kind), origin="format=k8s-label-key")
     else:
         errors = covered([required(f"{path}.type", "is required")])
 
@@ -53,7 +54,8 @@ def _condition(condition: JsonObject, path: str) -> Errors:
 
     if condition.get("observedGeneration", 0) < 0:
         text = "must be greater than or equal to zero"
-        errors += covered([invalid(f"{path}.observedGeneration", condition["observedGeneration"], text)], "minimum")
+        error = invalid(f"{path}.observedGeneration", condition["observedGeneration"], text)
+        errors += covered([error], origin="minimum")
     if not condition.get("lastTransitionTime"):
         errors += covered([required(f"{path}.lastTransitionTime")])
     errors += _reason(condition.get("reason", ""), f"{path}.reason")

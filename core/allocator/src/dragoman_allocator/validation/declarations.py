@@ -1,16 +1,22 @@
 """The table of the validation rules that the types of resource.k8s.io declare in their Go tags (KEP-5073).
 
-There is one ``Struct`` per Go type. ``declared`` defines what the entries mean, and runs them. Declarations of alpha
-stability are left out, because they do not change the API server's answer.
+There is one ``Struct`` per Go type, with a ``Field`` for each field that has rules. Another module runs them. Rules of
+alpha stability are left out, because they do not change the API server's answer. The numbers are Kubernetes' limits.
 
-In short: ``most`` is the maximum number of items, ``unique`` names the keys by which items must differ (``()`` compares
-whole items), ``matched`` pairs old and new items by those keys on update, and ``fixed`` means immutable. Many declared
-rules repeat a *handwritten* rule, one that Kubernetes has as Go code, and their errors then replace that rule's.
-``beta=False`` marks a rule that replaces none. The numbers are the limits in Kubernetes' tags.
+The arguments of a ``Field`` are:
 
-``struct`` names the entry with the rules for a field's value, or for its items. ``checks``, ``items``, ``keys`` and
-``values`` are format checks of the value itself, of a list's items, and of a map's keys and values. ``formats.short``
-and ``formats.long`` are Kubernetes' short and long names: a DNS label and a DNS subdomain.
+- ``struct``: the entry that has the rules for the field's value, or for its items.
+- ``most``: the maximum number of items.
+- ``unique``: the keys by which items must differ. With ``()``, whole items are compared.
+- ``matched``: on update, each item is compared with the old item that has the same keys.
+- ``fixed``: the field is immutable. ``set_once``: it may be set and cleared, but not changed.
+- ``gate``: the feature gate without which the field is forbidden.
+- ``checks``, ``items``, ``keys``, ``values``: format checks of the value itself, of a list's items, and of a map's keys
+  and values. ``formats.short`` is a DNS label, and ``formats.long`` a DNS subdomain.
+- ``beta``: many declared rules repeat a *handwritten* rule, one that Kubernetes has as Go code, and their errors then
+  replace that rule's. ``beta=False`` marks a rule that replaces none.
+
+Of the fields in a struct's ``union``, exactly one must be set. The first field of ``alone`` excludes the others.
 """
 
 from __future__ import annotations
@@ -289,9 +295,8 @@ def _since_1_38() -> Mapping[str, Struct]:
 
     structs = {name: replace(struct, fields=tuple(map(_one_slash, struct.fields))) for name, struct in _TABLE.items()}
     for name, new in changed.items():
-        structs[name] = replace(
-            structs[name], fields=(*(field for field in structs[name].fields if field.name != new.name), new)
-        )
+        other_fields = [field for field in structs[name].fields if field.name != new.name]
+        structs[name] = replace(structs[name], fields=(*other_fields, new))
 
     return structs | {
         "CapacityRequirements": Struct((amounts,)),

@@ -1,11 +1,14 @@
-"""Run the validation rules that the API types declare (KEP-5073), by interpreting the table in ``declarations``.
+"""Run the validation rules that Kubernetes' API types declare in their Go tags (KEP-5073), from a table of them.
 
 Kubernetes generates one Go function per struct. Here a ``Struct`` lists its fields, a ``Field`` says what is checked,
 and ``Walk`` applies them to an object. On update, a field that did not change is not checked again, nor is an item of a
 list or map that the old object already had.
 
 Kubernetes also has *handwritten* rules, as plain Go code, and many rules exist in both forms. ``FieldError.declared``
-marks the errors from here that replace their handwritten counterparts (see ``merging``).
+marks the errors from here that replace their handwritten counterparts.
+
+Objects are plain JSON values, in which a ``Map`` is a map of the API, and any other dict a struct. ``same`` compares
+two values as the API server does.
 """
 
 from __future__ import annotations
@@ -97,31 +100,39 @@ class Walk:
         errors += self._alone(rules.alone, path, new, old)
 
         for field in rules.fields:
-            field_path = path if field.inline else f"{path}.{field.name}" if path else field.name
             before = None if old is None else old.get(field.name)
             value = new.get(field.name)
-            if not (self.update and old is not None and same(value, before)):
-                errors += self._field(field, field_path, value, before)
+            is_unchanged = self.update and old is not None and same(value, before)
+            if not is_unchanged:
+                errors += self._field(field, _path_of(field, path), value, before)
         return errors
 
-    def _union(self, row: Struct, path: str, new: JsonObject, old: JsonObject | None) -> Errors:
+    def _union(self, rules: Struct, path: str, new: JsonObject, old: JsonObject | None) -> Errors:
         """Check that exactly one field of the union is set, unless an update keeps the same fields set as before."""
-        present = _members(row, new)
-        if not row.union or (self.update and old is not None and present == _members(row, old)) or len(present) == 1:
+        present = _members(rules, new)
+        if not rules.union or len(present) == 1:
+            return []
+        if self.update and old is not None and present == _members(rules, old):
             return []
 
-        names = ", ".join(f"`{name}`" for name in row.union)
+        names = ", ".join(f"`{name}`" for name in rules.union)
         if not present:
-            return [invalid(path, "", f"must specify one of: {names}", "union")]
-        return [invalid(path, f"{{{', '.join(present)}}}", f"must specify exactly one of: {names}", "union")]
+            return [invalid(path, "", f"must specify one of: {names}", origin="union")]
+        return [invalid(path, f"{{{', '.join(present)}}}", f"must specify exactly one of: {names}", origin="union")]
 
     def _alone(self, names: tuple[str, ...], path: str, new: JsonObject, old: JsonObject | None) -> Errors:
         """Reject each field that is set together with the first of ``names``, unless the old object had both."""
-        return [
-            replace(forbidden(f"{path}.{name}", f"may not be set when {names[0]} is set"), declared=False)
-            for name in names[1:]
-            if {names[0], name} <= new.keys() and not (self.update and {names[0], name} <= (old or {}).keys())
-        ]
+        if not names or names[0] not in new:
+            return []
+
+        first, *others = names
+        stored = old if self.update and old else {}
+        errors: Errors = []
+        for name in others:
+            had_both = first in stored and name in stored
+            if name in new and not had_both:
+                errors.append(forbidden(f"{path}.{name}", f"may not be set when {first} is set"))
+        return errors
 
     def _field(self, field: Field, path: str, value: Any, old: Any) -> Errors:
         """Check a field's own rules, and then the structs inside it."""
@@ -143,13 +154,13 @@ class Walk:
     def _own(self, field: Field, path: str, value: Any, old: Any) -> Errors:
         """Check a field without descending into structs. Each of the first five checks ends the field's validation."""
         if field.fixed and self.update:
-            return [invalid(path, None, IMMUTABLE, "immutable")]
+            return [invalid(path, None, IMMUTABLE, origin="immutable")]
         if field.gate and not self.features.on(field.gate):
             return [] if value is None else [forbidden(path)]
         if _is_missing(value):
             return [required(path)] if field.required else []
         if field.set_once and self.update and old is not None:
-            return [invalid(path, None, "field cannot be modified once set", "update")]
+            return [invalid(path, None, "field cannot be modified once set", origin="update")]
         if field.most is not None and len(value) > field.most:
             return [too_many(path, len(value), field.most)]
 
@@ -187,18 +198,19 @@ class Walk:
         return self.struct(field.struct, path, value, old)
 
     def _map(self, field: Field, path: str, value: Map, old: Mapping[str, Any]) -> Errors:
-        return [
-            error
-            for key, item in value.items()
-            if not (self.update and key in old and same(item, old[key]))
-            for error in self.struct(field.struct, f"{path}[{key}]", item, old.get(key))
-        ]
+        errors: Errors = []
+        for key, item in value.items():
+            is_unchanged = self.update and key in old and same(item, old[key])
+            if not is_unchanged:
+                errors += self.struct(field.struct, f"{path}[{key}]", item, old.get(key))
+        return errors
 
     def _list(self, field: Field, path: str, value: list[Any], old: list[Any]) -> Errors:
         errors: Errors = []
         for index, item in enumerate(value):
             match = self._match(field, item, old)
-            if not (self.update and match is not None and same(item, match)):
+            is_unchanged = self.update and match is not None and same(item, match)
+            if not is_unchanged:
                 errors += self.struct(field.struct, f"{path}[{index}]{field.suffix}", item, match)
         return errors
 
@@ -210,9 +222,15 @@ class Walk:
         return next((old_item for old_item in old if _key(old_item, field.unique or ()) == key), None)
 
 
-def _members(row: Struct, value: JsonObject) -> list[str]:
+def _path_of(field: Field, parent: str) -> str:
+    if field.inline:
+        return parent
+    return f"{parent}.{field.name}" if parent else field.name
+
+
+def _members(rules: Struct, value: JsonObject) -> list[str]:
     """Return the members of the union that are set; an empty list is not."""
-    return [name for name in row.union if name in value and value[name] != []]
+    return [name for name in rules.union if name in value and value[name] != []]
 
 
 def _is_missing(value: Any) -> bool:

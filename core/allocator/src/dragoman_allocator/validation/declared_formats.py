@@ -1,8 +1,8 @@
-"""The checks of single values that the table in ``declarations`` refers to: name formats, lengths and ranges.
+"""Checks of name formats, lengths and ranges, for the validation rules that Kubernetes generates from its API types.
 
-Each check takes a value and its path, and returns the errors. An error's *origin* is the name of the rule that found
-it. Messages and origins are those of ``k8s.io/apimachinery/pkg/api/validate``, which Kubernetes' generated validation
-calls. ``formats`` has the counterparts for the rules that Kubernetes has as handwritten Go code.
+Each check takes a value and its path, and returns the errors. An error's *origin*, its last argument here, is the name
+of the rule that found it. Messages and origins are those of ``k8s.io/apimachinery/pkg/api/validate``. A function of
+``names`` returns what is wrong with a name, and ``complaints`` turns those texts into errors.
 """
 
 from __future__ import annotations

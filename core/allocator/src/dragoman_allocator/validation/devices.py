@@ -3,7 +3,10 @@
 A device's *scope* is the nodes that it selects. It has one only if its slice sets ``perDeviceNodeSelection``.
 
 *Handwritten* rules are those that Kubernetes has as Go code; *declared* ones are generated from tags on its API types.
-``covered`` marks an error that the error of a declared rule may replace (see ``merging``).
+``covered`` marks an error that is dropped if a declared rule reports it too. Its *origin* is that rule's name.
+
+Devices are plain JSON values. Each check takes a value and its path, and returns the errors. ``formats.listed``
+checks a list's length and each of its items, and ``formats.unique`` also rejects duplicates.
 """
 
 from __future__ import annotations
@@ -77,7 +80,7 @@ class Devices:
         errors += formats.unique(
             consumed, f"{path}.consumesCounters", MOST_CONSUMPTIONS, _consumption, key="counterSet"
         )
-        # From 1.38 on, ``slices`` checks the scopes in a pass of its own.
+        # From 1.38 on, the slice's validation calls ``scope`` in a pass of its own.
         if not self.features.since("1.38"):
             errors += self.scope(value, path)
         errors += binding(value, path)
@@ -119,9 +122,12 @@ def _sizes(value: JsonObject, path: str) -> Errors:
         text = f"the total number of attributes and capacities must not exceed {MOST_MEMBERS}"
         errors.append(invalid(path, members, text))
 
-    values = sum(sum(len(attribute.get(name, ())) for name in LISTS) or 1 for attribute in attributes.values())
-    if values > MOST_VALUES:
-        errors.append(invalid(path, values, f"the total number of attribute values must not exceed {MOST_VALUES}"))
+    value_count = 0
+    for attribute_value in attributes.values():
+        elements = sum(len(attribute_value.get(name, ())) for name in LISTS)
+        value_count += max(elements, 1)  # an attribute without a list counts as one value
+    if value_count > MOST_VALUES:
+        errors.append(invalid(path, value_count, f"the total number of attribute values must not exceed {MOST_VALUES}"))
     return errors
 
 
@@ -145,13 +151,13 @@ def attribute(value: JsonObject, path: str, version: formats.Check | None = None
     for name in LISTS:
         if name in value and not value[name]:
             errors.append(invalid(f"{path}.{name}", value[name], "must not be empty if specified"))
-    errors += formats.listed(value.get("strings", []), f"{path}.strings", None, _listed_text)
-    errors += formats.listed(value.get("versions", []), f"{path}.versions", None, version)
+    errors += formats.listed(value.get("strings", []), f"{path}.strings", most=None, check=_listed_text)
+    errors += formats.listed(value.get("versions", []), f"{path}.versions", most=None, check=version)
 
     present = [name for name in (*SCALARS, *LISTS) if name in value]
     if len(present) != 1:
         shown = value if present else ""
-        errors += covered([invalid(path, shown, "exactly one value must be specified")], "union")
+        errors += covered([invalid(path, shown, "exactly one value must be specified")], origin="union")
     return errors
 
 
@@ -160,7 +166,7 @@ def _text(value: str, path: str) -> Errors:
 
 
 def _listed_text(value: str, path: str) -> Errors:
-    return covered(_text(value, path), "maxBytes")
+    return covered(_text(value, path), origin="maxBytes")
 
 
 def _version(value: str, path: str) -> Errors:
@@ -185,7 +191,7 @@ def counters(value: JsonObject, path: str) -> Errors:
     if not counters_by_name:
         return covered([required(f"{path}.counters")])
     if len(counters_by_name) > MOST_COUNTERS:
-        return [too_many(f"{path}.counters", len(counters_by_name), MOST_COUNTERS, "")]
+        return [too_many(f"{path}.counters", len(counters_by_name), MOST_COUNTERS, origin="")]
     return covered(error for name in counters_by_name for error in formats.label(name, f"{path}.counters"))
 
 
@@ -204,6 +210,7 @@ def _scope(value: JsonObject, path: str) -> Errors:
     if "allNodes" in value and not value["allNodes"]:
         errors.append(invalid(f"{path}.allNodes", False, "must be either unset or set to true"))
 
+    # An empty name or false does not count as set, but an empty selector does.
     chosen = [f"`{name}`" for name in _SCOPES if value.get(name) or (name == "nodeSelector" and name in value)]
     if not chosen:
         errors.append(required(path, _ONE_SCOPE))

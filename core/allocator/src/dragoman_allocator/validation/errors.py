@@ -42,8 +42,8 @@ class FieldError:
     """What is wrong with one field.
 
     Kubernetes has *handwritten* rules, as Go code, and *declared* rules, generated from tags on its API types
-    (KEP-5073). The last three attributes only serve to merge the errors of both (see ``merging``). They are not part of
-    the API server's answer.
+    (KEP-5073). Where both report the same problem, only the declared error is kept. The last three attributes only
+    serve to find such pairs, and are not part of the API server's answer.
     """
 
     field: str

@@ -1,7 +1,7 @@
-"""The schema against which ``reading`` decodes objects: the fields of every struct of resource.k8s.io, as text.
+"""The schema against which validation decodes objects: the fields of every Go struct of resource.k8s.io, as text.
 
-A struct's name is followed by indented ``field:type`` pairs, which ``types`` parses. The type decides which JSON is
-accepted and what a missing value means. It reads as in Go's ``k8s.io/api``: ``*`` may be missing, ``[]`` is a list and
+A struct's name is followed by indented ``field:type`` pairs. The type decides which JSON is accepted and what a missing
+value means. It reads as in Go's ``k8s.io/api``: ``*`` may be missing, ``[]`` is a list and
 ``map[K]V`` a map. A struct without ``*`` is always present.
 """
 

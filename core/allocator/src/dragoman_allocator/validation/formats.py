@@ -2,9 +2,10 @@
 
 *Handwritten* rules are those that Kubernetes has as Go code; *declared* ones are generated from tags on its API types.
 Many rules exist in both forms. A handwritten error that is marked as ``covered`` gives way to a declared error with the
-same *origin*, which is the rule's name (see ``merging``). The ``format=`` constants are such origins.
+same *origin*, which is the rule's name. The ``format=`` constants are such origins.
 
-A check takes a value and its path, and returns the errors.
+A check takes a value and its path, and returns the errors. A function of ``names`` returns what is wrong with a name,
+and ``complaints`` turns those texts into errors.
 """
 
 from __future__ import annotations
@@ -59,8 +60,11 @@ def driver(value: str, path: str) -> Errors:
 
 def driver_covered(value: str, path: str) -> Errors:
     """Check a driver name where a declared rule checks it as well."""
-    origins = {"FieldValueInvalid": CASELESS, "FieldValueTooLong": "maxLength"}
-    return [marked for error in driver(value, path) for marked in covered([error], origins.get(error.type, ""))]
+    origin_by_type = {"FieldValueInvalid": CASELESS, "FieldValueTooLong": "maxLength"}
+    errors: Errors = []
+    for error in driver(value, path):
+        errors += covered([error], origin=origin_by_type.get(error.type, ""))
+    return errors
 
 
 def pool(value: str, path: str) -> Errors:
@@ -103,7 +107,9 @@ def qualified(value: str, path: str, features: Features = Features()) -> Errors:
 
 def capacity_names(amounts: JsonObject, path: str, features: Features) -> Errors:
     """Check the names of requested or consumed capacities. Before 1.38 they are not checked."""
-    return [error for name in amounts for error in qualified(name, path, features)] if features.since("1.38") else []
+    if not features.since("1.38"):
+        return []
+    return [error for name in amounts for error in qualified(name, path, features)]
 
 
 def fully_qualified(value: str, path: str, features: Features = Features()) -> Errors:
@@ -145,8 +151,9 @@ def shown_key(key: str, limit: int = KEY_SIZE) -> str:
     raw = key.encode("utf-8", "surrogatepass")
     if len(raw) <= limit:
         return key
-    kept = limit - 3  # the three dots count towards the limit
-    return (raw[: (kept + 1) // 2] + b"..." + raw[len(raw) - kept // 2 :]).decode("utf-8", "replace")
+    kept = limit - len("...")
+    head, tail = raw[: (kept + 1) // 2], raw[len(raw) - kept // 2 :]
+    return (head + b"..." + tail).decode("utf-8", "replace")
 
 
 Check = Callable[[Any, str], Errors]
@@ -164,7 +171,7 @@ def listed(items: list[Any], path: str, most: int | None, check: Check, *, size_
 
 
 def repeated(items: Iterable[Any], path: str, *, by_rule: bool = True) -> Errors:
-    """Return an error for each duplicate item. ``by_rule`` means that a declared rule checks for duplicates too."""
+    """Return an error for each duplicate item. ``by_rule`` means that a declared rule checks this too."""
     seen: set[Any] = set()
     errors: list[FieldError] = []
     for index, item in enumerate(items):
@@ -178,11 +185,11 @@ def unique(items: list[JsonObject], path: str, most: int | None, check: Check, k
     """Check a list of objects as ``listed`` does, and that no two have the same ``key``."""
     if most is not None and len(items) > most:
         return covered([too_many(path, len(items), most)])
-    return listed(items, path, None, check) + repeated((item.get(key, "") for item in items), path)
+    return listed(items, path, most=None, check=check) + repeated((item.get(key, "") for item in items), path)
 
 
 def unique_texts(items: list[str], path: str, most: int, check: Check) -> Errors:
     """Check a list of strings as ``listed`` does, and that none occurs twice."""
     if len(items) > most:
         return covered([too_many(path, len(items), most)])
-    return listed(items, path, None, check) + repeated(items, path)
+    return listed(items, path, most=None, check=check) + repeated(items, path)

@@ -1,7 +1,7 @@
 """Drop the fields of disabled feature gates before validation, unless the stored object already uses them.
 
 The API server does this too, so a disabled field causes no error. Each ``Row`` describes one feature in one kind of
-object. ``strategies`` passes a kind's rows to ``drop``.
+object. Callers pass a kind's rows, such as ``SLICE``, to ``drop``.
 
 Objects are plain JSON values. ``is_set`` tests whether one of the named fields is present, and ``has_items`` whether
 one is a list or map that is not empty. Helpers come in pairs, such as ``_partitions``, which tests for a use of the
@@ -38,7 +38,9 @@ class Row:
 def drop(rows: tuple[Row, ...], new: JsonObject, old: JsonObject | None, features: Features) -> None:
     """Take out of ``new`` what the gates do not allow. ``old`` is the stored object, None on create."""
     for row in rows:
-        if not all(map(features.on, row.gates)) and not (old is not None and row.used(old)):
+        if all(map(features.on, row.gates)):
+            continue
+        if old is None or not row.used(old):
             row.drop(new)
 
 
@@ -84,17 +86,16 @@ def _drop_consumable(slice_: JsonObject) -> None:
 
 
 def _consumable(slice_: JsonObject) -> bool:
-    return any(is_set(device, "allowMultipleAllocations") for device in devices(slice_)) or any(
-        is_set(capacity, "requestPolicy") for capacity in _capacities(slice_)
-    )
+    if any(is_set(device, "allowMultipleAllocations") for device in devices(slice_)):
+        return True
+    return any(is_set(capacity, "requestPolicy") for capacity in _capacities(slice_))
 
 
-def _of_devices(gates: tuple[str, ...], *names: str, by_items: bool = True) -> Row:
-    """Return the row for fields of a slice's devices. With ``by_items``, an empty list or map is not a use."""
-    test = has_items if by_items else is_set
+def _of_devices(gates: tuple[str, ...], *names: str) -> Row:
+    """Return the row for lists or maps of a slice's devices. An empty one is not a use of the feature."""
     return Row(
         gates,
-        lambda slice_: any(test(device, *names) for device in devices(slice_)),
+        lambda slice_: any(has_items(device, *names) for device in devices(slice_)),
         lambda slice_: _without(devices(slice_), *names),
     )
 

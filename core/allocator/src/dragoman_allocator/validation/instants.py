@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from typing import Final, Self
 
 _LAYOUT: Final = "2006-01-02T15:04:05Z07:00"
+"""RFC 3339 as Go describes it, by an example: 2006 stands for the year, 01 for the month, and so on."""
 _PARTS: Final = (
     (r"\d{4}", "2006"), ("-", "-"), (r"\d{2}", "01"), ("-", "-"), (r"\d{2}", "02"), ("T", "T"), (r"\d{2}", "15"),
     (":", ":"), (r"\d{2}", "04"), (":", ":"), (r"\d{2}(?:[.,]\d+)?", "05"), (r"Z|[+-]\d{2}:\d{2}", "Z07:00"),

@@ -1,7 +1,8 @@
 """Find the problems for which ``kubectl apply`` would reject a manifest, and word them for its author.
 
 ``problems`` is the entry point. It covers the kinds of resource.k8s.io, and the claims and resources of pods and of
-workloads' pod templates. To the API server's errors it adds hints for misspelt and misplaced fields.
+workloads' pod templates. To the API server's errors it adds hints for misspelt and misplaced fields. For the pod
+template of a custom resource, callers use ``completed`` and then ``pod_problems``.
 """
 
 from __future__ import annotations
@@ -68,19 +69,21 @@ def header_problem(body: JsonObject) -> Problem | None:
 @lru_cache(maxsize=256)
 def _type_problem(version: str, kind: str) -> Problem | None:
     """Return what is wrong with a version and kind, if they are or resemble those of a pod or a DRA object."""
-    # 0.9 and 0.85 are how similar a name must be, from 0 to 1, to count as a misspelling.
+    # ``cutoff`` is how similar a name must be, from 0 to 1, to count as a misspelling.
     group = version.rpartition("/")[0]
-    if group and not unknown_fields.closest(group, [GROUP], 0.9):
+    if group and not unknown_fields.closest(group, [GROUP], cutoff=0.9):
         return None  # other groups have their own kinds with these names
 
-    intended_kind = unknown_fields.closest(kind, [*DRA_KINDS, "Pod"], 0.85)
+    intended_kind = unknown_fields.closest(kind, [*DRA_KINDS, "Pod"], cutoff=0.85)
+    if not group and not intended_kind:
+        return None  # another kind of the core group
+
     versions = ["v1"] if intended_kind == "Pod" else sorted(conversion.VERSIONS)
-    if (intended_kind or group) and version not in versions:
+    if version not in versions:
         return Problem("apiVersion", f"{version} is not known, only {', '.join(versions)}")
-    if (intended_kind or group) and kind != intended_kind:
-        return Problem(
-            "kind", f"{version} has no kind {kind}" + (f"; did you mean {intended_kind}?" if intended_kind else "")
-        )
+    if kind != intended_kind:
+        hint = f"; did you mean {intended_kind}?" if intended_kind else ""
+        return Problem("kind", f"{version} has no kind {kind}{hint}")
     return None
 
 
@@ -114,7 +117,7 @@ def completed(template: JsonObject) -> JsonObject:
     knows. These are left out, unless they look like misspelt fields of a pod.
     """
     fields = pod_spec.FIELDS["PodSpec"]
-    spec = {key: value for key, value in template["spec"].items() if unknown_fields.closest(key, fields, 0.9)}
+    spec = {key: value for key, value in template["spec"].items() if unknown_fields.closest(key, fields, cutoff=0.9)}
     spec["containers"] = spec.get("containers") or [{}]
     for key in ("containers", "initContainers"):
         containers = spec.get(key)
@@ -139,6 +142,7 @@ def _dra_problems(body: JsonObject, features: Features | None, *, admin: bool) -
     kind, version = body["kind"], body["apiVersion"].rpartition("/")[2]
     body = {name: value for name, value in body.items() if name != "status"}
     try:
+        # Only old clusters have claims, slices and classes in v1alpha3. They are checked as the next version.
         if version == "v1alpha3" and kind not in KINDS[version]:
             body, version = conversion.to_v1beta1(kind, body), "v1beta1"
         report = check(_as_submitted(body), features=features, admin=admin)
@@ -155,9 +159,12 @@ def _as_submitted(body: JsonObject) -> JsonObject:
     if not isinstance(metadata, dict):
         return body
 
-    namespace = (metadata.get("namespace") or "default") if body["kind"].startswith("ResourceClaim") else ""
+    namespace = ""
+    if body["kind"].startswith("ResourceClaim"):  # only claims and their templates are namespaced
+        namespace = metadata.get("namespace") or "default"
     metadata = {**metadata, "namespace": namespace}
     prefix = metadata.get("generateName")
+    # A caller may have put the prefix in place of the missing name, to be able to refer to the object.
     if prefix and metadata.get("name") in (None, "", prefix):
         metadata["name"] = f"{prefix}x"  # "x" stands for the random suffix that the API server appends
     return {**body, "metadata": metadata}

@@ -4,8 +4,8 @@ The API server checks metadata twice: once for objects of any kind (``check_any`
 the rules of the kind itself (``check``, ``check_class``, ``check_update``).
 
 Each check returns a list of errors, in the API server's words and order. A function of ``names`` returns what is wrong
-with a name, and ``complaints`` turns those texts into errors. A last argument such as ``"minimum"`` is the error's
-*origin*, the name of the rule, by which ``merging`` matches it with the error of an equivalent generated rule.
+with a name, and ``complaints`` turns those texts into errors. Kubernetes also generates rules from tags on its API
+types. An error's ``origin`` is the name of the generated rule that reports the same problem.
 """
 
 from __future__ import annotations
@@ -33,6 +33,8 @@ from dragoman_allocator.validation.formats import LONG
 from dragoman_allocator.validation.reading import same
 
 ANNOTATIONS_SIZE: Final = 256 * 1024
+_MANAGER_SIZE: Final = 128
+_SUBRESOURCE_SIZE: Final = 256
 _ORPHAN: Final = "orphan"
 _FOREGROUND: Final = "foregroundDeletion"
 _STANDARD: Final = ("kubernetes", _ORPHAN, _FOREGROUND)
@@ -61,8 +63,11 @@ def check_class(meta: JsonObject) -> Errors:
     if prefix and not name:
         text = f'generateName was specified ("{prefix}"), but no name was generated'
         errors.append(FieldError("metadata.name", INTERNAL, text, None))
-    # ``covered`` marks the errors that the generated rule for the format ``LONG``, a DNS subdomain, replaces.
-    errors += covered(_name(meta, lambda name: names.subdomain(name, names.BYTES)), LONG) if name else _name(meta)
+    if name:
+        # ``covered`` marks the errors that the generated rule for the format ``LONG``, a DNS subdomain, replaces.
+        errors += covered(_name(meta, lambda name: names.subdomain(name, names.BYTES)), origin=LONG)
+    else:
+        errors += _name(meta)
     return errors + _common(meta, namespaced=False) + _standard(meta)
 
 
@@ -92,7 +97,7 @@ def _standard(meta: JsonObject) -> Errors:
 def _common(meta: JsonObject, *, namespaced: bool) -> Errors:
     errors = _namespace(meta.get("namespace", ""), namespaced=namespaced)
     if meta.get("generation", 0) < 0:
-        errors.append(invalid("metadata.generation", meta["generation"], NOT_NEGATIVE, "minimum"))
+        errors.append(invalid("metadata.generation", meta["generation"], NOT_NEGATIVE, origin="minimum"))
     errors += check_labels(meta, "metadata.labels") + check_annotations(meta, "metadata.annotations") + _owners(meta)
     return errors + _finalizers(meta.get("finalizers", [])) + _managers(meta.get("managedFields", []))
 
@@ -138,7 +143,7 @@ def check_any_update(new: JsonObject, old: JsonObject) -> Errors:
 
 
 def _generation(new: int, old: int) -> Errors:
-    errors = [invalid("metadata.generation", new, NOT_NEGATIVE, "minimum")] if new < 0 else []
+    errors = [invalid("metadata.generation", new, NOT_NEGATIVE, origin="minimum")] if new < 0 else []
     if new < old:
         errors.append(invalid("metadata.generation", new, "must not be decremented"))
     return errors
@@ -148,8 +153,8 @@ def check_labels(meta: JsonObject, path: str) -> Errors:
     """Check keys and values of labels."""
     errors: Errors = []
     for key, value in meta.get("labels", {}).items():
-        errors += complaints(path, key, names.label_key(key), "format=k8s-label-key")
-        errors += complaints(path, value, names.label_value(value), "format=k8s-label-value")
+        errors += complaints(path, key, names.label_key(key), origin="format=k8s-label-key")
+        errors += complaints(path, value, names.label_value(value), origin="format=k8s-label-value")
     return errors
 
 
@@ -158,7 +163,7 @@ def check_annotations(meta: JsonObject, path: str) -> Errors:
     errors: Errors = []
     annotations = meta.get("annotations", {})
     for key in annotations:
-        errors += complaints(path, key, names.label_key(names.lowered(key)), "format=k8s-label-key")
+        errors += complaints(path, key, names.label_key(names.lowered(key)), origin="format=k8s-label-key")
     if sum(names.size(key) + names.size(value) for key, value in annotations.items()) > ANNOTATIONS_SIZE:
         errors.append(too_long(path, ANNOTATIONS_SIZE))
     return errors
@@ -179,7 +184,8 @@ def _owners(meta: JsonObject) -> Errors:
             if controller:
                 text = 'Only one reference can have Controller set to true. Found "true" in references for'
                 errors.append(invalid("metadata.ownerReferences", owners, f"{text} {controller} and {current}"))
-            controller = controller or current
+            else:
+                controller = current
     return errors
 
 
@@ -213,13 +219,13 @@ def _managers(entries: list[JsonObject]) -> Errors:
         if entry.get("fieldsType", "FieldsV1") != "FieldsV1":
             errors.append(invalid(f"{path}.fieldsType", entry["fieldsType"], "must be `FieldsV1`"))
         errors += _manager(f"{path}.manager", entry.get("manager", ""))
-        if names.size(entry.get("subresource", "")) > 256:
-            errors.append(too_long(f"{path}.subresource", 256))
+        if names.size(entry.get("subresource", "")) > _SUBRESOURCE_SIZE:
+            errors.append(too_long(f"{path}.subresource", _SUBRESOURCE_SIZE))
     return errors
 
 
 def _manager(path: str, manager: str) -> Errors:
-    errors = [too_long(path, 128)] if names.size(manager) > 128 else []
+    errors = [too_long(path, _MANAGER_SIZE)] if names.size(manager) > _MANAGER_SIZE else []
     for index, character in enumerate(manager):
         if not character.isprintable():
             position = names.size(manager[:index])

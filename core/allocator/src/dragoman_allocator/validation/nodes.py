@@ -1,4 +1,8 @@
-"""Validate the node names and node selectors in slices, devices and allocations, by the handwritten rules."""
+"""Validate the node names and node selectors in slices, devices and allocations, as the API server does.
+
+Each check takes a plain JSON value and its path, and returns the errors. A function of ``names`` returns what is wrong
+with a name, and ``complaints`` turns those texts into errors.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
 """Convert a decoded object of any API version to the shape of v1, and fill in the API server's defaults.
 
-The validation rules see only this shape. The module also has the accessors with which they read it.
+The validation rules see only this shape. The module also has the accessors with which they read it. A ``Reading`` is an
+object's kind, its version, and its ``value`` as plain dicts and lists. Only v1beta1 has another shape than v1: a
+device's fields are under ``basic``, and a request's fields are not under ``exactly``.
 """
 
 from __future__ import annotations
@@ -23,13 +25,14 @@ LIMIT: Final = 100
 def internal(reading: Reading) -> JsonObject:
     """Return the object in v1 form with defaults. This modifies ``reading``."""
     value = reading.value
+    is_v1beta1 = reading.version == "v1beta1"
     if reading.kind == "ResourceSlice":
-        _slice(value, flat=reading.version != "v1beta1")
+        _slice(value, is_v1beta1=is_v1beta1)
     elif reading.kind == "ResourceClaim":
-        _claim(value["spec"], flat=reading.version == "v1beta1")
-        _tolerations(results(value))
+        _claim(value["spec"], is_v1beta1=is_v1beta1)
+        _default_operators(results(value))
     elif reading.kind == "ResourceClaimTemplate":
-        _claim(value["spec"]["spec"], flat=reading.version == "v1beta1")
+        _claim(value["spec"]["spec"], is_v1beta1=is_v1beta1)
     elif reading.kind == "DeviceTaintRule":
         value["spec"]["taint"].setdefault("timeAdded", NOW)
     elif reading.kind == "ResourcePoolStatusRequest":
@@ -63,10 +66,9 @@ def exact_and_subrequests(spec: JsonObject) -> Iterator[JsonObject]:
         yield from request.get("firstAvailable", [])
 
 
-def _slice(value: JsonObject, *, flat: bool) -> None:
-    """Normalise a slice. ``flat`` means that its devices have no ``basic``, as in every version but v1beta1."""
+def _slice(value: JsonObject, *, is_v1beta1: bool) -> None:
     spec = value["spec"]
-    if not flat and "devices" in spec:
+    if is_v1beta1 and "devices" in spec:
         spec["devices"] = [_unwrapped(device) for device in devices(value)]
     for device in devices(value):
         for taint in device.get("taints", []):
@@ -83,20 +85,21 @@ def _unwrapped(device: JsonObject) -> JsonObject:
     return device | {key: value for key, value in basic.items() if value or key not in lost}
 
 
-def _claim(spec: JsonObject, *, flat: bool) -> None:
-    """Normalise a claim's spec. ``flat`` means that its requests have no ``exactly``, as in v1beta1."""
+def _claim(spec: JsonObject, *, is_v1beta1: bool) -> None:
     for request in requests(spec):
-        if flat:
+        if is_v1beta1:
             _nested(request)
-        # In v1beta1, a request without a class may be one with subrequests, which has no mode of its own.
-        if "exactly" in request and not (flat and "deviceClassName" not in request["exactly"]):
-            _mode(request["exactly"])
+        if "exactly" in request:
+            # In v1beta1, a request without a class may be one with subrequests, which has no mode of its own.
+            may_have_subrequests = is_v1beta1 and "deviceClassName" not in request["exactly"]
+            if not may_have_subrequests:
+                _default_mode(request["exactly"])
         for subrequest in request.get("firstAvailable", []):
-            _mode(subrequest)
-    _tolerations(list(exact_and_subrequests(spec)))
+            _default_mode(subrequest)
+    _default_operators(list(exact_and_subrequests(spec)))
 
 
-def _mode(request: JsonObject) -> None:
+def _default_mode(request: JsonObject) -> None:
     if request.setdefault("allocationMode", "ExactCount") == "ExactCount":
         request.setdefault("count", 1)
 
@@ -108,7 +111,7 @@ def _nested(request: JsonObject) -> None:
         request["exactly"] = exactly
 
 
-def _tolerations(owners: list[JsonObject]) -> None:
+def _default_operators(owners: list[JsonObject]) -> None:
     for owner in owners:
         for toleration in owner.get("tolerations", []):
             toleration.setdefault("operator", "Equal")

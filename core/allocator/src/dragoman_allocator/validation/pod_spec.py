@@ -88,7 +88,11 @@ def _container_claims(resources: ResourceRequirements, declared: Collection[str]
         # An entry whose request is "" stands for all requests of the claim, so it overlaps with any other entry for
         # that claim. Two entries that name requests overlap only if they name the same one.
         earlier_requests = requests_by_claim.setdefault(claim.name, set())
-        if earlier_requests and (not claim.request or earlier_requests & {"", claim.request}):
+        if claim.request:
+            overlaps = "" in earlier_requests or claim.request in earlier_requests
+        else:
+            overlaps = bool(earlier_requests)
+        if overlaps:
             yield duplicate(f"{path}[{index}]", claim.name)
         earlier_requests.add(claim.request)
 
@@ -118,7 +122,8 @@ def _amounts(resources: ResourceRequirements, path: str) -> Iterator[FieldError]
 
 def _amount_problem(name: str, amount: quantity.Quantity, limit: quantity.Quantity | None) -> str:
     """Return what is wrong with an amount of a resource, or ""."""
-    if "/" not in name and name not in ("cpu", "memory", "ephemeral-storage") and not name.startswith("hugepages-"):
+    is_standard = name in ("cpu", "memory", "ephemeral-storage") or name.startswith("hugepages-")
+    if not is_standard and "/" not in name:
         return "the name must be a standard resource or have a domain, such as example.com/nic"
     if amount.sign < 0:
         return "must not be negative"

@@ -1,6 +1,8 @@
 """Validate a pod's ``status.nodeAllocatableResourceClaimStatuses``: the node resources of its claims (KEP-5517).
 
-The many other rules for a pod's status have nothing to do with claims, and are not checked.
+Each entry says how much of the node's cpu or memory a claim's devices stand for (``mapping``) or cost (``overhead``).
+The pod is plain JSON in which each quantity is already parsed. The many other rules for a pod's status have nothing to
+do with claims, and are not checked.
 """
 
 from __future__ import annotations
@@ -38,7 +40,7 @@ def update_status(pod: JsonObject) -> Errors:
     for index, entry in enumerate(pod["status"].get(CLAIMS, [])):
         path, name = f"status.{CLAIMS}[{index}]", entry.get("resourceClaimName")
         if name is None:
-            continue  # the declared rule reports it
+            continue  # one of the rules that Kubernetes generates from its API types reports this
         if name not in known:
             errors.append(invalid(f"{path}.resourceClaimName", name, "no mapping found in pod reference"))
 
@@ -46,7 +48,7 @@ def update_status(pod: JsonObject) -> Errors:
             errors += _amount(amount, f"{path}.mapping[{at}]", ("quantity",))
         for at, amount in enumerate(entry.get("overhead", [])):
             errors += _amount(amount, f"{path}.overhead[{at}]", _AMOUNTS)
-            if not amount.keys() & {*_AMOUNTS}:
+            if not any(field in amount for field in _AMOUNTS):
                 text = "at least one of perPod or perContainer must be set"
                 errors.append(invalid(f"{path}.overhead[{at}]", "", text))
     return errors

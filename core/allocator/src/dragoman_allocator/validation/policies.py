@@ -3,9 +3,9 @@
 A policy has a default, and either a list of valid values or a range with an optional step.
 
 The errors must equal the API server's, so the code copies how Kubernetes calculates. Kubernetes holds a quantity either
-*narrow*, in 64 bits, or *wide*, as a decimal of any size. Negative and huge amounts round differently in the two forms
-(see ``amounts``). With the feature gate DRAFractionalCapacityRange, a range that has a fraction is checked in
-thousandths (``millis``). Any other range is checked in whole numbers (``units``).
+*narrow*, in 64 bits, or *wide*, as a decimal of any size. Negative and huge amounts round differently in the two forms.
+A quantity's ``decimal`` is its mantissa and its power of ten. With the feature gate DRAFractionalCapacityRange, a range
+that has a fraction is checked in thousandths (``millis``). Any other range is checked in whole numbers (``units``).
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ def _values(default: Quantity, capacity: Quantity, values: list[Quantity], path:
         errors += [
             invalid(f"{path}[{index}]", value.text, text) for index, value in enumerate(values) if value > capacity
         ]
-        # No declared rule checks for duplicates here, so these errors are always reported.
+        # ``by_rule=False``: none of the rules that Kubernetes generates from its API types reports these duplicates.
         errors += formats.repeated(_keys(values, features), path, by_rule=False)
         default_is_listed = default in values
     if not default_is_listed:
@@ -73,14 +73,16 @@ def _keys(values: list[Quantity], features: Features) -> list[str]:
     duplicates. If the gate is on, the text is the exact amount. 1.38 prints that in canonical form, so 1 and 1000m are
     duplicates. Earlier releases print it as ``_decimal`` does, so the two differ.
     """
-    fractions = features.on("DRAFractionalCapacityRange")
-    if features.since("1.38"):
+    since_1_38 = features.since("1.38")
+    if not features.on("DRAFractionalCapacityRange"):
+        return [str(value.units) for value in (values if since_1_38 else _after_order_check(values))]
+    if since_1_38:
         # ``SaturatingQuantity`` is the quantity of 1.38, which prints huge amounts differently.
-        return [SaturatingQuantity(*value.decimal, DECIMAL).text if fractions else str(value.units) for value in values]
-    return [_decimal(value) if fractions else str(value.units) for value in _compared(values)]
+        return [SaturatingQuantity(*value.decimal, DECIMAL).text for value in values]
+    return [_decimal(value) for value in values]
 
 
-def _compared(values: list[Quantity]) -> list[Quantity]:
+def _after_order_check(values: list[Quantity]) -> list[Quantity]:
     """Return the values in the form, narrow or wide, that they have in Kubernetes before 1.38 after its order check.
 
     That check compares each value with the next. As a side effect, Go converts a value to the wide form if the next
@@ -99,9 +101,9 @@ def _decimal(value: Quantity) -> str:
     return f"{'-' if mantissa < 0 else ''}{digits[:exponent]}.{digits[exponent:]}"
 
 
-def _range(default: Quantity, capacity: Quantity, value: JsonObject, path: str, *, fractions: bool) -> Errors:
-    """Check ``validRange``, given as ``value``. ``fractions`` is whether DRAFractionalCapacityRange is on."""
-    low, high, step = value.get("min"), value.get("max"), value.get("step")
+def _range(default: Quantity, capacity: Quantity, bounds: JsonObject, path: str, *, fractions: bool) -> Errors:
+    """Check ``validRange``, given as ``bounds``. ``fractions`` is whether DRAFractionalCapacityRange is on."""
+    low, high, step = bounds.get("min"), bounds.get("max"), bounds.get("step")
     if low is None:
         return [required(f"{path}.min", "required when validRange is defined")]
     errors = _order(default, capacity, low, high, path)

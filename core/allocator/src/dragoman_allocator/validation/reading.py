@@ -1,6 +1,6 @@
 """Decode an object as the API server does, collecting unknown fields instead of failing on them.
 
-Unlike ``dragoman_allocator.decode``, this follows Go's decoder down to its error messages, and returns plain values:
+This is the first step of validation. It follows Go's decoder down to its error messages, and returns plain values:
 
 - a dict for a struct, without the fields that are missing, null or zero. Structs that cannot be missing are filled in;
 - a ``Map`` for a map, and a list, str, int or bool for those;
@@ -170,7 +170,7 @@ class _Reader:
         for key, kind in fields.items():
             if key not in values and kind.kind in ("struct", "Quantity"):
                 values[key] = self.zero(kind)
-        return {key: value for key, value in values.items() if fields[key].kind not in _PLAIN or value}
+        return {key: value for key, value in values.items() if value or fields[key].kind not in _ZERO_IS_MISSING}
 
     def zero(self, kind: Type) -> Any:
         """Return the zero value of a type."""
@@ -178,7 +178,8 @@ class _Reader:
             return self._filled({}, self._types[kind.name])
         if kind.kind == "Quantity":
             return self._parse("0")
-        return {"list": list, "map": Map, "text": str, "bool": bool}.get(kind.kind, int)()
+        python_type = {"list": list, "map": Map, "text": str, "bool": bool}.get(kind.kind, int)
+        return python_type()
 
     def value(self, raw: msgspec.Raw, kind: Type, place: _Place) -> Any:
         """Decode a value. Return None for null, and for a value of a wrong type, which is recorded in ``mismatch``."""
@@ -187,19 +188,24 @@ class _Reader:
             return None
 
         if kind.kind == "pointer":
-            pointee = self.value(raw, kind.of, place)
-            # A time that is not set stays missing. Any other pointer that is present has at least the zero value.
-            return self.zero(kind.of) if pointee is None and kind.of.kind != "Time" else pointee
+            return self._pointer(raw, kind, place)
         if kind.kind == "Quantity":
             return _quantity(text, self._parse)
-        if kind.kind in _WHOLE:
-            return _WHOLE[kind.kind](text, place)
+        if kind.kind in _OWN_READERS:
+            return _OWN_READERS[kind.kind](text, place)
 
-        # Each remaining kind of type has a method of its name below.
-        if kind.kind not in _OPENS[text[:1]]:
+        if kind.kind not in _KINDS_BY_FIRST_CHARACTER[text[:1]]:
             self._wrong(text, kind, place)
             return None
+        # Each remaining kind of type has a method of its name below.
         return getattr(self, f"_{kind.kind}")(raw, kind, place)
+
+    def _pointer(self, raw: msgspec.Raw, kind: Type, place: _Place) -> Any:
+        pointee = self.value(raw, kind.of, place)
+        # A time that is not set stays missing. Any other pointer that is present has at least the zero value.
+        if pointee is None and kind.of.kind != "Time":
+            return self.zero(kind.of)
+        return pointee
 
     def _struct(self, raw: msgspec.Raw, kind: Type, place: _Place) -> JsonObject:
         return self.struct(raw, kind.name, place)
@@ -235,8 +241,9 @@ class _Reader:
 
     def _wrong(self, text: bytes, kind: Type, place: _Place, *, exact: bool = False) -> None:
         """Record a value of a wrong type, unless one is recorded already. ``exact`` quotes the number itself."""
-        what = f"number {text.decode()}" if exact else _what(text)
-        self.mismatch = self.mismatch or place.mismatch(what, kind.shown)
+        if not self.mismatch:
+            what = f"number {text.decode()}" if exact else _what(text)
+            self.mismatch = place.mismatch(what, kind.shown)
 
 
 def _members(raw: msgspec.Raw) -> list[tuple[str, msgspec.Raw]]:
@@ -282,12 +289,12 @@ def _json(text: bytes, _place: _Place) -> Json:
     return Json(text)
 
 
-_WHOLE: Final[Mapping[str, Callable[[bytes, _Place], Any]]] = {"Time": _instant, "Raw": _json}
+_OWN_READERS: Final[Mapping[str, Callable[[bytes, _Place], Any]]] = {"Time": _instant, "Raw": _json}
 """Types that read their JSON themselves, whatever it is."""
-_PLAIN: Final = frozenset({"text", "int64", "int32", "bool", "Raw", "Time"})
+_ZERO_IS_MISSING: Final = frozenset({"text", "int64", "int32", "bool", "Raw", "Time"})
 """Types whose zero value is the same as a missing field."""
 _NUMBERS: Final = frozenset({"int64", "int32"})
-_OPENS: Final = {
+_KINDS_BY_FIRST_CHARACTER: Final = {
     b'"': frozenset({"text"}),
     b"{": frozenset({"struct", "map"}),
     b"[": frozenset({"list"}),

@@ -3,6 +3,9 @@
 The API server looks for duplicates only in the API's own structs and maps, so raw JSON such as a driver's parameters
 may repeat keys. The value of a repeated key can differ: this library reads only the last one, whereas the API server
 merges the values if they are structs or maps.
+
+A ``Schema`` has the ``Type`` of each field of each struct. A type's ``kind`` is a word such as ``struct``, ``list`` or
+``pointer``, and ``of`` is the type of its elements or of what it points to.
 """
 
 from __future__ import annotations
@@ -33,7 +36,9 @@ def repeated(text: bytes, kind: str, types: Schema) -> list[str]:
         document = json.loads(text, object_pairs_hook=members)
     except (ValueError, RecursionError):
         return []  # it does not decode as the API either
-    return list(dict.fromkeys(_paths(document, Type("struct", kind), types, ""))) if has_duplicates else []
+    if not has_duplicates:
+        return []
+    return list(dict.fromkeys(_paths(document, Type("struct", kind), types, path="")))
 
 
 def _paths(value: Any, kind: Type, types: Schema, path: str) -> Iterator[str]:

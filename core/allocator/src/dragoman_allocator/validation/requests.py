@@ -1,7 +1,11 @@
 """Validate ``spec.devices`` of a claim or template by the handwritten rules: requests, constraints, configuration.
 
-*Handwritten* rules are those that Kubernetes has as Go code. ``covered`` marks an error that one of its generated rules
-may replace (see ``merging``). A ``Budget`` compiles CEL expressions and limits their estimated cost.
+*Handwritten* rules are those that Kubernetes has as Go code. It generates others from tags on its API types.
+``covered`` marks an error that is dropped if a generated rule reports it too. A ``Budget`` compiles CEL expressions and
+limits their estimated cost. Each check takes a plain JSON value and its path, and returns the errors.
+
+``formats.listed`` checks a list's length and each of its items. ``formats.unique`` also rejects duplicates, and
+``formats.repeated`` does only that, with ``by_rule=False`` if no generated rule does the same.
 """
 
 from __future__ import annotations
@@ -75,14 +79,11 @@ class References:
     @classmethod
     def of(cls, spec: JsonObject) -> Self:
         """Read the names from a claim's spec. If several requests have the same name, the last one counts."""
-        return cls(
-            {
-                request.get("name", ""): frozenset(
-                    subrequest.get("name", "") for subrequest in request.get("firstAvailable", [])
-                )
-                for request in spec["devices"].get("requests", [])
-            }
-        )
+        subrequests = {}
+        for request in spec["devices"].get("requests", []):
+            subrequest_names = (subrequest.get("name", "") for subrequest in request.get("firstAvailable", []))
+            subrequests[request.get("name", "")] = frozenset(subrequest_names)
+        return cls(subrequests)
 
     def check(self, name: str, path: str) -> Errors:
         """Check that ``name`` is well formed, and names a request or subrequest of the claim."""
@@ -180,19 +181,21 @@ class _Requests:
         return errors + formats.capacity_names(capacities, f"{path}.capacity.requests", self.features)
 
     def _derived(self, attributes: list[JsonObject], path: str, name: str) -> Errors:
-        """Check the derived attributes of the request ``name``. A constraint must use each of them."""
+        """Check the attributes that the request ``name`` computes with CEL. A constraint must use each of them."""
         parent = name.partition("/")[0]
-        used = set().union(*(self.constrained.get(request, set()) for request in ("", name, parent)))
+        used: set[str] = set()
+        for request in ("", name, parent):
+            used |= self.constrained.get(request, set())
 
         def attribute(value: JsonObject, at: str) -> Errors:
             errors: Errors = []
-            if value.get("name", "") not in {"", *used}:
+            if value.get("name") and value["name"] not in used:
                 errors.append(invalid(f"{at}.name", value["name"], _UNUSED))
             if expression := value.get("expression"):
                 errors += self.budget.derived(expression, f"{at}.expression")
             return errors
 
-        errors = formats.listed(attributes, path, None, attribute)
+        errors = formats.listed(attributes, path, most=None, check=attribute)
         return errors + formats.repeated((derived.get("name", "") for derived in attributes), path, by_rule=False)
 
 

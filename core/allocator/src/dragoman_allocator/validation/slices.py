@@ -1,7 +1,10 @@
-"""Validate the creation and update of a ResourceSlice by the handwritten rules. ``devices`` checks each device.
+"""Validate the creation and update of a ResourceSlice by the handwritten rules. ``Devices`` checks each device.
 
 *Handwritten* rules are those that Kubernetes has as Go code; *declared* ones are generated from tags on its API types.
-``covered`` marks an error that the error of a declared rule may replace (see ``merging``).
+``covered`` marks an error that is dropped if a declared rule reports it too. Slices are plain JSON values.
+
+``formats.listed`` checks a list's length and each of its items. ``formats.unique`` also rejects duplicates, and
+``formats.repeated`` does only that, with ``by_rule=False`` if no declared rule does the same.
 """
 
 from __future__ import annotations
@@ -32,7 +35,7 @@ _TYPE_NOT_TEXT: Final = "must be a string value because `partitionTypeAttribute`
 
 def create(slice_: JsonObject, features: Features) -> Errors:
     """Check a new slice."""
-    return metadata.check(slice_["metadata"], namespaced=False) + _spec(slice_["spec"], None, features)
+    return metadata.check(slice_["metadata"], namespaced=False) + _spec(slice_["spec"], old=None, features=features)
 
 
 def update(slice_: JsonObject, old: JsonObject, features: Features) -> Errors:
@@ -43,7 +46,8 @@ def update(slice_: JsonObject, old: JsonObject, features: Features) -> Errors:
 
 def _spec(spec: JsonObject, old: JsonObject | None, features: Features) -> Errors:
     errors = formats.driver(spec.get("driver", ""), "spec.driver") + _pool(spec["pool"])
-    errors += [] if old is None else _fixed(spec, old)
+    if old is not None:
+        errors += _immutable(spec, old)
     errors += _scope(spec)
 
     if "sharedCounters" in spec and "devices" in spec:
@@ -68,7 +72,7 @@ def _pool(pool: JsonObject) -> Errors:
     return errors
 
 
-def _fixed(spec: JsonObject, old: JsonObject) -> Errors:
+def _immutable(spec: JsonObject, old: JsonObject) -> Errors:
     """Check that an update leaves the immutable fields alone."""
     pairs: list[tuple[str, Any, Any]] = [
         ("spec.pool.name", spec["pool"].get("name", ""), old["pool"].get("name", "")),
@@ -88,9 +92,11 @@ def _scope(spec: JsonObject) -> Errors:
         if len(terms) != 1:
             path = "spec.nodeSelector.nodeSelectorTerms"
             errors.append(invalid(path, terms, "must have exactly one node selector term"))
-    # The last two scopes are booleans, which must not be false.
-    errors += [invalid(f"spec.{name}", False, _UNSET_OR_TRUE) for name in SCOPES[2:] if name in spec and not spec[name]]
+    for name in ("allNodes", "perDeviceNodeSelection"):
+        if name in spec and not spec[name]:
+            errors.append(invalid(f"spec.{name}", False, _UNSET_OR_TRUE))
 
+    # An empty name or false does not count as set, but an empty selector does.
     chosen = [f"`{name}`" for name in SCOPES if spec.get(name) or (name == "nodeSelector" and name in spec)]
     if not chosen:
         errors.append(required("spec", _ONE_SCOPE))
@@ -111,10 +117,10 @@ def _changed_lists(spec: JsonObject, old: JsonObject | None, features: Features)
     def changed(name: str) -> bool:
         return old is None or not same(spec.get(name), old.get(name))
 
-    errors = _devices(spec, None, features) if changed("devices") else []
+    errors = _devices(spec, old=None, features=features) if changed("devices") else []
     if changed("devices") or changed("perDeviceNodeSelection"):
         rules = Devices(features, per_device=bool(spec.get("perDeviceNodeSelection")), before={})
-        errors += formats.listed(spec.get("devices", []), "spec.devices", None, rules.scope)
+        errors += formats.listed(spec.get("devices", []), "spec.devices", most=None, check=rules.scope)
     return errors + (_counter_sets(spec) if changed("sharedCounters") else [])
 
 
@@ -129,11 +135,12 @@ def _devices(spec: JsonObject, old: JsonObject | None, features: Features) -> Er
         return [too_many("spec.devices", len(devices), limit)]
 
     stored_devices: dict[str, JsonObject] = {}
-    for device in [] if old is None else old.get("devices", []):
-        stored_devices.setdefault(device.get("name", ""), device)
+    if old is not None:
+        for device in old.get("devices", []):
+            stored_devices.setdefault(device.get("name", ""), device)
 
     rules = Devices(features, per_device=bool(spec.get("perDeviceNodeSelection")), before=stored_devices)
-    errors = formats.listed(devices, "spec.devices", None, rules.device)
+    errors = formats.listed(devices, "spec.devices", most=None, check=rules.device)
     return errors + formats.repeated((device.get("name", "") for device in devices), "spec.devices", by_rule=False)
 
 

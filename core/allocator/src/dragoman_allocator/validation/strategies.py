@@ -1,4 +1,4 @@
-"""What the API server does with an object of each kind before it stores it (``pkg/registry/resource``).
+"""Prepare and validate an object of each kind as the API server does before it stores it (``pkg/registry/resource``).
 
 A ``Strategy`` first *prepares* the object in place: it resets the fields that the request may not set, and drops those
 of disabled feature gates. It then runs the kind's *handwritten* rules, those that Kubernetes has as Go code and does
@@ -56,7 +56,7 @@ class Strategy:
                 raise InvalidInput("a status is only ever updated: give the stored object as old")
             self.prepare(new, None, setting)
             # On create, the checks for all kinds run only if the kind's own rules find nothing.
-            return self.create(new, setting) or self._common(new, None)
+            return self.create(new, setting) or self._common(new, old=None)
 
         # A client cannot set the generation. It starts from the stored one, and ``prepare`` may then raise it.
         _keep(new["metadata"], old["metadata"], "generation")
@@ -91,13 +91,13 @@ def _gated(kind: str) -> Prepare:
     """Return the usual preparation for a kind: set the generation, and drop the fields of disabled gates."""
 
     def prepare(new: JsonObject, old: JsonObject | None, setting: Setting) -> None:
-        _count(new, old)
+        _set_generation(new, old)
         gates.drop(gates.ROWS[kind], new, old, setting.features)
 
     return prepare
 
 
-def _count(new: JsonObject, old: JsonObject | None) -> None:
+def _set_generation(new: JsonObject, old: JsonObject | None) -> None:
     """Set ``metadata.generation``, which counts the changes of the spec."""
     if old is None:
         new["metadata"]["generation"] = 1
@@ -158,7 +158,7 @@ def _prepare_claim_status(new: JsonObject, old: JsonObject | None, setting: Sett
 
 
 def _prepare_taint_rule(new: JsonObject, old: JsonObject | None, _setting: Setting) -> None:
-    _count(new, old)
+    _set_generation(new, old)
     new["status"] = {} if old is None else old["status"]
 
 
@@ -189,51 +189,55 @@ def _reset_metadata(new: JsonObject, old: JsonObject) -> None:
 
 STRATEGIES: Final[Mapping[tuple[str, str], Strategy]] = {
     ("ResourceSlice", ""): Strategy(
-        _gated("ResourceSlice"),
-        lambda new, old, setting: slices.update(new, old, setting.features),
-        lambda new, setting: slices.create(new, setting.features),
+        prepare=_gated("ResourceSlice"),
+        update=lambda new, old, setting: slices.update(new, old, setting.features),
+        create=lambda new, setting: slices.create(new, setting.features),
     ),
     ("ResourceClaim", ""): Strategy(
-        _prepare_claim,
-        lambda new, old, _: claims.update(new, old),
-        lambda new, setting: claims.create(new, setting.features, setting.compiler, admin=setting.admin),
+        prepare=_prepare_claim,
+        update=lambda new, old, _: claims.update(new, old),
+        create=lambda new, setting: claims.create(new, setting.features, setting.compiler, admin=setting.admin),
         namespaced=True,
     ),
     ("ResourceClaim", "status"): Strategy(
-        _prepare_claim_status,
-        lambda new, old, setting: claim_status.update(new, old, setting.features, admin=setting.admin),
+        prepare=_prepare_claim_status,
+        update=lambda new, old, setting: claim_status.update(new, old, setting.features, admin=setting.admin),
         namespaced=True,
     ),
     ("ResourceClaimTemplate", ""): Strategy(
-        _prepare_template,
-        lambda new, old, setting: claims.update_template(new, old, setting.features, setting.compiler),
-        lambda new, setting: claims.create_template(new, setting.features, setting.compiler, admin=setting.admin),
+        prepare=_prepare_template,
+        update=lambda new, old, setting: claims.update_template(new, old, setting.features, setting.compiler),
+        create=lambda new, setting: claims.create_template(
+            new, setting.features, setting.compiler, admin=setting.admin
+        ),
         namespaced=True,
     ),
     ("DeviceClass", ""): Strategy(
-        _gated("DeviceClass"),
-        lambda new, old, setting: classes.update_class(new, old, setting.compiler),
-        lambda new, setting: classes.create_class(new, setting.compiler),
+        prepare=_gated("DeviceClass"),
+        update=lambda new, old, setting: classes.update_class(new, old, setting.compiler),
+        create=lambda new, setting: classes.create_class(new, setting.compiler),
     ),
     ("DeviceTaintRule", ""): Strategy(
-        _prepare_taint_rule,
-        lambda new, old, _: classes.update_taint_rule(new, old),
-        lambda new, _: classes.create_taint_rule(new),
+        prepare=_prepare_taint_rule,
+        update=lambda new, old, _: classes.update_taint_rule(new, old),
+        create=lambda new, _: classes.create_taint_rule(new),
     ),
     ("DeviceTaintRule", "status"): Strategy(
-        _prepare_status, lambda new, old, _: classes.update_taint_rule_status(new, old)
+        prepare=_prepare_status,
+        update=lambda new, old, _: classes.update_taint_rule_status(new, old),
     ),
     ("ResourcePoolStatusRequest", ""): Strategy(
-        _prepare_pool_request,
-        lambda new, old, _: metadata.check_update(new["metadata"], old["metadata"]),
-        lambda new, _: metadata.check(new["metadata"], namespaced=False),
+        prepare=_prepare_pool_request,
+        update=lambda new, old, _: metadata.check_update(new["metadata"], old["metadata"]),
+        create=lambda new, _: metadata.check(new["metadata"], namespaced=False),
     ),
     ("Pod", "status"): Strategy(
-        _prepare_pod_status,
-        lambda new, old, _: metadata.check_update(new["metadata"], old["metadata"]) + pods.update_status(new),
+        prepare=_prepare_pod_status,
+        update=lambda new, old, _: metadata.check_update(new["metadata"], old["metadata"]) + pods.update_status(new),
         namespaced=True,
     ),
     ("ResourcePoolStatusRequest", "status"): Strategy(
-        _prepare_status, lambda new, old, setting: classes.update_pool_request_status(new, old, setting.features)
+        prepare=_prepare_status,
+        update=lambda new, old, setting: classes.update_pool_request_status(new, old, setting.features),
     ),
 }

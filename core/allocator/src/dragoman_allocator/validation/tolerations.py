@@ -1,7 +1,7 @@
 """Validate the taints of devices and of DeviceTaintRules, and the tolerations of requests, by the handwritten rules.
 
-*Handwritten* rules are those that Kubernetes has as Go code. ``covered`` marks an error that one of its generated rules
-may replace (see ``merging``).
+*Handwritten* rules are those that Kubernetes has as Go code. It generates others from tags on its API types.
+``covered`` marks an error that is dropped if a generated rule reports it too.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ def toleration(value: JsonObject, path: str) -> Errors:
     operator = value.get("operator", "")
     errors = covered(formats.label_key(key, f"{path}.key")) if key else []
     if operator == "Exists":
-        errors += [invalid(f"{path}.value", text, "must be empty for operator `Exists`")] if text else []
+        if text:
+            errors.append(invalid(f"{path}.value", text, "must be empty for operator `Exists`"))
     elif operator == "Equal":
         errors += complaints(f"{path}.value", text, names.label_value(text))
     else:

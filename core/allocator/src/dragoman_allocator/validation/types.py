@@ -1,4 +1,8 @@
-"""Parse the textual schema in ``fields`` into ``Type`` records, and list the kinds that each API version has."""
+"""Parse the schema of the API's Go structs into ``Type`` records for validation, and list each API version's kinds.
+
+The schema is text, in which a struct's name is followed by indented ``field:type`` pairs. As in Go, ``*T`` is a
+pointer, ``[]T`` a list and ``map[K]T`` a map. ``V1`` has all structs, and the other texts have what differs from it.
+"""
 
 from __future__ import annotations
 
@@ -87,21 +91,25 @@ Schema = Mapping[str, Mapping[str, Type]]
 @lru_cache(maxsize=16)
 def schema(version: str, *, since_1_38: bool = False) -> Schema:
     """Return the fields by struct for an API version."""
-    tables = _table(V1) | _table({"v1beta1": V1BETA1, CORE: PODS}.get(version, ""))
+    replaced_structs = {"v1beta1": V1BETA1, CORE: PODS}.get(version, "")
+    tables = _table(V1) | _table(replaced_structs)
     if since_1_38:
-        tables |= {name: tables.get(name, {}) | row for name, row in _table(SINCE_1_38).items()}
+        for name, new_fields in _table(SINCE_1_38).items():
+            tables[name] = tables.get(name, {}) | new_fields
     for kind in KINDS[version]:
         tables[kind] = {"kind": "string", "apiVersion": "string"} | tables[kind]
     return {name: {field: parse(text, version) for field, text in row.items()} for name, row in tables.items()}
 
 
 def _table(text: str) -> dict[str, dict[str, str]]:
-    """Parse a text of ``fields`` into the type's text for each struct and field."""
+    """Parse a schema's text into the type's text for each struct and field."""
     structs: dict[str, dict[str, str]] = {}
     row: dict[str, str] = {}
     for line in text.strip().splitlines():
         if line.startswith(" "):
-            row.update((item.partition(":")[0], item.partition(":")[2]) for item in line.split())
+            for item in line.split():
+                field, _, type_text = item.partition(":")
+                row[field] = type_text
         else:
             row = structs[line] = {}
     return structs

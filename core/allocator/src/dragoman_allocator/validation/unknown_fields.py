@@ -1,6 +1,6 @@
 """Find the fields of a manifest that the API does not have, and guess what their author meant.
 
-``manifests`` adds these guesses to its messages: the field may be misspelt, or belong at another level.
+The field may be misspelt, or belong at another level. These guesses are added to the messages for the author.
 """
 
 from __future__ import annotations
@@ -25,12 +25,16 @@ def of_pod(pod: Any) -> Iterator[str]:
 
 def hint(kind: str, version: str, path: str) -> str:
     """Return advice for the unknown field at ``path``, or an empty string."""
-    structs, struct = _structs(version), kind
+    structs = _structs(version)
     *parents, name = (step.partition("[")[0] for step in path.split("."))
-    ancestors = [(kind, "")]
+
+    # Follow the path down to the struct that has the unknown field. Keep each struct on the way, with its path.
+    struct, prefix = kind, ""
+    ancestors = [(struct, prefix)]
     for parent in parents:
         struct = structs.get(struct, {}).get(parent, "")
-        ancestors.append((struct, f"{ancestors[-1][1]}{parent}."))
+        prefix += f"{parent}."
+        ancestors.append((struct, prefix))
 
     # Common mistakes have their own advice.
     if (struct, name) == ("PodClaim", "source"):
@@ -38,7 +42,8 @@ def hint(kind: str, version: str, path: str) -> str:
     if (kind, name) == ("Pod", "claims"):
         return "a pod lists claims in spec.resourceClaims, a container in resources.claims"
     # Only v1beta1 has ``basic``, and only v1beta1 lacks ``exactly``.
-    if name in ("basic", "exactly") and (version == "v1beta1") == (name == "exactly"):
+    other_versions_field = "exactly" if version == "v1beta1" else "basic"
+    if name == other_versions_field:
         return f"{version} has no {name}; move its content up one level"
 
     # Look for a field of this name below the nearest ancestor that has one, and only then for a similar name.
@@ -55,7 +60,8 @@ def closest(name: str, known: Iterable[str], cutoff: float = 0.7) -> str:
     ``cutoff`` is the least similarity that counts, from 0 to 1.
     """
     by_lower = {candidate.lower(): candidate for candidate in known}
-    return next((by_lower[match] for match in get_close_matches(name.lower(), by_lower, 1, cutoff)), "")
+    matches = get_close_matches(name.lower(), by_lower, n=1, cutoff=cutoff)
+    return by_lower[matches[0]] if matches else ""
 
 
 @cache
@@ -72,9 +78,12 @@ def _held(kind: Type) -> str:
 
 
 def _walk(value: Any, structs: Structs, struct: str, path: str) -> Iterator[str]:
+    """Yield the paths of the unknown fields in a value that should be the struct ``struct``, or a list of them."""
     items = {f"{path}[{index}]": item for index, item in enumerate(value)} if isinstance(value, list) else {path: value}
     for at, item in items.items():
-        for name, inner in item.items() if isinstance(item, dict) else ():
+        if not isinstance(item, dict):
+            continue
+        for name, inner in item.items():
             here = f"{at}.{name}" if at else name
             if name not in structs[struct]:
                 yield here
