@@ -1,13 +1,15 @@
-"""The quantities of Kubernetes 1.38, and the choice between them and those of ``quantity`` (1.37 and earlier).
+"""Parse, add and print quantities, such as ``1.5Gi``, by the rules of Kubernetes 1.38.
 
-The two differ only from 19 digits on, or below zero. In 1.38, ``Value()`` saturates at the limits of 64 bits instead of
-wrapping, precision is bounded, and no printed text loses its exponent.
+The base class ``Quantity`` follows 1.37 and earlier, and ``parser`` chooses between the two. They differ only from 19
+digits on, or below zero. In 1.38:
 
-An amount is a mantissa times a power of ten. Kubernetes holds it either *narrow*, with a mantissa of 64 bits, or
-*wide*, as a decimal of any size (see ``amounts``).
+- A conversion to an integer *saturates*: it stays at the largest or smallest 64-bit integer instead of wrapping around.
+- Only a limited number of significant digits is kept.
+- An amount too large for any suffix is printed with an exponent. Earlier releases print ``1000E`` as ``1``.
 
-To *saturate* is to stay at the largest or smallest 64-bit integer. ``Value()`` is Go's name for ``Quantity.units``.
-The *format* (``style``) is how an amount is printed: ``1Ki``, ``1k`` or ``1e3``.
+An amount is a mantissa times a power of ten, and ``decimal`` is that pair. Kubernetes holds it either *narrow*, with a
+mantissa of 64 bits, or *wide*, as a decimal of any size. The *format* (``style``) is how an amount is printed: ``1Ki``,
+``1k`` or ``1e3``.
 """
 
 from __future__ import annotations
@@ -60,6 +62,7 @@ class SaturatingQuantity(Quantity):
         return cls(*amount.decimal, amount.format, wide=amount.is_wide)
 
     def _scaled(self, exponent: int) -> int:
+        """Return the amount as an integer in units of ``10**exponent``, saturated."""
         digits = self._exponent - exponent
         if digits < 0:
             value = amounts.away_from_zero(self._mantissa, -digits)[0]
@@ -69,6 +72,7 @@ class SaturatingQuantity(Quantity):
         return max(amounts.SMALLEST, min(value, amounts.LARGEST))
 
     def _plus(self, other: Quantity, sign: int) -> Quantity:
+        """Add (``sign`` 1) or subtract (-1). The result is narrow only if both operands are and nothing overflows."""
         style = self._format if self._mantissa else other.format
         mantissa, exponent = other.decimal
         mantissa *= sign
@@ -79,8 +83,10 @@ class SaturatingQuantity(Quantity):
                 return SaturatingQuantity(*narrow, style)
 
         # If one operand is zero, the result is the other.
-        if not (mantissa and self._mantissa):
-            return SaturatingQuantity(*((mantissa, exponent) if mantissa else self.decimal), style, wide=True)
+        if not mantissa:
+            return SaturatingQuantity(*self.decimal, style, wide=True)
+        if not self._mantissa:
+            return SaturatingQuantity(mantissa, exponent, style, wide=True)
 
         # Add at the smaller exponent, but at most ``_DIGITS`` below the larger one. Finer digits are rounded.
         common_exponent = max(min(self._exponent, exponent), max(self._exponent, exponent) - _DIGITS)
@@ -88,17 +94,20 @@ class SaturatingQuantity(Quantity):
         return SaturatingQuantity(amounts.bounded(total), common_exponent, style, wide=True)
 
     def _canonical(self) -> str:
+        """Return the text that the API prints."""
         if not self._mantissa or self._format == EXPONENT:
             return super()._canonical()
 
         # An amount for which its format has no suffix is printed with an exponent.
         if self._format == BINARY and self._exponent >= _BINARY_DIGITS:
-            lacks_suffix = True
+            lacks_suffix = True  # 10**70 is a multiple of ``_ZEBI``, and so is the amount
         elif self._format == BINARY and (whole := self._whole()) is not None:
             lacks_suffix = whole % _ZEBI == 0
         else:
-            exponent = self._exponent + amounts.without_factors(self._mantissa, 10)[1]
-            lacks_suffix = not _NANO <= exponent - exponent % 3 <= _LAST_SUFFIX
+            _, trailing_zeros = amounts.without_factors(self._mantissa, 10)
+            exponent = self._exponent + trailing_zeros
+            suffix_exponent = exponent - exponent % 3
+            lacks_suffix = not _NANO <= suffix_exponent <= _LAST_SUFFIX
         return Quantity(*self.decimal, EXPONENT).text if lacks_suffix else super()._canonical()
 
 
@@ -120,6 +129,7 @@ def parse(raw: str | float | Quantity | None) -> Quantity:
 @lru_cache(maxsize=16384)
 def parse_text(text: str) -> Quantity:
     """Parse a text as ``quantity.parse_text`` does, by the rules of 1.38."""
+    # For ``-01.5Gi``, the parts are "-", "0", "1", "5" and "Gi". The style is then binary, and the power of two is 30.
     sign, zeros, whole, fraction, suffix = _parts(text)
     style, power = _suffix(suffix, text)
     digits = (whole or "0") + fraction
@@ -131,7 +141,8 @@ def parse_text(text: str) -> Quantity:
             return SaturatingQuantity(*narrow.decimal, style, text=narrow.text)
     else:
         # A written exponent matters only if the amount is not zero.
-        exponent = _exponent(text, suffix if style == EXPONENT and int(digits) else "", power, len(fraction))
+        written_exponent = suffix if style == EXPONENT and int(digits) else ""
+        exponent = _exponent(text, written_exponent, power, places=len(fraction))
         mantissa = int(sign + digits)
         if len(digits) <= _NARROW_DIGITS and exponent >= _NANO and amounts.fits64(mantissa):
             # As in Go, the text is kept for printing if a rough test finds it to be in canonical form.
@@ -140,7 +151,8 @@ def parse_text(text: str) -> Quantity:
             )
             return SaturatingQuantity(mantissa, exponent, style, text=text if looks_canonical else None)
 
-    if not (zeros or whole or fraction):
+    has_digits = zeros or whole or fraction
+    if not has_digits:
         raise InvalidQuantity(_refusal(text))
     if style == BINARY:
         return _binary(int(sign + digits), len(fraction), power)
@@ -164,7 +176,7 @@ def _binary(mantissa: int, places: int, power: int) -> Quantity:
     """Return a wide amount with a binary suffix. It is capped at 64 bits, and has decimal format below 1."""
     mantissa, exponent = _significant(mantissa, -places, _BINARY_DIGITS)
     amount = _rounded(mantissa << power, exponent, BINARY)
-    magnitude = abs(amount.decimal[0]), amount.decimal[1]
+    magnitude = abs(amount.decimal[0]), amount.decimal[1]  # mantissa and exponent, without the sign
     if amounts.compare(*magnitude, amounts.LARGEST, 0) > 0:
         return SaturatingQuantity(amount.sign * amounts.LARGEST, 0, BINARY, wide=True)
     if mantissa and amounts.compare(*magnitude, 1, 0) < 0:

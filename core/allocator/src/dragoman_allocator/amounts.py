@@ -1,9 +1,11 @@
-"""The integer arithmetic behind ``Quantity``, with the rounding and overflow of Kubernetes' ``resource.Quantity``.
+"""The integer arithmetic behind quantities such as ``1.5Gi``, with the rounding and overflow of Kubernetes' Go code.
 
-An amount is a mantissa times a power of ten. Kubernetes holds it in one of two forms: *narrow*, with a mantissa of
-64 bits, or *wide*, as a decimal of any size. What ``Value()`` and ``MilliValue()`` return beyond 64 bits, and for
-negative wide amounts, depends on the form, so each form has its own functions here. All are exact otherwise, and no
-number grows beyond ``MOST_DIGITS``.
+An amount is a mantissa times a power of ten. Kubernetes (its package *apimachinery*) holds it in one of two forms:
+*narrow*, with a mantissa of 64 bits, or *wide*, as a decimal of any size.
+
+Go's ``Value()`` converts an amount to an integer. For amounts beyond 64 bits, and for negative ones, its result depends
+on the form, so there are both ``narrow_value`` and ``wide_value``. Everything else here is exact, and no number grows
+beyond ``MOST_DIGITS``.
 """
 
 from __future__ import annotations
@@ -29,12 +31,12 @@ class InvalidQuantity(InvalidInput):
 
 def wrap64(value: int) -> int:
     """Wrap the value to a signed 64-bit integer."""
-    return (value - SMALLEST & 2**64 - 1) + SMALLEST
+    return ((value - SMALLEST) & (2**64 - 1)) + SMALLEST
 
 
 def wrap32(value: int) -> int:
     """Wrap the value to a signed 32-bit integer."""
-    return (value + 2**31 & 2**32 - 1) - 2**31
+    return ((value + 2**31) & (2**32 - 1)) - 2**31
 
 
 def fits64(value: int) -> bool:
@@ -59,9 +61,11 @@ def bounded(mantissa: int) -> int:
 def away_from_zero(mantissa: int, digits: int) -> tuple[int, bool]:
     """Divide by ten to the power of ``digits``, rounding away from zero; also return whether nothing was lost."""
     if digits > MOST_DIGITS + _INT64_DIGITS:
+        # The divisor is larger than any mantissa, so the result is the mantissa's sign: -1, 0 or 1.
         return (mantissa > 0) - (mantissa < 0), mantissa == 0
     quotient, rest = divmod(abs(mantissa), 10**digits)
-    quotient += rest > 0
+    if rest:
+        quotient += 1
     return (quotient if mantissa >= 0 else -quotient), rest == 0
 
 
@@ -93,34 +97,42 @@ def wide_value(mantissa: int, exponent: int) -> int:
     This copies a quirk of Kubernetes for negative amounts: it cuts off the fraction and then adds one, so -1.5 gives 0.
     """
     if exponent >= 0:
+        # Go converts the power of ten from a float, which yields the smallest integer if it overflows.
         power = 10**exponent if exponent < _INT64_DIGITS else SMALLEST
         return wrap64(wrap64(mantissa) * power)
     if exponent < -MOST_DIGITS - _INT64_DIGITS:
-        return int(mantissa != 0)
+        return 1 if mantissa else 0  # the amount is only a fraction
 
     divisor: int = 10**-exponent
     if mantissa < LARGEST and -exponent < _INT64_DIGITS:
-        low = wrap64(mantissa)
-        quotient, rest = divmod(abs(low), divisor)
-        return (quotient if low >= 0 else -quotient) + (rest > 0)
+        # Here Go divides 64-bit integers, which rounds towards zero.
+        low_bits = wrap64(mantissa)
+        quotient, rest = divmod(abs(low_bits), divisor)
+        if low_bits < 0:
+            quotient = -quotient
+        return quotient + 1 if rest else quotient
+
+    # Otherwise it divides big integers, which rounds down.
     quotient, rest = divmod(mantissa, divisor)
-    return wrap64(wrap64(quotient) + (rest > 0))
+    return wrap64(quotient + 1 if rest else quotient)
 
 
 def compare(mantissa: int, exponent: int, other_mantissa: int, other_exponent: int) -> int:
     """Compare two amounts exactly: -1, 0 or 1. Never builds a power much wider than the operands."""
-    if exponent == other_exponent or not mantissa or not other_mantissa or (mantissa < 0) != (other_mantissa < 0):
-        return (mantissa > other_mantissa) - (mantissa < other_mantissa)
+    # The exponents do not matter if they are equal, if an amount is zero, or if the signs differ.
+    if exponent != other_exponent and mantissa * other_mantissa > 0:
+        gap = exponent - other_exponent
+        if abs(gap) > 2 * MOST_DIGITS:
+            # No mantissa makes up for such a gap, so the amount with the larger exponent is further from zero.
+            return 1 if (gap > 0) == (mantissa > 0) else -1
+        if gap > 0:
+            mantissa *= 10**gap
+        else:
+            other_mantissa *= 10**-gap
 
-    gap = exponent - other_exponent
-    if abs(gap) > 2 * MOST_DIGITS:
-        return 1 if (gap > 0) == (mantissa > 0) else -1
-
-    if gap > 0:
-        mantissa *= 10**gap
-    else:
-        other_mantissa *= 10**-gap
-    return (mantissa > other_mantissa) - (mantissa < other_mantissa)
+    if mantissa == other_mantissa:
+        return 0
+    return 1 if mantissa > other_mantissa else -1
 
 
 def without_factors(mantissa: int, factor: int) -> tuple[int, int]:

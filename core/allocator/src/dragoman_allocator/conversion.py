@@ -56,6 +56,7 @@ def to_v1beta1(kind: str, json: Mapping[str, Any]) -> JsonObject:
     match kind, json:
         case "ResourceSlice", {"spec": {"devices": list(devices)} as spec}:
             json = {**json, "spec": {**spec, "devices": list(map(_wrap_capacities, devices))}}
+        # A claim has the field at ``spec.controller``, and a template at ``spec.spec.controller``.
         case _, {"spec": {"controller": name} | {"spec": {"controller": name}}} if name:
             raise InvalidMember(f"{ALPHA} claims with a controller were removed in Kubernetes 1.32", "spec")
     return {**json, "apiVersion": OLD_SHAPE}
@@ -66,10 +67,11 @@ def check_device_shape(json: Mapping[str, Any]) -> None:
     match json:
         case {"apiVersion": version, "spec": {"devices": list(devices)}}:
             has_old_shape = version in CONVERTED
+            misplaced = ("attributes", "capacity", "taints") if has_old_shape else ("basic",)
+            fix = "move it under basic" if has_old_shape else "move its content up one level"
             for index, device in enumerate(devices):
-                for field in ("attributes", "capacity", "taints") if has_old_shape else ("basic",):
+                for field in misplaced:
                     if isinstance(device, Mapping) and field in device:
-                        fix = "move it under basic" if has_old_shape else "move its content up one level"
                         raise InvalidMember(f"{version} has no such field: {fix}", f"spec.devices[{index}].{field}")
 
 
@@ -91,24 +93,33 @@ def to_v1(kind: type[Struct], json: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def _slice(json: Mapping[str, Any]) -> JsonObject:
-    return _changed(json, "spec", lambda spec, at: _slice_spec(_object(spec, at), at), "")
+    return _changed(json, "spec", _slice_spec, at="")
 
 
-def _slice_spec(spec: Mapping[str, Any], at: str) -> JsonObject:
-    kept = {name: value for name, value in spec.items() if _is_set(name, value)}
-    return _changed(kept, "devices", lambda devices, at: _each(devices, at, _device), at)
+def _slice_spec(spec: Any, at: str) -> JsonObject:
+    set_fields = {name: value for name, value in _object(spec, at).items() if _is_set(name, value)}
+    return _changed(set_fields, "devices", _devices, at)
+
+
+def _devices(devices: Any, at: str) -> list[Any]:
+    return _each(devices, at, _device)
 
 
 def _device(device: Mapping[str, Any], at: str) -> JsonObject:
+    """Move the content of ``basic`` up one level."""
     return {**_object(device.get("basic"), f"{at}.basic"), "name": device.get("name", "")}
 
 
 def _claim(json: Mapping[str, Any]) -> JsonObject:
-    return _changed(json, "spec", _claim_spec, "")
+    return _changed(json, "spec", _claim_spec, at="")
 
 
 def _template(json: Mapping[str, Any]) -> JsonObject:
-    return _changed(json, "spec", lambda spec, at: _changed(_object(spec, at), "spec", _claim_spec, at), "")
+    return _changed(json, "spec", _template_spec, at="")
+
+
+def _template_spec(spec: Any, at: str) -> JsonObject:
+    return _changed(_object(spec, at), "spec", _claim_spec, at)
 
 
 def _claim_spec(spec: Any, at: str) -> JsonObject:
@@ -116,7 +127,11 @@ def _claim_spec(spec: Any, at: str) -> JsonObject:
 
 
 def _claim_devices(devices: Any, at: str) -> JsonObject:
-    return _changed(_object(devices, at), "requests", lambda requests, at: _each(requests, at, _request), at)
+    return _changed(_object(devices, at), "requests", _requests, at)
+
+
+def _requests(requests: Any, at: str) -> list[Any]:
+    return _each(requests, at, _request)
 
 
 def _request(request: Mapping[str, Any], at: str) -> JsonObject:

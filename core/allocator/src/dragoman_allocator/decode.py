@@ -62,7 +62,7 @@ def decode_list(kind: type[T], json: Json | list[Any] | None, *, defaults: bool 
     """
     if json is None:
         return []
-    decoded = _items(kind, json, None) if isinstance(json, list) else _list_from_text(kind, json)
+    decoded = _items(kind, json, version=None) if isinstance(json, list) else _list_from_text(kind, json)
     if defaults:
         api_defaults.fill(kind, decoded)
     return decoded
@@ -86,7 +86,7 @@ def reading(read: Callable[[Any], A], json: Any) -> A:
     except RecursionError:
         raise InvalidMember("nested too deeply") from None
     except msgspec.ValidationError as error:
-        raise _placed(str(error)) from None
+        raise _error_with_path(str(error)) from None
     except (msgspec.MsgspecError, ValueError) as error:  # ValueError: an integer of thousands of digits
         raise InvalidMember(f"no JSON that can be read: {error}") from None
 
@@ -130,7 +130,7 @@ _KIND_NAMES: Final[Mapping[type[Struct], str]] = {PoolStatusRequest: "ResourcePo
 """The API's ``kind`` for each struct whose class has a different name."""
 
 
-def _placed(message: str) -> InvalidMember:
+def _error_with_path(message: str) -> InvalidMember:
     """Turn a validation message of msgspec into an error with the field's path."""
     what, place = _MESSAGE.fullmatch(message).groups(default="")  # type: ignore[union-attr]  # it matches any text
     what = what.replace("`", "").replace(BareNumber.__name__, "float")
@@ -164,8 +164,9 @@ def _from_mapping(kind: type[T], json: Mapping[str, Any], version: str | None = 
 
 
 def _list_from_text(kind: type[T], json: Json) -> list[T]:
+    """Decode a JSON array, or the ``items`` of a ``List`` object."""
     version, items = None, json
-    if _first(json) == "{":
+    if _first_character(json) == "{":
         head = reading(_HEAD.decode, json)
         version, items = head.api_version, head.items
         if not (head.kind or "List").endswith("List"):
@@ -195,7 +196,7 @@ def _item(kind: type[T], item: Any, index: int, version: str | None) -> T:
         raise error.below(f"[{index}]") from None
 
 
-def _first(json: Json) -> str:
+def _first_character(json: Json) -> str:
     """Return the first character after any white space, which tells an object from an array. Reads at most 100."""
     head = json[:100] if isinstance(json, str) else bytes(json[:100]).decode("ascii", "replace")
     return head.lstrip()[:1]

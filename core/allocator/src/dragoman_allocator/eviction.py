@@ -29,6 +29,7 @@ from dragoman_allocator.pool_status.lean import AnySlice
 NO_EXECUTE: Final = "NoExecute"
 _AT_ONCE: Final = datetime.min.replace(tzinfo=UTC)
 _NEVER: Final = datetime.max.replace(tzinfo=UTC)
+"""These two stand for an eviction without a time, and for none at all, so that both sort among real times."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,7 +66,8 @@ class Taints:
         self, slices: Iterable[AnySlice], rules: Sequence[DeviceTaintRule], features: Features | None = None
     ) -> None:
         # Before 1.38, a toleration without an effect lets a pod be scheduled but does not prevent its eviction.
-        self.tolerating = (NO_EXECUTE, "") if features is not None and features.since("1.38") else (NO_EXECUTE,)
+        since_1_38 = features is not None and features.since("1.38")
+        self.tolerating = (NO_EXECUTE, "") if since_1_38 else (NO_EXECUTE,)
         """The effects that a toleration may have in order to delay or prevent an eviction."""
         self._rules = [rule for rule in rules if rule.spec.taint.effect == NO_EXECUTE and rule.spec.device_selector]
         self._devices: dict[tuple[str, str, str], list[DeviceTaint]] = {}

@@ -82,6 +82,7 @@ class Features:
         if isinstance(value, str):
             if value == "all":
                 return cls(known_gates(rules), rules)
+            # A release up to 1.37 selects only the gates, not the rules.
             return cls(default_gates(_release(value)), release or max(rules, value))
 
         if not isinstance(value, Mapping):

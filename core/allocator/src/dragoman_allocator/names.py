@@ -166,8 +166,11 @@ def path_segment(name: str, *, whole: bool = True) -> Complaints:
 
 def extended_resource(name: str) -> bool:
     """Return whether the name is a valid extended resource: a label key with a domain other than kubernetes.io."""
-    native = "/" not in name or "kubernetes.io/" in name
-    return not native and not name.startswith("requests.") and not label_key(f"requests.{name}")
+    if "/" not in name or "kubernetes.io/" in name or name.startswith("requests."):
+        return False
+    # The name must stay a valid key with the prefix that a ResourceQuota puts before it.
+    errors = label_key(f"requests.{name}")
+    return not errors
 
 
 def node_allocatable(name: str) -> bool:

@@ -31,8 +31,8 @@ def without_nulls(kind: Any, json: Any) -> Any:
 
     Values of the wrong type are kept, and unknown fields are dropped.
     """
-    hashable: Any = kind
-    return _mend_type(hashable)(json)
+    untyped_kind: Any = kind  # for the type checker, which does not accept a type as a key of the cache
+    return _mend_type(untyped_kind)(json)
 
 
 @cache
@@ -44,6 +44,7 @@ def _mend(info: inspect.Type) -> Mend:
     """Build the function that replaces the nulls in values of this type."""
     match info:
         case inspect.UnionType(types=types):
+            # An optional type, ``X | None``.
             (inner,) = (member for member in types if not isinstance(member, inspect.NoneType))
             return _mend(inner)
         case inspect.StructType(fields=fields):
@@ -59,10 +60,12 @@ def _mend(info: inspect.Type) -> Mend:
 
 def _zero(info: inspect.Type) -> Any:
     """Return the type's zero value as plain JSON, or None for a type that accepts null, such as a quantity."""
+    # A struct's zero value starts as ``{}``, and gets the zeros of its required fields by being mended.
     return _mend(info)(_ZEROS.get(type(info)))
 
 
 def _struct(members: Mapping[str, Mend], required: Mapping[str, Any], json: Any) -> Any:
+    """Drop an object's nulls, so that the fields get their defaults. ``required`` has the zeros for those with none."""
     if not isinstance(json, Mapping):
         return json
     present = {name: members[name](value) for name, value in json.items() if name in members and value is not None}

@@ -182,8 +182,11 @@ class Quantity:
     def __hash__(self) -> int:
         if self._key is None:
             # Move trailing zeros into the exponent, so that equal amounts get equal keys. Zero becomes (0, 0).
-            mantissa, zeros = amounts.without_factors(self._mantissa, 10) if self._mantissa else (0, -self._exponent)
-            self._key = (mantissa, self._exponent + zeros)
+            if self._mantissa:
+                mantissa, zeros = amounts.without_factors(self._mantissa, 10)
+                self._key = (mantissa, self._exponent + zeros)
+            else:
+                self._key = (0, 0)
         return hash(self._key)
 
     def __str__(self) -> str:
@@ -222,13 +225,14 @@ class Quantity:
     def _times(self, product: int) -> Quantity:
         """Return this narrow amount with ``product`` as its mantissa. It stays narrow if it is a 64-bit integer."""
         if product == 0:
-            return Quantity(0, 0 if self._mantissa else self._exponent, self._format)
+            exponent = 0 if self._mantissa else self._exponent
+            return Quantity(0, exponent, self._format)
         narrow = amounts.fits64(product)
         if narrow and self._exponent > 0:
             narrow = amounts.narrow_scaled(product, self._exponent) is not None
         elif narrow and self._exponent < 0:
             # Narrow only if the division by the power of ten is exact.
-            narrow = amounts.away_from_zero(product, -self._exponent)[1]
+            _, narrow = amounts.away_from_zero(product, -self._exponent)
         return Quantity(product, self._exponent, self._format, wide=not narrow)
 
     def _scaled(self, exponent: int) -> int:
@@ -250,7 +254,8 @@ class Quantity:
         # Suffixes and printed exponents come in steps of three digits.
         mantissa, zeros = amounts.without_factors(self._mantissa, 10)
         exponent = amounts.wrap32(self._exponent + zeros)
-        mantissa, exponent = mantissa * 10 ** (exponent % 3), exponent - exponent % 3
+        mantissa *= 10 ** (exponent % 3)
+        exponent -= exponent % 3
         if self._format == EXPONENT:
             return f"{mantissa}e{exponent}" if exponent else str(mantissa)
         # An amount beyond the suffixes loses its exponent, as in apimachinery: 1000E prints 1.
@@ -312,24 +317,31 @@ def parse_text(text: str) -> Quantity:
     if narrow is not None:
         return narrow
 
-    if not (zeros or whole or fraction):
+    has_digits = zeros or whole or fraction
+    if not has_digits:
         raise InvalidQuantity(_refusal(text))
-    return _wide(int(whole + fraction or "0"), len(fraction), style, power, negative=sign == "-")
+    digits = (whole + fraction) or "0"
+    return _wide(int(digits), len(fraction), style, power, negative=sign == "-")
 
 
 def ratio_text(part: str | float | Quantity, whole: str | float | Quantity) -> str:
-    """Return ``PART/WHOLE`` in one unit: that of ``whole``, or the next smaller in which both are whole numbers."""
+    """Return ``PART/WHOLE`` in one unit: that of ``whole``, or the next smaller in which both are whole numbers.
+
+    For example, ``512Mi`` of ``2Gi`` is ``512Mi/2048Mi``.
+    """
     quantities = parse(part), parse(whole)
     if all(quantity.format != EXPONENT for quantity in quantities):
         # The size of each unit in nanos, by its suffix.
         decimal_units = {name: 10 ** (power - _NANO) for name, power in _DECIMALS.items()}
         binary_units = {name: decimal_units[""] << power for name, power in _BINARIES.items()}
         whole_suffix = str(whole).strip().lstrip("+-.0123456789")
-        units = binary_units | {"": decimal_units[""]} if whole_suffix in binary_units else decimal_units
+        units = decimal_units
+        if whole_suffix in binary_units:
+            units = binary_units | {"": decimal_units[""]}
 
         # From the largest unit down, skipping those that are larger than the unit of ``whole``.
         for suffix, size in sorted(units.items(), key=lambda unit: -unit[1]):
-            if size <= units.get(whole_suffix, 0) and not any(quantity.nanos % size for quantity in quantities):
+            if size <= units.get(whole_suffix, 0) and all(quantity.nanos % size == 0 for quantity in quantities):
                 return "/".join(f"{quantity.nanos // size}{suffix}" for quantity in quantities)
     return f"{part}/{whole}"
 

@@ -33,7 +33,8 @@ class Version:
         self.major, self.minor, self.patch = numbers
         # A release is above its pre-releases; numeric labels are below others and compare as numbers.
         ranked = tuple((0, int(label), "") if label.isdigit() else (1, 0, label) for label in labels)
-        self._precedence = (numbers, not labels, ranked)
+        is_release = not labels
+        self._precedence = (numbers, is_release, ranked)
 
     def __eq__(self, other: object) -> bool:
         return self._precedence == other._precedence if isinstance(other, Version) else NotImplemented
@@ -81,10 +82,12 @@ def normalize(text: str) -> str:
     parts = [_without_zeros(part) for part in text.removeprefix("v").split(".", 2)]
     if len(parts) < 3 and any(mark in parts[-1] for mark in "+-"):
         raise InvalidInput(f"{text[:100]!r} is a short version, which cannot have pre-release or build metadata")
-    return ".".join([*parts, "0", "0"][: max(3, len(parts))])
+    missing_numbers = ["0"] * (3 - len(parts))
+    return ".".join(parts + missing_numbers)
 
 
 def _without_zeros(part: str) -> str:
+    """Drop leading zeros, but keep one if no digit follows: ``007`` becomes ``7``, and ``00-rc`` becomes ``0-rc``."""
     if len(part) < 2:
         return part
     stripped = part.lstrip("0")

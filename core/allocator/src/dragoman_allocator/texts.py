@@ -24,4 +24,11 @@ def well_formed(text: bytes) -> bytes:
         text.decode()
     except UnicodeDecodeError:
         text = text.decode(errors="replace").encode()
-    return _ESCAPE.sub(lambda escape: rb"\ufffd" if escape[1] else escape[0], text) if rb"\u" in text else text
+    if rb"\u" not in text:
+        return text
+    return _ESCAPE.sub(_replace_lone_surrogate, text)
+
+
+def _replace_lone_surrogate(escape: re.Match[bytes]) -> bytes:
+    is_lone_surrogate = escape[1] is not None
+    return rb"\ufffd" if is_lone_surrogate else escape[0]

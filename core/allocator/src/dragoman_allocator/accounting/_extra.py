@@ -1,7 +1,10 @@
-"""Build a pod's ``status.extraNodeAllocatableResources``, in which 1.38 reports what claims add to its resources.
+"""Build a pod's ``status.extraNodeAllocatableResources``, in which Kubernetes 1.38 reports what claims add to the pod.
 
-A device may stand for, or cost, some of the node's cpu or memory. Such an amount is a *charge*. ``charges`` has the
-amounts per claim. This module sums them up for the pod as a whole, and for each container.
+A device may stand for some of the node's cpu or memory (a *mapping*), or cost some as an *overhead* per pod or per
+container. Such an amount is a *charge*. The input has the charges of each claim, and the containers that use the claim.
+This module sums them up for the pod as a whole, and for each container.
+
+``Amounts`` are quantities by resource name. ``lists.charge`` and ``lists.charge_all`` add to their first argument.
 """
 
 from __future__ import annotations
@@ -22,11 +25,12 @@ def entries(pod: Pod, statuses: Iterable[NodeAllocatableClaimStatus]) -> list[Ex
     requests: defaultdict[str, Amounts] = defaultdict(dict)
     limits: defaultdict[str, Amounts] = defaultdict(dict)
     for status in statuses:
-        shared, own = _parts(status)
+        shared, per_container = _split_charges(status)
         lists.charge_all(per_pod, shared)
         for name in status.containers or ():
-            lists.charge_all(requests[name], own)
-            lists.charge_all(limits[name], own)
+            lists.charge_all(requests[name], per_container)
+            lists.charge_all(limits[name], per_container)
+            # The shared part is requested once, by the pod, but each of the containers may use all of it.
             lists.charge_all(limits[name], shared)
 
     pod_requests, pod_limits = _of_containers(pod, requests)
@@ -35,32 +39,36 @@ def entries(pod: Pod, statuses: Iterable[NodeAllocatableClaimStatus]) -> list[Ex
     if not pod_limits:
         return []
 
+    pod_entry = _entry("", pod_requests, pod_limits)  # an empty container name stands for the pod
     users = [container.name for container in footprint.all_containers(pod) if limits.get(container.name)]
-    return [_entry("", pod_requests, pod_limits), *(_entry(name, requests[name], limits[name]) for name in users)]
+    return [pod_entry, *(_entry(name, requests[name], limits[name]) for name in users)]
 
 
-def _parts(status: NodeAllocatableClaimStatus) -> tuple[Amounts, Amounts]:
+def _split_charges(status: NodeAllocatableClaimStatus) -> tuple[Amounts, Amounts]:
     """Return what is charged once for the pod, and what is charged for each container."""
     shared: Amounts = {}
-    own: Amounts = {}
+    per_container: Amounts = {}
     for mapping in status.mapping or ():
         lists.charge(shared, mapping.name, quantity.parse(mapping.quantity))
     for overhead in status.overhead or ():
-        for total, amount in ((shared, overhead.per_pod), (own, overhead.per_container)):
-            if amount is not None:
-                lists.charge(total, overhead.name, quantity.parse(amount))
-    return shared, own
+        if overhead.per_pod is not None:
+            lists.charge(shared, overhead.name, quantity.parse(overhead.per_pod))
+        if overhead.per_container is not None:
+            lists.charge(per_container, overhead.name, quantity.parse(overhead.per_container))
+    return shared, per_container
 
 
 def _of_containers(pod: Pod, added: Mapping[str, Amounts]) -> tuple[Amounts, Amounts]:
-    """Return by how much the containers' own charges raise the pod's requests and its limits."""
+    """Return by how much the containers' own charges, ``added`` by name, raise the pod's requests and its limits."""
+    sidecars = filter(footprint.is_sidecar, pod.spec.init_containers or ())
     long_running: Amounts = {}
-    for container in (*filter(footprint.is_sidecar, pod.spec.init_containers or ()), *(pod.spec.containers or ())):
+    for container in (*sidecars, *(pod.spec.containers or ())):
         lists.charge_all(long_running, added.get(container.name, {}))
 
     requests = _increase(pod, lambda resources: resources.requests, added)
     limits = _increase(pod, lambda resources: resources.limits, added)
-    # A large init container can hide the increase, but the long-running containers' charges always count in full.
+    # A pod needs at least as much as its largest init container, so the total may rise by less than the charges.
+    # The charges of sidecars and main containers count in full all the same.
     for name in requests:
         requests[name] = max(requests[name], long_running.get(name, lists.ZERO))
         limits[name] = max(limits[name], requests[name])
@@ -68,6 +76,7 @@ def _of_containers(pod: Pod, added: Mapping[str, Amounts]) -> tuple[Amounts, Amo
 
 
 def _increase(pod: Pod, part: footprint.Part, added: Mapping[str, Amounts]) -> Amounts:
+    """Return by how much ``added`` raises the pod's total of the requests or limits, whichever ``part`` selects."""
     before, after = footprint.together(pod, part), footprint.together(pod, part, added)
     return {
         name: after.get(name, lists.ZERO) - before.get(name, lists.ZERO)

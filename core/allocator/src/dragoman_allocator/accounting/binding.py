@@ -43,14 +43,16 @@ def _is_late(claim: ResourceClaim, now: datetime) -> bool:
     allocation = claim.status.allocation
     if allocation is None or allocation.allocation_timestamp is None:
         return False
-    since = times.parse(allocation.allocation_timestamp)
-    waits = any(result.binding_conditions is not None for result in _results(claim))
-    return waits and since + BINDING_TIMEOUT < now
+    allocated_at = times.parse(allocation.allocation_timestamp)
+    has_binding_conditions = any(result.binding_conditions is not None for result in _results(claim))
+    return has_binding_conditions and allocated_at + BINDING_TIMEOUT < now
 
 
 def _results(claim: ResourceClaim) -> list[DeviceResult]:
     allocation = claim.status.allocation
-    return allocation.devices.results or [] if allocation else []
+    if allocation is None:
+        return []
+    return allocation.devices.results or []
 
 
 def _status_of(claim: ResourceClaim, result: DeviceResult) -> AllocatedDeviceStatus | None:

@@ -5,7 +5,8 @@ A device declares this in ``nodeAllocatableResources``: a *mapping* is an amount
 that uses the device. The sums per claim have the form of a pod's ``status.nodeAllocatableResourceClaimStatuses``.
 
 A *result* is one allocated device of a claim. ``charges`` follows Kubernetes up to 1.37, and ``charges_by_request``
-follows 1.38.
+follows 1.38. The first finds a result's device in the ResourceSlices with ``Devices``, which raises ``DeviceGone`` if
+there is none. The second uses ``ChargingDevices``, which returns None instead, also for a device without charges.
 """
 
 from __future__ import annotations
@@ -49,7 +50,9 @@ class AllocatedClaim:
     @property
     def results(self) -> Sequence[DeviceResult]:
         """The allocated devices."""
-        return self.allocation.devices.results or () if self.allocation else ()
+        if self.allocation is None:
+            return ()
+        return self.allocation.devices.results or ()
 
 
 def charges(pod: Pod, claims: Iterable[AllocatedClaim], devices: Devices) -> list[NodeAllocatableClaimStatus]:
@@ -58,8 +61,8 @@ def charges(pod: Pod, claims: Iterable[AllocatedClaim], devices: Devices) -> lis
     A claim adds something only if one of its devices is found and has ``nodeAllocatableResources``. Raises
     ``UnknownCharge``.
     """
-    statuses = [_charge(pod, claim, devices) for claim in claims if contributes(claim.results, devices)]
-    return sorted((status for status in statuses if status is not None), key=lambda status: status.resource_claim_name)
+    statuses = [_claim_status(pod, claim, devices) for claim in claims if contributes(claim.results, devices)]
+    return _sorted_by_claim(statuses)
 
 
 def charged(pod: Pod, statuses: list[NodeAllocatableClaimStatus] | None, features: Features | None = None) -> Pod:
@@ -77,7 +80,9 @@ def contributes(results: Iterable[DeviceResult], devices: Devices, *, mapped: bo
             resources = devices.find(result).node_allocatable_resources
         except DeviceGone:
             continue
-        if resources and (not mapped or any(resource.mapping is not None for resource in resources.values())):
+        if not resources:
+            continue
+        if not mapped or any(resource.mapping is not None for resource in resources.values()):
             return True
     return False
 
@@ -92,16 +97,22 @@ def charges_by_request(
     statuses = []
     for claim in claims:
         metadata = claim.claim.metadata
-        groups: defaultdict[tuple[str, ...], _Sums] = defaultdict(partial(_Sums, since_1_38=True))
+        sums_by_containers: defaultdict[tuple[str, ...], _Sums] = defaultdict(partial(_Sums, since_1_38=True))
         for result in claim.results:
             if (device := devices.find(result)) is not None:
                 subject = f"claim {metadata.namespace}/{metadata.name}, device {result.device}"
-                groups[_users_of(pod, claim, result.request)].add(device, result, subject)
-        statuses += [sums.status(metadata.name, list(users)) for users, sums in groups.items()]
-    return sorted((status for status in statuses if status is not None), key=lambda status: status.resource_claim_name)
+                containers = _users_of_request(pod, claim, result.request)
+                sums_by_containers[containers].add(device, result, subject)
+        statuses += [sums.status(metadata.name, list(containers)) for containers, sums in sums_by_containers.items()]
+    return _sorted_by_claim(statuses)
 
 
-def _users_of(pod: Pod, claim: AllocatedClaim, request: str) -> tuple[str, ...]:
+def _sorted_by_claim(statuses: Iterable[NodeAllocatableClaimStatus | None]) -> list[NodeAllocatableClaimStatus]:
+    present = [status for status in statuses if status is not None]
+    return sorted(present, key=lambda status: status.resource_claim_name)
+
+
+def _users_of_request(pod: Pod, claim: AllocatedClaim, request: str) -> tuple[str, ...]:
     """Return the sorted names of the containers that use one request of a claim."""
     # No container names the claim that the scheduler generates for extended resources, such as ``example.com/nic: 2``.
     if claim.claim.metadata.name == extended.CLAIM_NAME:
@@ -175,7 +186,8 @@ class _Sums:
         self.overhead[name] = _plus(per_pod, overhead.per_pod), _plus(per_container, overhead.per_container)
 
 
-def _charge(pod: Pod, claim: AllocatedClaim, devices: Devices) -> NodeAllocatableClaimStatus | None:
+def _claim_status(pod: Pod, claim: AllocatedClaim, devices: Devices) -> NodeAllocatableClaimStatus | None:
+    """Sum up the charges of one claim's devices, as before 1.38. Return None if there are none."""
     metadata, sums = claim.claim.metadata, _Sums()
     for result in claim.results:
         subject = f"claim {metadata.namespace}/{metadata.name}, device {result.device}"
@@ -184,7 +196,7 @@ def _charge(pod: Pod, claim: AllocatedClaim, devices: Devices) -> NodeAllocatabl
         except DeviceGone as gone:
             raise UnknownCharge(f"{subject}, driver {result.driver}: {gone}") from gone
         sums.add(device, result, subject)
-    return sums.status(metadata.name, _users(pod, claim.names))
+    return sums.status(metadata.name, _users_of_claim(pod, claim.names))
 
 
 def _refuse_negative(amount: Quantity, what: str) -> None:
@@ -203,7 +215,7 @@ def _overheads(sums: Mapping[str, tuple[Quantity | None, Quantity | None]]) -> l
     ]
 
 
-def _users(pod: Pod, names: Sequence[str]) -> list[str]:
+def _users_of_claim(pod: Pod, names: Sequence[str]) -> list[str]:
     """Name the container of each reference to the claim; init containers first, one entry for each reference."""
     containers = all_containers(pod)
     return [

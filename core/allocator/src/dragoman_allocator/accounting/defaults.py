@@ -15,17 +15,16 @@ from dragoman_allocator.objects import Container, Pod, RawQuantity
 def complete(pod: Pod) -> Pod:
     """Return the pod with each container's missing requests set to its limits."""
     spec = pod.spec
-    return replace(
-        pod,
-        spec=replace(spec, containers=_completed(spec.containers), init_containers=_completed(spec.init_containers)),
-    )
+    containers = _complete_containers(spec.containers)
+    init_containers = _complete_containers(spec.init_containers)
+    return replace(pod, spec=replace(spec, containers=containers, init_containers=init_containers))
 
 
-def _completed(containers: list[Container] | None) -> list[Container] | None:
-    return None if containers is None else [_complete(container) for container in containers]
+def _complete_containers(containers: list[Container] | None) -> list[Container] | None:
+    return None if containers is None else [_with_default_requests(container) for container in containers]
 
 
-def _complete(container: Container) -> Container:
+def _with_default_requests(container: Container) -> Container:
     resources = container.resources
     if resources.limits is None:
         return container

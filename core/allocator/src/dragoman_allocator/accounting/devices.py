@@ -1,6 +1,7 @@
 """Look up the published device that an allocation result names, to read what it takes of the node's resources.
 
-``Devices`` searches the slices as the scheduler does before 1.38, and ``ChargingDevices`` as 1.38 does.
+A device can declare in ``nodeAllocatableResources`` that it takes some of the node's cpu or memory. ``Devices``
+searches the slices as the scheduler does before Kubernetes 1.38, and ``ChargingDevices`` as 1.38 does.
 """
 
 from __future__ import annotations
@@ -24,9 +25,8 @@ class Devices:
         self._pools: dict[tuple[str, str], list[ResourceSlice]] = {}
         for resource_slice in slices:
             if node is None or _sees(node, resource_slice):
-                self._pools.setdefault((resource_slice.spec.driver, resource_slice.spec.pool.name), []).append(
-                    resource_slice
-                )
+                pool_id = resource_slice.spec.driver, resource_slice.spec.pool.name
+                self._pools.setdefault(pool_id, []).append(resource_slice)
 
     def find(self, result: DeviceResult) -> Device:
         """Return the first device of the result's name. Raises ``DeviceGone`` if it is missing or for other nodes."""
@@ -41,7 +41,8 @@ class Devices:
         """Raise ``DeviceGone`` if the device selects its own nodes, and this node is not among them."""
         if self._node is None or not resource_slice.spec.per_device_node_selection:
             return
-        if (device.node_name == self._node.metadata.name and device.node_name is not None) or device.all_nodes:
+        names_this_node = device.node_name is not None and device.node_name == self._node.metadata.name
+        if names_this_node or device.all_nodes:
             return
         if not _matches(device.node_selector, self._node):
             raise DeviceGone(f"device {device.name} does not match node")

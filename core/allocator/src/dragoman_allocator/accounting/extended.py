@@ -66,14 +66,14 @@ class ExtendedClasses:
 
     def wanted_by(self, pod: Pod) -> bool:
         """Return whether the pod requests a resource that a class provides."""
-        requests = footprint.pod_requests(pod, claims=False)
-        return any(
-            amount and _is_extended(name) and self.provider(name) is not None for name, amount in requests.items()
-        )
+        for name, amount in footprint.pod_requests(pod, claims=False).items():
+            if amount and _is_extended(name) and self.provider(name) is not None:
+                return True
+        return False
 
 
 def former_claim(pod: Pod, claims: Iterable[ResourceClaim]) -> ResourceClaim | None:
-    """Return the claim that an earlier attempt has left for the pod's extended resources."""
+    """Return the claim that an earlier attempt to schedule the pod has left for its extended resources."""
     for claim in claims:
         if (claim.metadata.annotations or {}).get(ANNOTATION) != "true":
             continue
@@ -102,7 +102,8 @@ def claim_on_node(claim: ResourceClaim, pod: Pod, node: Node, classes: ExtendedC
             continue
         # A class is used only if the node has none of the resource. If the node has some, it serves the pod itself.
         node_amount = allocatable.get(name)
-        if classes.provider(name) is not None and (node_amount is None or node_amount.units == 0):
+        node_has_none = node_amount is None or node_amount.units == 0
+        if node_has_none and classes.provider(name) is not None:
             resources.append(name)
         elif node_amount is None:
             raise Unfit("cannot fit resource")
@@ -124,7 +125,7 @@ def _requests(pod: Pod, resources: Iterable[str], classes: ExtendedClasses) -> l
         for index, container in enumerate(containers):
             if is_ordinary_init[index]:
                 continue
-            if request := _request(index, container, resource, class_name, 0):
+            if request := _request(index, container, resource, class_name, reusable=0):
                 long_running[index] = request
 
         requests += _largest_init_request(containers, is_ordinary_init, resource, class_name, long_running)
@@ -133,7 +134,11 @@ def _requests(pod: Pod, resources: Iterable[str], classes: ExtendedClasses) -> l
 
 
 def request_users(pod: Pod, claim: ResourceClaim) -> dict[str, set[str]]:
-    """Return the containers that get the devices of each request of ``claim_on_node``."""
+    """Return the names of the containers that get the devices of each request, by the request's name.
+
+    ``claim`` comes from ``claim_on_node``. A request serves the container that it was made for, and any init container
+    that borrows from it.
+    """
     containers = all_containers(pod)
     ordinary_init = [
         index for index, container in enumerate(pod.spec.init_containers or ()) if not is_sidecar(container)
@@ -142,7 +147,8 @@ def request_users(pod: Pod, claim: ResourceClaim) -> dict[str, set[str]]:
     # A request's name is container-INDEX-request-POSITION, where POSITION is in the container's sorted resources.
     by_resource: dict[str, dict[int, DeviceRequest]] = {}
     for request in claim.spec.devices.requests or ():
-        index, position = map(int, request.name.split("-")[1::2])
+        _, index_text, _, position_text = request.name.split("-")
+        index, position = int(index_text), int(position_text)
         resource = sorted(containers[index].resources.requests or {})[position]
         by_resource.setdefault(resource, {})[index] = request
 
@@ -151,13 +157,16 @@ def request_users(pod: Pod, claim: ResourceClaim) -> dict[str, set[str]]:
         users |= {request.name: {containers[index].name} for index, request in requests.items()}
         for index in ordinary_init:
             # Compute what this init container would ask for if it could borrow nothing.
-            full_request = _request(index, containers[index], resource, "", 0)
+            full_request = _request(index, containers[index], resource, class_name="", reusable=0)
             missing = 0 if full_request is None else _count(full_request)
+
             # An init container borrows from later containers first, and only then uses the init containers' request.
-            for other in sorted(requests, key=lambda owner: (owner in ordinary_init, owner)):
-                if missing > 0 and (other > index or other in ordinary_init):
-                    users[requests[other].name].add(containers[index].name)
-                    missing -= _count(requests[other])
+            later_owners = sorted(owner for owner in requests if owner > index and owner not in ordinary_init)
+            init_owners = sorted(owner for owner in requests if owner in ordinary_init)
+            for owner in later_owners + init_owners:
+                if missing > 0:
+                    users[requests[owner].name].add(containers[index].name)
+                    missing -= _count(requests[owner])
     return users
 
 
@@ -204,7 +213,9 @@ def _is_extended(name: str) -> bool:
 def _precedes(new: DeviceClass, known: DeviceClass) -> bool:
     """Return whether ``new`` wins over ``known`` as the provider of a resource."""
     new_time, known_time = _creation_time(new), _creation_time(known)
-    return new_time > known_time or (new_time == known_time and new.metadata.name < known.metadata.name)
+    if new_time != known_time:
+        return new_time > known_time
+    return new.metadata.name < known.metadata.name
 
 
 def _creation_time(device_class: DeviceClass) -> datetime:

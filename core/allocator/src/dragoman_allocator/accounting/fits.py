@@ -1,7 +1,10 @@
 """Check a pod's resources, including what its claims add (KEP-5517), against two bounds.
 
-``shortages`` compares them with what the node has left. ``budget_fault`` compares them with the pod-level resources in
-the pod's own ``spec.resources`` (KEP-2837).
+A claim adds to a pod's resources if its devices stand for, or cost, some of the node's cpu or memory. The pod's status
+has those amounts. ``shortages`` compares the pod's total with what the node has left. ``budget_fault`` compares it with
+the pod-level resources in the pod's own ``spec.resources`` (KEP-2837).
+
+``Amounts`` are quantities by resource name. ``footprint`` adds them up for a pod, and ``lists.read`` parses them.
 """
 
 from __future__ import annotations
@@ -40,7 +43,9 @@ def shortages(
     unresolvable = False
     for name, amount in as_integers(needed).items():
         free = wrap64(total.get(name, 0) - taken.get(name, 0))
-        if amount > free and (amount > 0 or name.startswith(lists.HUGEPAGES)):
+        # The scheduler checks huge pages even if the pod asks for none of them.
+        is_checked = amount > 0 or name.startswith(lists.HUGEPAGES)
+        if is_checked and amount > free:
             missing.append(f"Insufficient {name}")
             unresolvable = unresolvable or amount > total.get(name, 0)
     return missing, unresolvable
@@ -49,10 +54,8 @@ def shortages(
 def budget_fault(pod: Pod) -> str | None:
     """Return why a pod's ``spec.resources`` do not cover its containers and claims, or None if they do."""
     resources = pod.spec.resources
-    status = pod.status
-    if resources is None or not (
-        status.node_allocatable_resource_claim_statuses or status.extra_node_allocatable_resources
-    ):
+    claims_add = pod.status.node_allocatable_resource_claim_statuses or pod.status.extra_node_allocatable_resources
+    if resources is None or not claims_add:
         return None
 
     if resources.requests is not None:
@@ -74,6 +77,7 @@ def _requests_fault(pod: Pod, stated: Amounts) -> str | None:
 
 
 def _limits_fault(pod: Pod, stated: Amounts) -> str | None:
+    """Check the pod-level limits: huge pages against all containers together, other resources against each one."""
     for name, needed in footprint.container_limits(pod, claims=True).items():
         if name.startswith(lists.HUGEPAGES) and name in stated and needed > stated[name]:
             return (
@@ -84,11 +88,11 @@ def _limits_fault(pod: Pod, stated: Amounts) -> str | None:
     # Init containers are checked only from 1.38 on, which is recognised by its status field.
     init = pod.spec.init_containers if pod.status.extra_node_allocatable_resources else None
     for container in (*(init or ()), *(pod.spec.containers or ())):
-        own = footprint.container_claims(pod, container.name)
+        from_claims = footprint.container_claims(pod, container.name)
         for name, limit in lists.read(container.resources.limits).items():
             if name.startswith(lists.HUGEPAGES) or name not in stated:
                 continue
-            if limit + own.get(name, lists.ZERO) > stated[name]:
+            if limit + from_claims.get(name, lists.ZERO) > stated[name]:
                 return (
                     f"pod level limit for {name} is insufficient to cover the limit and DRA overhead for "
                     f"container {container.name}"

@@ -1,7 +1,9 @@
 """Add up a pod's requests and limits from its containers, its overhead and what its claims add (KEP-5517).
 
-The claims' amounts are read from the pod's status, where ``charges.charged`` puts them. A *sidecar* is an init
-container that keeps running, so it counts together with the ordinary containers (KEP-753).
+The claims' amounts are read from the pod's status. Kubernetes 1.38 has them in ``extraNodeAllocatableResources``,
+already summed up for the pod and for each container. Earlier releases have them by claim, in
+``nodeAllocatableResourceClaimStatuses``. A *sidecar* is an init container that keeps running, so it counts together
+with the ordinary containers (KEP-753).
 
 A claim adds a *mapping*, the cpu or memory that its devices stand for, and an *overhead* per pod and per container.
 That is separate from the pod's own ``spec.overhead``. ``Amounts`` are quantities by resource name. The functions of
@@ -22,6 +24,9 @@ from dragoman_allocator.quantity import Quantity
 
 Part = Callable[[ResourceRequirements], Mapping[str, RawQuantity] | None]
 """A function that selects either the requests or the limits of a container's resources."""
+
+_WHOLE_POD = ""
+"""The container name of the entry in ``extraNodeAllocatableResources`` that is about the pod as a whole."""
 
 
 def pod_requests(pod: Pod, *, claims: bool, pod_level: bool = True) -> Amounts:
@@ -59,7 +64,7 @@ def container_requests(pod: Pod, *, claims: bool) -> Amounts:
     if claims:
         # A pod's status has only one of the two forms: that of releases before 1.38, or that of 1.38.
         _charge_claims(requests, pod)
-        lists.add(requests, _parsed(_extra(pod, "").requests))
+        lists.add(requests, _parsed(_extra(pod, _WHOLE_POD).requests))
     return requests
 
 
@@ -75,7 +80,7 @@ def container_limits(pod: Pod, *, claims: bool) -> Amounts:
         for name, amount in needed.items():
             if name in limits or name.startswith(lists.HUGEPAGES):
                 lists.charge(limits, name, amount)
-        lists.add(limits, _parsed(_extra(pod, "").limits))
+        lists.add(limits, _parsed(_extra(pod, _WHOLE_POD).limits))
     return limits
 
 
@@ -89,7 +94,8 @@ def _drop_unlimited(limits: Amounts, pod: Pod, *, claims: bool) -> None:
     for name in ("cpu", "memory"):
         if not all(own_limits.get(name) for own_limits in stated):
             limits.pop(name, None)
-    if claims and _extra(pod, "").limits and not any("ephemeral-storage" in own_limits for own_limits in stated):
+    claims_add_limits = claims and _extra(pod, _WHOLE_POD).limits
+    if claims_add_limits and not any("ephemeral-storage" in own_limits for own_limits in stated):
         limits.pop("ephemeral-storage", None)
 
 
@@ -105,11 +111,12 @@ def container_claims(pod: Pod, container: str) -> Amounts:
         for mapping in status.mapping or ():
             lists.charge(total, mapping.name, quantity.parse(mapping.quantity))
         for overhead in status.overhead or ():
-            lists.charge(total, overhead.name, _overhead(overhead.per_pod, overhead.per_container, 1))
+            lists.charge(total, overhead.name, _overhead(overhead.per_pod, overhead.per_container, containers=1))
     return total
 
 
 def _charge_claims(total: Amounts, pod: Pod) -> None:
+    """Add the amounts of all claims to ``total``, if the pod's status has the form from before 1.38."""
     for status in _statuses(pod):
         for mapping in status.mapping or ():
             lists.charge(total, mapping.name, quantity.parse(mapping.quantity))
@@ -123,7 +130,7 @@ def _statuses(pod: Pod) -> list[NodeAllocatableClaimStatus]:
 
 
 def _extra(pod: Pod, container: str) -> ExtraResources:
-    """Return a container's entry of ``status.extraNodeAllocatableResources``, or for "" that of the whole pod."""
+    """Return a container's entry of ``status.extraNodeAllocatableResources``, or an empty one."""
     entries = pod.status.extra_node_allocatable_resources or ()
     return next((entry for entry in entries if entry.container_name == container), ExtraResources())
 

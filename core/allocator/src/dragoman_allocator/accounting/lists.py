@@ -32,7 +32,10 @@ def add(total: Amounts, more: Mapping[str, Quantity]) -> None:
 
 
 def charge(total: Amounts, name: str, amount: Quantity) -> None:
-    """Add one amount to a total, in place. Unlike in ``add``, even a first amount is then printed in canonical form."""
+    """Add one amount to a total, in place.
+
+    ``add`` keeps a resource's first amount as it is. Here it is added to zero, so that it prints in canonical form.
+    """
     total[name] = total.get(name, ZERO) + amount
 
 

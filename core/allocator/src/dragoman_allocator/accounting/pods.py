@@ -46,7 +46,7 @@ class Claims:
             raise UnusableClaim(f'could not find ResourceClaim "{namespace}/{name}"')
         if claim.metadata.deletion_timestamp is not None:
             raise UnusableClaim(f'resourceclaim "{name}" is being deleted')
-        if wanted.resource_claim_name is None:
+        if wanted.resource_claim_name is None:  # generated from a template
             _check_owner(pod, claim)
         return claim
 

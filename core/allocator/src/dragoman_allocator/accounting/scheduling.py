@@ -125,7 +125,7 @@ class _Trial:
         self._node = node
         self._pods = pods
         self._give_up = give_up
-        self._accounts = cluster.features.on("DRANodeAllocatableResources")
+        self._checks_charges = cluster.features.on("DRANodeAllocatableResources")
         """Whether the charges of devices are checked against the node's cpu and memory."""
         self._since_1_38 = cluster.features.since("1.38")
         self._class_names = {device_class.metadata.name for device_class in cluster.classes}
@@ -176,7 +176,8 @@ class _Trial:
             self._check_claim(claim)
 
         # From 1.38 on, any allocated claim with a negative consumed capacity makes every new allocation fail.
-        if self._since_1_38 and (self._to_allocate or self._extended_claim is not None):
+        will_allocate = self._to_allocate or self._extended_claim is not None
+        if self._since_1_38 and will_allocate:
             try:
                 self._cluster.allocator._check_state()  # noqa: SLF001 - internal to the library
             except AllocationFailed as error:
@@ -212,20 +213,22 @@ class _Trial:
 
     def _filter(self) -> None:
         """Allocate the pending claims on the node, and check that the pod fits there. Raises ``_Stopped``."""
-        if not self._take_extended() and not self._claims:
+        has_extended_claim = self._add_extended_claim()
+        if not has_extended_claim and not self._claims:
             return
 
         # An allocated claim that is unusable on this node is reported last, so errors of the other checks come first.
         # From 1.38 on, the charges are not checked in that case.
-        unavailable = [self._is_unavailable(claim) for _, claim in self._claims]
+        unavailable = [claim for _, claim in self._claims if self._is_unavailable(claim)]
         if self._to_allocate:
             self._allocate()
-        if self._accounts and not (self._since_1_38 and any(unavailable)):
-            self._account()
-        if any(unavailable):
+        skips_charges = self._since_1_38 and unavailable
+        if self._checks_charges and not skips_charges:
+            self._check_charges()
+        if unavailable:
             raise _Stopped(Code.UNRESOLVABLE, "resourceclaim not available on the node")
 
-    def _take_extended(self) -> bool:
+    def _add_extended_claim(self) -> bool:
         """Add the claim for extended resources to those to allocate, if it is needed. Return whether it was added."""
         extended_claim = self._extended_claim
         if extended_claim is None:
@@ -238,6 +241,7 @@ class _Trial:
             claim, is_needed = claim_on_node(extended_claim, self._pod, self._node, self._extended)
         except Unfit as error:
             raise _Stopped(Code.UNRESOLVABLE, str(error)) from error
+        # If the pod has other claims, the scheduler allocates this one too, even without requests.
         if self._claims or is_needed:
             self._to_allocate.append(claim)
             return True
@@ -251,27 +255,29 @@ class _Trial:
         selector = allocation.node_selector
         if selector is not None and not selector_matches(selector, self._node):
             return True
-        if _skips_operations(allocation) and "DRAOptionalNodeOperations" not in (
-            self._node.status.declared_features or ()
-        ):
+        node_can_skip = "DRAOptionalNodeOperations" in (self._node.status.declared_features or ())
+        if _skips_operations(allocation) and not node_can_skip:
             return True
 
         features = self._cluster.features
         checks_binding = features.on("DRADeviceBindingConditions") and features.on("DRAResourceClaimDeviceStatus")
         binding_failed_or_late = checks_binding and binding_is_lost(claim, self._cluster.now)
-        if self._accounts:
+        if self._checks_charges:
             self._refuse_sharing(claim, allocation)
         return binding_failed_or_late
 
     def _refuse_sharing(self, claim: ResourceClaim, allocation: AllocationResult) -> None:
         """End the step if another pod uses the claim and one of its devices maps node resources."""
         reserved = claim.status.reserved_for or ()
-        is_own = any(consumer.uid == self._pod.metadata.uid for consumer in reserved)
-        # The claim is not shared if it is reserved for nobody, or for this pod. From 1.38 on, a reservation for this
-        # pod is not enough: no other pod on the node may use the claim.
-        if not reserved or (is_own and not (self._since_1_38 and self._is_used_by_others(claim))):
+        if not reserved:
             return
-        if self._maps(allocation.devices.results or ()):
+        # A claim that is reserved for this pod is not shared. From 1.38 on, that is not enough: no other pod on the
+        # node may use the claim.
+        if any(consumer.uid == self._pod.metadata.uid for consumer in reserved):
+            is_shared = self._since_1_38 and self._is_used_by_others(claim)
+        else:
+            is_shared = True
+        if is_shared and self._maps(allocation.devices.results or ()):
             raise _Stopped(
                 Code.UNRESOLVABLE,
                 f"node allocatable resource claim {claim.metadata.name} has a mapped device and cannot be shared "
@@ -318,7 +324,7 @@ class _Trial:
             self._reserved_allocations.setdefault(claim.metadata.uid, result)
             self._charged_allocations[claim.metadata.uid] = result
 
-    def _account(self) -> None:
+    def _check_charges(self) -> None:
         """Check that the pod, with what its claims add, fits its own pod-level resources and the node."""
         try:
             statuses = self._charges()
@@ -328,7 +334,7 @@ class _Trial:
             return
 
         features = self._cluster.features
-        pod = charged(self._pod, statuses, features)
+        pod = charged(self._pod, statuses, features)  # a copy with the charges in its status
         needed = footprint.pod_requests(pod, claims=True)
         # The pod's own ``spec.resources``, if it has any, must cover its containers and its charges.
         if message := fits.budget_fault(pod):
@@ -378,4 +384,5 @@ def _about(claim: ResourceClaim, request: DeviceRequest) -> str:
 
 
 def _skips_operations(allocation: AllocationResult) -> bool:
+    """Return whether a device has ``skipNodeOperations``, with which the kubelet does not call its driver."""
     return any(result.skip_node_operations for result in allocation.devices.results or ())

@@ -1,4 +1,8 @@
-"""Answer batch lines of kind ``allocate``: what the scheduler would allocate for claims on one node, or why not."""
+"""Answer batch lines of kind ``allocate``: what the scheduler would allocate for claims on one node, or why not.
+
+A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question. The
+``Explainer`` runs the allocation, and adds the reasons if it fails.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +33,7 @@ def answer(line: Line) -> JsonObject:
     node = line.object("node", Node)
     outcome = world.explainer().explain(claims, Node() if node is None else node, steps=None, give_up=give_up)
 
-    if outcome.undecided:
+    if outcome.undecided:  # the search timed out; the message is the scheduler's
         problem = "filter operation aborted: context deadline exceeded"
         return {"results": None, "error": problem, "errorOnNode": False, "reasons": reasons.to_json(outcome)}
     if outcome.error is not None:

@@ -1,4 +1,7 @@
-"""Answer batch lines of kind ``bench``, which time a computation. The field ``bench`` selects it from ``BENCHES``."""
+"""Answer batch lines of kind ``bench``, which time a computation. The field ``bench`` selects it from ``BENCHES``.
+
+A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question.
+"""
 
 from __future__ import annotations
 

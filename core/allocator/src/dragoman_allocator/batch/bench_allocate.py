@@ -1,4 +1,7 @@
-"""The benchmark ``allocate`` of the batch interface: how long it takes to place many claims, one after the other."""
+"""The benchmark ``allocate`` of ``dragoman-allocator batch``: how long it takes to place many claims, one by one.
+
+The input ``line`` is a JSON object with the nodes, the claims, and the cluster's other objects (the ``World``).
+"""
 
 from __future__ import annotations
 
@@ -24,9 +27,10 @@ def answer(line: Line) -> JsonObject:
     steps = placed = 0
     try:
         for index, claim in enumerate(claims):
-            claim_steps, was_placed = _place(allocator, claim, nodes, index)
+            claim_steps, was_placed = _place(allocator, claim, nodes, first=index)
             steps += claim_steps
-            placed += was_placed
+            if was_placed:
+                placed += 1
     except AllocationFailed as failure:
         raise InvalidInput(f"nothing can be measured: {failure}") from None
     elapsed = (time.perf_counter() - begin) * 1000
@@ -34,7 +38,10 @@ def answer(line: Line) -> JsonObject:
 
 
 def _place(allocator: Allocator, claim: ResourceClaim, nodes: Sequence[Node], first: int) -> tuple[int, bool]:
-    """Place the claim on the first node that fits, starting at ``first``. Return the steps, and whether one did."""
+    """Place the claim on the first node that fits, trying them in a circle from the index ``first``.
+
+    Return how many steps the searches took, and whether a node was found.
+    """
     steps = 0
     for offset in range(len(nodes)):
         try:

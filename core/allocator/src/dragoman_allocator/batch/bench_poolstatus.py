@@ -1,4 +1,7 @@
-"""The benchmark ``poolstatus`` of the batch interface: how long the status of pools takes, without decoding."""
+"""The benchmark ``poolstatus`` of ``dragoman-allocator batch``: how long it takes to count the devices of DRA pools.
+
+The input ``line`` is a JSON object with the cluster's objects (the ``World``). Decoding it is not measured.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Answer batch lines of kind ``cel``: evaluate one CEL expression as a selector on one device."""
+"""Answer batch lines of kind ``cel``: evaluate one CEL expression as a selector on one device.
+
+A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question.
+"""
 
 from __future__ import annotations
 
@@ -22,17 +25,17 @@ class _Device(Struct):
 
 @cache
 def _environment(release: str) -> Environment:
-    return Environment(Features.of(None, release))
+    return Environment(Features.of(None, release))  # the release's default feature gates
 
 
 def answer(line: Line) -> JsonObject:
     """Answer with ``compileError``, ``runtimeError`` or ``result``.
 
-    Expressions are treated as stored ones, as in the scheduler, so feature gates do not affect them. Raises
+    Feature gates do not affect the expression, because the scheduler accepts whatever the API server has stored. Raises
     ``InvalidInput`` for an invalid device.
     """
     expression = line.text("expression")
-    described = line.typed("device", _Device, _Device())
+    described = line.typed("device", _Device, default=_Device())
     device = Device(
         attributes=described.attributes,
         capacity=described.capacity,

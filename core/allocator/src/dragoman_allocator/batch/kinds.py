@@ -1,4 +1,7 @@
-"""The table of the functions that answer each ``kind`` of batch line. A new kind needs only an entry here."""
+"""The table of the functions that answer each ``kind`` of batch line. A new kind needs only an entry here.
+
+A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""Access the fields of one input line of the batch interface, which is a JSON object.
+"""Access the fields of one input line of the command ``dragoman-allocator batch``. Each line is a JSON object.
 
-A field is decoded only when it is asked for, so that large lists go straight into structs.
+A field, also called a *member*, is decoded only when it is asked for, so that large lists go straight into structs.
 """
 
 from __future__ import annotations
@@ -39,8 +39,8 @@ class Line(Mapping[str, Any]):
             raise InvalidInput(f"the line is not a JSON object: {error}") from None
 
     def __getitem__(self, name: str) -> Any:
-        plain: Any = Any
-        return _named(name, lambda: read(plain, self._members[name]))
+        any_type: Any = Any  # ``Any`` decodes to plain dicts and lists; the variable is for the type checker
+        return _named(name, lambda: read(any_type, self._members[name]))
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._members)
@@ -51,8 +51,11 @@ class Line(Mapping[str, Any]):
     def raw(self, name: str) -> memoryview | None:
         """Return the JSON of a member, which is not copied, or None if it is missing or null."""
         member = self._members.get(name)
+        if member is None:
+            return None
         # Copy at most five bytes of a member that may be huge: one more than "null" has.
-        return None if member is None or bytes(memoryview(member)[:5]) == b"null" else memoryview(member)
+        is_null = bytes(memoryview(member)[:5]) == b"null"
+        return None if is_null else memoryview(member)
 
     def typed(self, name: str, kind: type[T], default: T) -> T:
         """Return a member as the type, the default where it is missing or null."""

@@ -1,4 +1,4 @@
-"""Split the batch interface's input into lines, with a limit on their length.
+"""Split the input of the command ``dragoman-allocator batch`` into lines, with a limit on their length.
 
 A callback runs before each read that would block, so that the caller can flush its output while no input waits.
 """
@@ -33,7 +33,8 @@ def lines(source: int, idle: Callable[[], object], longest: int = LONGEST_LINE) 
 
 
 def _read(source: int, idle: Callable[[], object]) -> bytes:
-    if not select.select([source], [], [], 0)[0]:
+    readable, _, _ = select.select([source], [], [], 0)
+    if not readable:
         idle()
     return os.read(source, _CHUNK)
 

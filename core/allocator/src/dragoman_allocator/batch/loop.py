@@ -1,4 +1,7 @@
-"""The main loop of the batch interface: answer each input line in order. An error in one line never ends the loop."""
+"""The main loop of ``dragoman-allocator batch``: answer each input line, a JSON object, with one line of output.
+
+The line's ``kind`` selects the function that answers it. An error in one line never ends the loop.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +40,8 @@ def answer(text: bytes | None) -> bytes:
 
 
 def _identity(line: Line) -> msgspec.Raw | None:
+    """Return the line's ``id`` as JSON text, so that the response repeats it exactly."""
+    # ``get`` decodes the value, and so rejects an ID that is not valid.
     raw = line.raw("id") if line.get("id") is not None else None
     return None if raw is None else msgspec.Raw(bytes(raw))
 

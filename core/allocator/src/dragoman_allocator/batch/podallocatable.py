@@ -1,4 +1,9 @@
-"""Answer batch lines of kind ``podAllocatable``: try a pod on a node, and report the node resources that it takes."""
+"""Answer batch lines of kind ``podAllocatable``: try a pod on a node, and report the node resources that it takes.
+
+A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question. The
+trial runs the scheduler's steps PreFilter, Filter and Reserve. A claim's devices may take some of the node's cpu or
+memory, which is then *charged* to the pod: added to its requests and limits.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +34,7 @@ def answer(line: Line) -> JsonObject:
     give_up = timeout.until(timeout.SECONDS)
     features = Features.of(line.get("gates"), line.text("release"))
     claims = line.objects("claims", ResourceClaim)
-    all_claims = cached([*claims, *line.objects("allocatedClaims", ResourceClaim)])
+    all_claims = cached([*claims, *line.objects("allocatedClaims", ResourceClaim)])  # drops repeated names
     classes = line.objects("classes", DeviceClass)
     slices = line.objects("slices", ResourceSlice)
     rules = line.objects("taintRules", DeviceTaintRule)
@@ -42,6 +47,7 @@ def answer(line: Line) -> JsonObject:
         now=NOW,
     )
 
+    # ``complete`` sets missing requests to the limits, as the API server would have done.
     pod = accounting.complete(_required(line, "pod", Pod))
     pods = [accounting.complete(running) for running in line.objects("pods", Pod)]
     attempt = cluster.try_pod(pod, _required(line, "node", Node), pods, give_up=give_up)
@@ -70,6 +76,7 @@ def _allocations(attempt: Attempt, claims: list[ResourceClaim]) -> JsonObject:
 
 
 def _amounts(attempt: Attempt, pod: Pod, features: Features) -> JsonObject:
+    """Return what the claims add, as the pod's status has it, the pod's totals, and what each container gets."""
     counted = features.on("DRANodeAllocatableResources")
     charged = accounting.charged(pod, attempt.statuses, features)
     containers = all_containers(pod)

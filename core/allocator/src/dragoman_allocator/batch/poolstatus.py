@@ -46,9 +46,11 @@ class World:
     def status(self) -> PoolStatusRequestStatus:
         """Return the request's status, unchanged if it is final. Raises ``PoolIncomplete`` and ``InvalidInput``."""
         status = self.request.status
-        # A status that exists is final. The exception is that of Kubernetes 1.38 while it waits for incomplete pools.
-        if status is not None and not (self.features.since("1.38") and waiting_since(status) is not None):
-            return status
+        if status is not None:
+            # A status is final, except that Kubernetes 1.38 writes a provisional one while pools are incomplete.
+            is_provisional = self.features.since("1.38") and waiting_since(status) is not None
+            if not is_provisional:
+                return status
         return pool_status(self.slices, self.claims, self.rules, self.request, self.features, NOW)
 
 

@@ -1,4 +1,7 @@
-"""Answer batch lines of kind ``quantity``: parse a quantity, or compare, add and subtract two."""
+"""Answer batch lines of kind ``quantity``: parse a quantity such as ``1.5Gi``, or compare, add and subtract two.
+
+A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,9 @@ from dragoman_allocator.quantity import InvalidQuantity, Quantity
 
 
 def answer(line: Line) -> JsonObject:
-    """Answer ``text`` with ``canonical``, ``value``, ``milliValue``; with ``other`` also ``cmp``, ``add``, ``sub``.
+    """Return ``canonical``, ``value`` and ``milliValue`` of the line's quantity ``text``.
+
+    If the line has a second quantity, ``other``, also return ``cmp``, ``add`` and ``sub``.
 
     An invalid quantity gets a regular answer with ``error``. It does not count as an invalid line.
     """
@@ -27,6 +32,7 @@ def answer(line: Line) -> JsonObject:
 
 
 def _amount(line: Line, name: str) -> Quantity:
+    """Parse a field, which is a JSON number or string, by the rules of the line's Kubernetes release."""
     value, features = line.get(name), Features.of(None, line.text("release"))
     if isinstance(value, int | float) and not isinstance(value, bool):
         return parser(features)(value)

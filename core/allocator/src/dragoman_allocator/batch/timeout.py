@@ -1,4 +1,4 @@
-"""The search timeout of the batch interface. The library itself has no clock."""
+"""The timeout that ``dragoman-allocator batch`` sets for a search for devices. The library itself has no clock."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Answer batch lines of kind ``validate``: the errors with which the API server would reject an object."""
+"""Answer batch lines of kind ``validate``: the errors with which the API server would reject an object.
+
+A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question.
+"""
 
 from __future__ import annotations
 
@@ -47,4 +50,5 @@ def _row(error: FieldError) -> JsonObject:
 
 
 def _plain(value: Any) -> Any:
+    """Return a string, integer or boolean as it is, and None for all else. An ``Instant`` is a timestamp."""
     return value if isinstance(value, str | int) and not isinstance(value, Instant) else None

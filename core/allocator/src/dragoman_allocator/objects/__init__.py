@@ -1,4 +1,4 @@
-"""Objects of resource.k8s.io/v1 as of 1.37, as far as allocation, pool status and accounting read them.
+"""Structs for the objects of resource.k8s.io/v1 as of Kubernetes 1.37, with the fields that this library reads.
 
 Every struct mirrors the API field for field (camelCase in JSON, snake_case here). Members that the API may omit are
 ``None`` where "absent" differs from "empty" for some rule; quantities stay as written (``RawQuantity``) until

@@ -1,4 +1,8 @@
-"""Group ResourceSlices by pool for counting. Only each pool's newest generation is kept, from all nodes."""
+"""Group ResourceSlices by DRA pool, so that their devices can be counted.
+
+Only the slices of each pool's newest generation are kept, whichever nodes they are for. A ``LeanDevice`` is a device of
+which fewer fields are decoded, and ``AnySlice`` is a slice with either kind of device.
+"""
 
 from __future__ import annotations
 
@@ -62,7 +66,10 @@ def gather(slices: Iterable[AnySlice], driver: str | None, pool: str | None) -> 
     slices_by_pool: dict[PoolKey, list[AnySlice]] = {}
     for resource_slice in slices:
         spec = resource_slice.spec
-        if (driver is not None and spec.driver != driver) or (pool and spec.pool.name != pool):
+        # In a request, an empty pool name means all pools, but an empty driver does not mean all drivers.
+        if driver is not None and spec.driver != driver:
+            continue
+        if pool and spec.pool.name != pool:
             continue
 
         newest = slices_by_pool.setdefault((spec.driver, spec.pool.name), [])

@@ -30,7 +30,9 @@ def holders(claims: Iterable[ResourceClaim]) -> dict[PoolKey, list[Holder]]:
     holders_by_pool: defaultdict[PoolKey, list[Holder]] = defaultdict(list)
     for claim in claims:
         allocation = claim.status.allocation
-        for result in (allocation.devices.results if allocation else None) or ():
+        if allocation is None:
+            continue
+        for result in allocation.devices.results or ():
             holders_by_pool[result.driver, result.pool].append(
                 Holder(
                     device=result.device,

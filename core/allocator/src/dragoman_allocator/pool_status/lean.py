@@ -1,4 +1,4 @@
-"""Reduced structs for slices and claims, with only the fields that pool status reads.
+"""Reduced structs for slices and claims, with only the fields that are needed to count the free devices of pools.
 
 They take a fifth of the time and a third of the memory of the full structs in ``objects``. Attributes and capacity are
 most of a slice and are needed for few devices, so they stay JSON text until they are accessed. The shape is that of

@@ -1,4 +1,6 @@
-"""Compute a pool's ``partitionSummary`` (1.37): per partition type, how many devices exist and can still be allocated.
+"""Compute a pool's ``partitionSummary``: per partition type, how many devices exist and can still be allocated.
+
+The summary is part of the status of a ResourcePoolStatusRequest from Kubernetes 1.37 on.
 
 Partitions are devices that draw from the same shared counters, so a free one may be blocked by others that are in use.
 A string attribute names each device's type. For each type on its own, the free devices are deducted one by one from
@@ -58,13 +60,13 @@ def partition_summary(
         text = f"PartitionTypeMissing: pool {pool} declares partitionTypeAttribute but publishes no sharedCounters"
         raise NoView(text)
 
-    counters = _counters(pool) if strict else None
-    groups = _groups(pool, devices, in_use, counters)
+    strict_counters = _counters(pool) if strict else None
+    groups = _groups(pool, devices, in_use, strict_counters)
     if len(groups) > MAX_ENTRIES:
         text = f"pool {pool} has {len(groups)} partition types, exceeding the maximum of {MAX_ENTRIES}"
         raise NoView(f"PartitionSummaryOverCap: {text}")
 
-    baseline = _baseline(pool, in_use) if counters is None else _strict_baseline(pool, in_use, counters)
+    baseline = _baseline(pool, in_use) if strict_counters is None else _strict_baseline(pool, in_use, strict_counters)
     return [
         PartitionSummary(
             attribute=attribute, type=type_, total=group.total, allocatable=_allocatable(group.free, dict(baseline))
@@ -105,7 +107,7 @@ def _groups(
             if error:
                 raise NoView(f"{_UNACCOUNTED} device {quoted(device.name)} in pool {pool}: {error}")
 
-        cost = _cost(device.consumes_counters)
+        cost = _comparable_cost(device.consumes_counters)
         group = groups.setdefault((attribute, type_), _Group(cost))
         if group.cost != cost:
             text = f"devices of partition type {quoted(type_)} in pool {pool} consume different counters"
@@ -127,7 +129,7 @@ def _type(pool: PoolSlices, device: Device | LeanDevice, attribute: str) -> str:
     return value.string
 
 
-def _cost(costs: Costs) -> list[str]:
+def _comparable_cost(costs: Costs) -> list[str]:
     # Kubernetes compares costs by their canonical text, so 1Gi equals 1024Mi but differs from 1073741824.
     return sorted(
         f"{consumption.counter_set}/{name}={parse(counter.value).text}"

@@ -1,4 +1,8 @@
-"""Compute a pool's ``shareableSummary`` (1.37): the total, consumed and available capacity of its shared devices."""
+"""Compute a pool's ``shareableSummary``: the total, consumed and available capacity of its shared devices.
+
+The summary is part of the status of a ResourcePoolStatusRequest from Kubernetes 1.37 on. ``PoolUsage`` has the names of
+the pool's allocated devices, and the amounts that their shares consume.
+"""
 
 from __future__ import annotations
 

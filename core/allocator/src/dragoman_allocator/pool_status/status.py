@@ -95,7 +95,7 @@ def describe(
             statuses.append(_counted(pool, allocated, unavailable, views))
         else:
             # Before 1.37, every allocation result counts as an allocated device, and taints are ignored.
-            statuses.append(_counted(pool, held.results, 0, _Views()))
+            statuses.append(_counted(pool, allocated=held.results, unavailable=0, views=_Views()))
     return len(selected), statuses
 
 
@@ -130,11 +130,12 @@ def pool_status(
         return status
 
     if features.since("1.38"):
-        # Begin to wait, or give up waiting once the time is over or its start is unknown. Otherwise keep waiting.
         since = None if request.status is None else waiting_since(request.status)
         if since is None:
+            # This is the first answer, so begin to wait.
             return _status(0, [], _WAITING, "PoolsIncomplete", "Waiting for drivers to finish publishing pools", now)
-        if not since or times.parse(now) - times.parse(since) >= _WAIT:
+        start_is_unknown = since == ""
+        if start_is_unknown or times.parse(now) - times.parse(since) >= _WAIT:
             return status
     raise PoolIncomplete(str(incomplete.validation_error), status)
 
@@ -144,18 +145,26 @@ def waiting_since(status: PoolStatusRequestStatus) -> str | None:
     # Reversed, so that the first condition of each type wins.
     conditions = {condition.type: condition for condition in reversed(status.conditions or ())}
     waiting = conditions.get(_WAITING)
-    if waiting is None or waiting.status != "True" or conditions.keys() & {"Complete", "Failed"}:
+    is_finished = "Complete" in conditions or "Failed" in conditions
+    if waiting is None or waiting.status != "True" or is_finished:
         return None
     return waiting.last_transition_time or ""
 
 
 def _message(pools: list[PoolStatus], features: Features) -> str:
     """Return the message of the condition ``Complete``. Before 1.38, every pool with an error counts as incomplete."""
-    faults = [pool for pool in pools if pool.validation_error is not None]
-    invalid = sum(pool.total_devices is not None for pool in faults) if features.since("1.38") else 0
-    counts = (len(faults) - invalid, "incomplete"), (invalid, "with validation errors")
-    details = ", ".join(f"{count} {what}" for count, what in counts if count)
-    return f"Calculated status for {len(pools)} pools" + (f" ({details})" if details else "")
+    with_errors = [pool for pool in pools if pool.validation_error is not None]
+    # A pool with an error and with counts is complete, but one of its summaries failed.
+    invalid = sum(pool.total_devices is not None for pool in with_errors) if features.since("1.38") else 0
+    incomplete = len(with_errors) - invalid
+
+    details = []
+    if incomplete:
+        details.append(f"{incomplete} incomplete")
+    if invalid:
+        details.append(f"{invalid} with validation errors")
+    message = f"Calculated status for {len(pools)} pools"
+    return f"{message} ({', '.join(details)})" if details else message
 
 
 def failed(message: str, now: str) -> PoolStatusRequestStatus:
@@ -185,7 +194,7 @@ def _incomplete(pool: PoolSlices, features: Features) -> PoolStatus:
 def _taken(
     pool: PoolSlices, held: PoolUsage, selectors: Sequence[TaintSelector], features: Features
 ) -> tuple[int, int]:
-    """Count the allocated and the unavailable devices."""
+    """Count the allocated and the unavailable devices. ``selectors`` are those of the DeviceTaintRules that block."""
     if not features.since("1.38"):
         # A device that is both allocated and tainted is subtracted twice, as upstream documents it.
         return len(held.devices), count_unavailable(pool, selectors)
@@ -228,7 +237,9 @@ def _views(pool: PoolSlices, used: PoolUsage, default: str | None, features: Fea
         errors.append(str(fault))
 
     # An error of either summary clears the partitions. The shareable summary survives an error of the partitions.
-    return _Views(None, shareable, errors[0]) if errors else _Views(partitions, shareable)
+    if errors:
+        return _Views(partitions=None, shareable=shareable, error=errors[0])
+    return _Views(partitions, shareable)
 
 
 def _cut(text: str) -> str:

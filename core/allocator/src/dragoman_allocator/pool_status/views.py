@@ -1,4 +1,4 @@
-"""The size limit and the error that the partition and shareable summaries have in common."""
+"""The size limit and the error of a pool's two optional summaries (*views*) in a ResourcePoolStatusRequest's status."""
 
 from __future__ import annotations
 
