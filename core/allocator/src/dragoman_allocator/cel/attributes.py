@@ -133,7 +133,7 @@ def _presence(root: Evaluate, steps: tuple[Step, ...], cost: int) -> Evaluate:
     """Return the closure for ``has(...)``, which adds ``cost`` and always returns a bool."""
     bare = _bare_presence(root, steps)
 
-    def run(frame: Frame) -> bool:
+    def run(frame: Frame) -> Value:
         frame.cost += cost
         value = bare(frame)
         if type(value) is Optional:

@@ -52,7 +52,7 @@ def _absorbing(terms: tuple[Evaluate, ...], *, decisive: bool) -> Evaluate:
                 failure = failure or error
                 continue
             if value is decisive:
-                return decisive
+                return not other  # which is ``decisive``
             if value is not other:  # not a boolean
                 failure = failure or no_such_overload()
         if failure is not None:
