@@ -5,6 +5,9 @@ and ``--without``, repeats the scheduler's work, and lets the later steps add ca
 
 The objects that were read are kept as JSON in a ``Store``. A ``ClusterState`` is the scheduler's view of that store. It
 changes as subjects are explained, because a subject that fits takes its devices. So each new pass builds a new one.
+
+``Asked`` is the parsed list of subjects: their ``keys``, the manifests of the ``new`` ones that come from files, and
+the other objects ``beside`` them in those files. ``Live`` reads objects from the API server into the store.
 """
 
 from __future__ import annotations
@@ -115,7 +118,10 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
         if connection:
             question = replace(question, context_namespace=connection.namespace)
         asked = Asked.of(question.subjects, question.home)
-        gates, store = _read_cluster(question, asked, connection) if connection else _read_files(question)
+        if connection:
+            gates, store = _read_cluster(question, asked, connection)
+        else:
+            gates, store = _read_files(question)
     now = store.server_time or now
 
     # Add the subjects from files, and then the changes that the user wants to try.
@@ -126,22 +132,19 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
     for manifest in [*asked.beside, *asked.new.values()]:
         store.add(manifest, question.home)
     before = store.copy()
-    new = asked.new.keys() | _change(question, store)
+    new = asked.new.keys() | _apply_changes(question, store)
 
     # Repeat the scheduler's work for the named subjects, or else for all that wait. Then find the causes.
     cluster = ClusterState.of(store, gates, now)
     keys = asked.keys or _pending(cluster, question.namespace)
     reports = _explain(cluster, keys, asked, new, question.devices, check)
-    if _add_holders(question, connect, cluster, reports):
+    if _add_holders(question, connect, cluster, reports):  # the store now has more pods, so start again
         cluster = ClusterState.of(store, gates, now)
         reports = _explain(cluster, keys, asked, new, question.devices, check)
     reports = _with_explainers(question, connect, cluster, reports, asked, check.check)
 
-    # A job that Kueue has suspended has no pods, and so no report. Mention it when the user asks about everything.
     if not asked.keys:
-        for job, why in kueue.suspended_jobs(store).items():
-            if question.namespace in (None, job.namespace):
-                manifests.note(f"{job} waits: {why}")
+        _note_suspended_jobs(store, question.namespace)
     if question.what_if or question.without:
         reports = _compared(reports, ClusterState.of(before, gates, now), asked, question.namespace, check)
     reports = [_as_recreated(report) if report.key in replaced else report for report in reports]
@@ -149,6 +152,13 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
         _as_partial(report, asked.partial[report.key]) if report.key in asked.partial else report for report in reports
     ]
     return Answer(gates.rules, reports, rights.unreadable(store))
+
+
+def _note_suspended_jobs(store: Store, namespace: str | None) -> None:
+    """Print a note about each job that Kueue has suspended. Such a job has no pods, and so no report."""
+    for job, why in kueue.suspended_jobs(store).items():
+        if namespace in (None, job.namespace):
+            manifests.note(f"{job} waits: {why}")
 
 
 def _explain(
@@ -172,10 +182,10 @@ def _explain(
 
 
 def _add_holders(question: Question, connect: Connect, cluster: ClusterState, reports: Sequence[Report]) -> bool:
-    """Read the pods that are in the subjects' way, and return whether that changes the reports.
+    """Read the pods that hold the devices which the subjects need, and return whether that changes the reports.
 
-    Only the reports show which pods those are, so the first reports are made without them. Those reports assume that
-    each such pod is running, which is nearly always true.
+    Only the reports show which pods those are, so the first reports are made without them, on the assumption that each
+    such pod is running. They must be made again if one of the pods turns out not to be running, which is rare.
     """
     store = cluster.store
     claims = holders.named_in(reports) & store.objects.keys()
@@ -188,7 +198,7 @@ def _add_holders(question: Question, connect: Connect, cluster: ClusterState, re
     with _cluster(question, connect) as connection:
         Live.of(connection).add_named(store, unread)
     states = {state for key in claims for _, state in cluster.consumers(cluster.claims[key])}
-    return not states <= {None, ConsumerState.ACTIVE}
+    return any(state not in (None, ConsumerState.ACTIVE) for state in states)  # None means unknown
 
 
 def _with_explainers(
@@ -206,12 +216,15 @@ def _with_explainers(
     """
     with ExitStack() as stack:
         reader = cache(lambda: CompactReader(stack.enter_context(_cluster(question, connect))))
+        # Both read further objects on demand. In a large cluster, ``nearby`` leaves out those of other nodes.
         objects = Objects(cluster.store, reader, question.home)
         nearby = Nearby(cluster.store, objects, reader, question.driver)
         facts = ClusterFacts(cluster, objects, question.driver, question.managers)
         misspellings = Misspellings(cluster, facts)
         explainers = Explainers(question.explainers, objects, nearby, question.driver, misspellings, facts, check)
 
+        # Add the causes to each report. Then, for a running pod, add its links, and whether the survey finds that
+        # their network has changed since the pod started.
         explained = (explainers.extend(cluster, report) for report in reports)
         survey = Survey(nearby, question.driver, nearby.slices_of, {report.key.namespace for report in reports})
         extended = [verdict.extend(cluster, report, nearby, question.driver, survey) for report in explained]
@@ -290,11 +303,11 @@ def _read_cluster(question: Question, asked: Asked, connection: Cluster) -> tupl
     has_changes = asked.new or asked.beside or question.what_if or question.without
     store = named_subjects.read(live, asked.keys) if asked.keys and not has_changes else None
     if store:
-        # Only what the subjects need was read. ``own_nodes`` is set if the subjects' own nodes suffice for the answer.
         gates = features(release, question.gates, implied_gates(store))
+        # ``own_nodes`` names the subjects' nodes if all subjects are placed already. It is None if all nodes matter.
         if store.own_nodes is None and gates.on(_ACCOUNTING):
             live.add_pods(store, {key.namespace for key in asked.keys}, everywhere=True)
-        live.fetch_unlisted(store, workloads.as_pods(store, asked.keys), {})
+        live.fetch_unlisted(store, workloads.as_pods(store, asked.keys), new={})
         if question.compare_all:
             store.own_nodes = None
     else:
@@ -308,15 +321,21 @@ def _read_widely(question: Question, asked: Asked, live: Live, release: str) -> 
     named = [*asked.keys, *(object_names.parse(text, question.home) for text in question.without)]
     store = live.slices()
     gates = features(release, question.gates, implied_gates(store))
-    namespaces = {key.namespace for key in named if key.namespace} | (set() if asked.keys else {question.home})
+    namespaces = {key.namespace for key in named if key.namespace}
+    if not asked.keys:
+        namespaces.add(question.home)
     live.complete(store, sorted(namespaces), everywhere=not asked.keys or gates.on(_ACCOUNTING))
     if not asked.keys and all(store.hides(Key(kind, question.home, "")) for kind in ("Pod", "ResourceClaim")):
         raise Unusable(f"you may list neither pods nor claims in namespace {question.home}: give yours with -n")
 
     # Where the user may not list a kind, read by name the subjects and the objects that they refer to.
-    unnamed = [] if asked.keys else [key for key in store.objects if key.kind in object_names.SUBJECTS]
-    unnamed += [pod for key in asked.keys if key.kind in ALL_WORKLOADS for pod in workloads.pods_of(store, key)]
-    live.fetch_unlisted(store, [*named, *unnamed], asked.new)
+    if asked.keys:
+        named_workloads = [key for key in asked.keys if key.kind in ALL_WORKLOADS]
+        implied = [pod for workload in named_workloads for pod in workloads.pods_of(store, workload)]
+    else:
+        implied = [key for key in store.objects if key.kind in object_names.SUBJECTS]
+    live.fetch_unlisted(store, [*named, *implied], asked.new)
+
     if not asked.keys:
         live.list_queued(store, question.namespace or "")
     live.look_for_missing(store, [key for key in asked.keys if key not in asked.new])
@@ -328,7 +347,7 @@ def _cluster(question: Question, connect: Connect) -> AbstractContextManager[Con
     return manifests.or_files(lambda: connect(*options))
 
 
-def _change(question: Question, store: Store) -> set[Key]:
+def _apply_changes(question: Question, store: Store) -> set[Key]:
     """Apply ``--without`` and ``--what-if``, and return what was added."""
     for text in question.without:
         store.remove(object_names.parse(text, question.home))
@@ -369,5 +388,6 @@ def _compared(
     """Add the state that each subject has without the changes, if it exists without them."""
     keys = [*(asked.keys or _pending(before, namespace)), *(report.key for report in reports)]
     existing = [key for key in keys if key in before.store.objects]
-    states = {report.key: report.state for report in _explain(before, existing, asked, asked.new, 0, check)}
+    earlier = _explain(before, existing, asked, asked.new, nearest=0, check=check)
+    states = {report.key: report.state for report in earlier}
     return [replace(report, before=states.get(report.key)) for report in reports]

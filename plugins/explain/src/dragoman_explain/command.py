@@ -63,7 +63,11 @@ def command(
     explainers: Callable[[], Sequence[Explainer]] = tuple,
     managers: Callable[[], Sequence[DeviceManager]] = tuple,
 ) -> click.Command:
-    """Build the command; ``connect`` connects to a cluster, and ``check`` checks a claim's parameters."""
+    """Build the command.
+
+    ``connect`` connects to a cluster, and ``check`` checks a claim's parameters. ``explainers`` returns the plugins'
+    functions that add causes to a report, and ``managers`` the installed device managers. By default there are none.
+    """
 
     @click.command("explain", help=_HELP, short_help="Show what would be allocated for claims, or why they are stuck.")
     @click.argument("subjects", nargs=-1, metavar="[SUBJECT]...", shell_complete=_complete_subject)
@@ -87,8 +91,8 @@ def command(
     @click.option("-o", "--output", type=click.Choice(["text", "json", "yaml"]), default="text", show_default=True)
     @click.pass_context
     def explain(ctx: click.Context, /, output: str, nodes: int, devices: int, *, details: bool, **params: Any) -> None:
-        from dragoman_explain import _main  # noqa: PLC0415 - imported with every start of dragoman
-        from dragoman_explain._model import store  # noqa: PLC0415 - imported with every start of dragoman
+        from dragoman_explain import _main  # noqa: PLC0415 - would slow down every other command
+        from dragoman_explain._model import store  # noqa: PLC0415 - would slow down every other command
 
         if params.pop("all_namespaces") and not params["subjects"]:
             params["namespace"] = None

@@ -1,6 +1,9 @@
 """Finds the causes that lie with Dragoman's agents: they were stopped for an uninstall, or are still attaching.
 
 Until a pod's devices are attached, its containers need a CDI device that does not exist yet, the *guard*.
+
+A *subject* is the pod, claim or template that ``dragoman explain`` was asked about. In its report, ``blocked`` lists
+what stops it, and ``held`` its allocated claims. ``request.unmatched`` names its classes that match no device.
 """
 
 from __future__ import annotations
@@ -71,12 +74,12 @@ def _needs_agents(report: Report, request: ExplainSubject) -> bool:
 
 def _selects_driver(device_class: JsonObject, driver: str) -> bool:
     selectors = (device_class.get("spec") or {}).get("selectors") or ()
-    return Selection(
-        ((selector.get("cel") or {}).get("expression") or "" for selector in selectors), driver
-    ).names_driver
+    expressions = ((selector.get("cel") or {}).get("expression") or "" for selector in selectors)
+    return Selection(expressions, driver).names_driver
 
 
 def _is_stopped(daemon_set: JsonObject, driver: str) -> bool:
+    """Return whether these are the driver's agents, and ``dragoman uninstall`` has left its annotation on them."""
     match daemon_set.get("spec"):
         case {
             "template": {

@@ -6,6 +6,10 @@ the class for a Multus network, is called by its *title*, which names what the u
 A report is about one *subject*: a pod, claim or template. The *nearest* node is the one on which it comes closest to
 fitting. A *remedy* is a change that would make it fit there. The *guard* is a CDI device that keeps a pod's containers
 from starting until its links are attached.
+
+The allocator runs *checks* on each device for each request, such as the class's selector or the taints. A *finding* is
+a check that a device fails, and a *foreign* device is one outside the request's class. A request's ``fits`` counts the
+devices that pass all checks. Its ``causes`` and ``tally`` both count the other devices by check.
 """
 
 from __future__ import annotations
@@ -140,7 +144,8 @@ def _reason(report: Report, reason: Reason, titles: Titles) -> str:
             reason = replace(reason, text=f"its devices cannot be prepared: {reason.prepare_error}")
         if ("ResourceClaim", reason.claim) in titles:
             reason = replace(reason, claim=None)  # the title of its device says more
-    return of_reason(reason, None if report.key.kind == "Pod" else claim_name(report.claims[0]))
+    subject_claim = None if report.key.kind == "Pod" else claim_name(report.claims[0])
+    return of_reason(reason, subject_claim)
 
 
 def _without_echoes(reasons: Sequence[Reason]) -> Iterator[Reason]:
@@ -169,7 +174,10 @@ def _is_of_interest(held: Held, titles: Titles) -> bool:
 
 
 def _unexplained_nodes(report: Report) -> list[NodeReport]:
-    """Return the nodes that no cause explains. A main cause without nodes explains all, unless it is only a guess."""
+    """Return the nodes that no cause explains.
+
+    A main cause that names no nodes explains all of them, unless it is only a guess at a misspelling.
+    """
     cause = report.main_cause
     if cause and not cause.nodes and not isinstance(cause, Misspelling):
         return []
@@ -179,14 +187,16 @@ def _unexplained_nodes(report: Report) -> list[NodeReport]:
 
 def _node(report: Report, node: NodeReport, devices: int) -> NodeReport:
     """Return the brief form of a node's report, without the details of generated classes and claims."""
-    classes, claims = _origins(report, "DeviceClass"), _origins(report, "ResourceClaim")
-    if node.state is State.FITS and any(name.partition("/")[2] in claims for name in node.allocations):
+    generated_classes = _origins(report, "DeviceClass")
+    generated_claims = _origins(report, "ResourceClaim")
+    allocated_claims = (name.partition("/")[2] for name in node.allocations)  # without their namespace
+    if node.state is State.FITS and any(name in generated_claims for name in allocated_claims):
         return replace(node, text="it has all the devices")
     if not node.short or node.reasons is None:
         return node
 
     # ``node.short`` are the requests that lack devices. The user's own are those whose class is not generated.
-    own_requests = [request for request in node.short if request.device_class not in classes]
+    own_requests = [request for request in node.short if request.device_class not in generated_classes]
     # Show the selectors of a request only if they are the reason: if the class has no device here that fails a later
     # check, or if the request's own selector rejects a device.
     rejected = {
@@ -194,7 +204,7 @@ def _node(report: Report, node: NodeReport, devices: int) -> NodeReport:
         for request in own_requests
         if not _of_class(request) or Check.REQUEST_SELECTOR in request.causes
     }
-    remedies = (_remedy(remedy, generated=bool(claims)) for remedy in node.reasons.remedies)
+    remedies = (_remedy(remedy, generated=bool(generated_claims)) for remedy in node.reasons.remedies)
     return replace(
         node,
         cause=_cause_on(report, node),
@@ -211,9 +221,11 @@ def _cause_on(report: Report, node: NodeReport) -> str:
 
     def describe(request: RequestReasons) -> str:
         title = class_title(report, request.device_class)
-        # No near misses follow for a generated class, so the amounts must be here.
-        if request.device_class in _origins(report, "DeviceClass") and (amounts := _lacking_amounts(request)):
-            return f"{title} is too low there: {amounts}"
+        # The lines about nearly fitting devices are left out for a generated class, so name the amounts here.
+        if request.device_class in _origins(report, "DeviceClass"):
+            amounts = _lacking_amounts(request)
+            if amounts:
+                return f"{title} is too low there: {amounts}"
         return _shortfall(request, title, node)
 
     return node.misfit.text(describe)
@@ -221,7 +233,6 @@ def _cause_on(report: Report, node: NodeReport) -> str:
 
 def _lacking_amounts(request: RequestReasons) -> str:
     """Describe the capacities of which a request needs several units. For a single one, "full" says it all."""
-    # A "foreign" device is outside the request's class. A finding is a check that a device fails.
     facts = (finding.data for device in request.devices if not device.foreign for finding in device.findings)
     lacking = (fact for fact in facts if "capacity" in fact and fact["asked"] != "1")
     return ", ".join(
@@ -237,8 +248,9 @@ def _of_class(request: RequestReasons) -> Mapping[Check, int]:
 def _shortfall(request: RequestReasons, title: str, node: NodeReport) -> str:
     """Describe how many devices a request wants, and why those of its class on this node do not fit."""
     counts = _of_class(request)
-    # Without a count to compare (after an error, for "all devices", or with no device at all), use the standard text.
-    if request.error or request.wanted is None or not (request.tally or request.fits):
+    # Use the standard text if there are no counts to compare. ``wanted`` is None for a request of all devices.
+    has_no_device = not request.tally and not request.fits
+    if request.error or request.wanted is None or has_no_device:
         return shortfall(request, title)
     if not counts and not request.fits:
         return f"{title} has no device there"
@@ -249,9 +261,11 @@ def _shortfall(request: RequestReasons, title: str, node: NodeReport) -> str:
         why = "; ".join(dict.fromkeys(filter(None, (node.unhealthy[device] for device in tainted))))
         words[Check.TAINT] = f"unhealthy ({why})" if why else "unhealthy"
 
-    ordered = sorted(counts.items(), key=lambda item: (-item[1], item[0].value))
-    tally = ", ".join(f"{number} {words.get(check, check.value)}" for check, number in ordered)
-    has = f"which has {sum(counts.values()) + request.fits} there{tally and f': {tally}'}"
+    most_common_first = sorted(counts.items(), key=lambda item: (-item[1], item[0].value))
+    tally = ", ".join(f"{number} {words.get(check, check.value)}" for check, number in most_common_first)
+    has = f"which has {sum(counts.values()) + request.fits} there"
+    if tally:
+        has += f": {tally}"
     return f"request {request.request} wants {count(request.wanted, 'device')} of {title}, {has}"
 
 
@@ -261,16 +275,18 @@ def _checks(device: DeviceReasons) -> set[Check]:
 
 def _near_misses(request: RequestReasons, node: NodeReport, devices: int) -> Iterator[str]:
     """Yield a line for up to ``devices`` devices that pass all selectors but fail another check."""
-    near = (candidate for candidate in request.devices if candidate.findings and not candidate.foreign)
-    for device in [candidate for candidate in near if Check.REQUEST_SELECTOR not in _checks(candidate)][:devices]:
+    unfit = (candidate for candidate in request.devices if candidate.findings and not candidate.foreign)
+    selected = [candidate for candidate in unfit if Check.REQUEST_SELECTOR not in _checks(candidate)]
+    for device in selected[:devices]:
         texts = [_finding(finding, device.device, node) for finding in device.ranked]
-        # A DeviceId is (driver, pool, name).
-        yield f"{device.device[2]}: {'; '.join(texts)}"
+        _driver, _pool, name = device.device
+        yield f"{name}: {'; '.join(texts)}"
 
 
 def _finding(finding: Finding, device: DeviceId, node: NodeReport) -> str:
     """Return the text of a check that a device fails. For its driver's health taint, say why it is unhealthy."""
-    is_health = finding.check is Check.TAINT and finding.data["taint"].get("key") == f"{device[0]}/unhealthy"
+    driver, _pool, _name = device
+    is_health = finding.check is Check.TAINT and finding.data["taint"].get("key") == f"{driver}/unhealthy"
     if is_health and device in node.unhealthy:
         why = node.unhealthy[device]
         return f"unhealthy: {why}" if why else "unhealthy"

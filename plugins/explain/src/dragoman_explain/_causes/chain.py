@@ -10,6 +10,10 @@ ClusterConfig that has such devices, and never reached the node.
 
 A node is *explained* if a cause was found for it. A manager's *type* is its name, such as ``macvlan``. A manager may
 *declare* which attributes its devices have, so that this is known even while it publishes none.
+
+In a node's outcome, ``short`` lists the requests that lack devices. Such a request's ``fits`` counts the devices that
+would do, and its ``causes`` counts the others by the check that they fail. ``MANAGER``, ``POOL`` and ``ENTRY`` are the
+attributes that name a device's manager, its device pool, and the entry of the settings from which it comes.
 """
 
 from __future__ import annotations
@@ -109,9 +113,10 @@ def _causes(report: Report, failures: dict[_Failure, dict[str, None]], explained
             advice += "; also guard the selector with has(), because it fails for devices without the attribute"
         text = f"it needs {failure.need}, but on {node_names(nodes)}, {failure.problem.message}"
         # A cause without nodes becomes the headline, and hides the other nodes. So the first cause omits its nodes
-        # only if all nodes are explained, or if its own should have such devices and the others have none.
-        is_meant = failure.problem.reason not in _OF_BYSTANDERS
-        is_main = not causes and (not unexplained or (is_meant and all(map(_selects_nothing, unexplained))))
+        # only if no other node has anything to add: all are explained, or the others have no such devices at all.
+        should_have_devices = failure.problem.reason not in _OF_BYSTANDERS
+        others_add_nothing = not unexplained or (should_have_devices and all(map(_selects_nothing, unexplained)))
+        is_main = not causes and others_add_nothing
         causes.append(Cause(text=text, advice=advice, nodes=() if is_main else nodes))
     return causes
 
@@ -165,12 +170,15 @@ class _Search:
             # A ConfigFragment's entry is not in the node's own settings, and may never reach its manager. Then the
             # chain does not show it, but the node's problems do.
             problem = self._among_problems(ENTRY) or problem
+        if problem is None:
+            return None
         # If some device passes the selectors, the pod could just wait for it. A problem is then the cause only if the
         # node will withdraw that device.
-        if problem is None or (self._selects_some and not self._withdraws(problem)):
+        if self._selects_some and not self._withdraws(problem):
             return None
 
-        if problem.reason != "SettingsRejected" and (misspelt := self._misspelt_name()):
+        misspelt = None if problem.reason == "SettingsRejected" else self._misspelt_name()
+        if misspelt:
             return misspelt
         return _Failure(self._need(), problem)
 
@@ -179,25 +187,31 @@ class _Search:
 
         ``is_explained`` means that ``failure`` has found the cause, so that mere suspicions are left out.
         """
-        for config in () if is_explained else self.rejected or ():
-            yield f"this may be related: {config.problem.message}"
+        if not is_explained:
+            for config in self.rejected or ():
+                yield f"this may be related: {config.problem.message}"
 
         if self._selects_some:
             if not is_explained and (lost := self._about_wanted_values()):
                 yield f"this may be related: {lost.message}"
             return
 
+        yield from self._unchecked()
+        if self.node.chain and not is_explained:
+            for problem in self.node.chain.other_failures(self._managers()):
+                yield f"this may be related: {problem.message}"
+
+    def _unchecked(self) -> Iterator[str]:
+        """Yield a note for each possible cause that could not be checked."""
         if self.node.why_unchecked:
             yield f"plugins and settings are not checked: {self.node.why_unchecked}"
         elif self.rejected is None:
             yield "it is not checked whether a ClusterConfig was rejected: clusterconfigs cannot be listed"
-        # The selectors name no manager or pool, so the managers are inferred from the attributes that are missing.
-        is_inferred = self._missing_attributes() and not any(map(self.selection.required, (MANAGER, POOL)))
-        for type_ in self._undeclared() if is_inferred else ():
-            yield f"it is not checked whether {type_} devices have that attribute: the manager declares none"
-        if self.node.chain and not is_explained:
-            for problem in self.node.chain.other_failures(self._managers()):
-                yield f"this may be related: {problem.message}"
+
+        # If the selectors name no manager or pool, the managers are inferred from the attributes that are missing.
+        if self._missing_attributes() and not any(map(self.selection.required, (MANAGER, POOL))):
+            for type_ in self._undeclared():
+                yield f"it is not checked whether {type_} devices have that attribute: the manager declares none"
 
     def correct_names(self) -> set[str]:
         """Return the names and values in the selectors that are known to exist, even if no device has them now.
@@ -214,7 +228,9 @@ class _Search:
     @property
     def _selects_some(self) -> bool:
         """Whether some device of the node passes the selectors."""
-        return not self.request.error and not self.request.causes.keys() <= SELECTOR_CHECKS
+        if self.request.error:
+            return False
+        return any(check not in SELECTOR_CHECKS for check in self.request.causes)
 
     def _rejected_config(self) -> RejectedConfig | None:
         """Return a rejected ClusterConfig that names something which is asked for, and which the node lacks."""
@@ -224,7 +240,8 @@ class _Search:
         # Collect the words that a config with such devices would contain: the pools and values that the node lacks,
         # or else the settings keys of the managers, if none of them publishes a device.
         pools = {name for attributes in self.node.published.values() for name in attributes.get(POOL, ())}
-        missing = {*self.selection.required(POOL)} - pools | {*self._unmatched_values()}
+        missing_pools = set(self.selection.required(POOL)) - pools
+        missing = missing_pools | set(self._unmatched_values())
         managers = self._managers()
         if not missing and self.node.chain and self.node.published.keys().isdisjoint(managers):
             missing = {manager.settings_key for manager in self.node.chain.managers if manager.type in managers}
@@ -239,9 +256,9 @@ class _Search:
         if self._selects_some or not self.unapplied or chain is None:
             return None
 
-        wanted = set(self.selection.required(POOL))
-        if wanted and chain.pools is not None and wanted.isdisjoint(pool.name for pool in chain.pools):
-            return next((config for config in self.unapplied if not wanted.isdisjoint(config.pools)), None)
+        wanted_pools = set(self.selection.required(POOL))
+        if wanted_pools and chain.pools is not None and wanted_pools.isdisjoint(pool.name for pool in chain.pools):
+            return next((config for config in self.unapplied if not wanted_pools.isdisjoint(config.pools)), None)
 
         named = self.selection.required(MANAGER)
         unconfigured = {
@@ -270,15 +287,21 @@ class _Search:
     def _reported(self) -> Problem | None:
         """Return the first failure in the node's chain that concerns the request."""
         assert self.node.chain
-        first_failure, values = self.node.chain.first_failure, self._unmatched_values()
-        # A pool's filter says more about its managers than the attributes do.
+        chain = self.node.chain
+        values = self._unmatched_values()
+        # If the selectors name a pool, look at that pool first: its filter shows which managers are meant, and does
+        # so better than the attributes.
         if pools := self.selection.required(POOL):
-            problem = first_failure(self.selection.required(MANAGER), values, pools) or self._of_empty_pool()
+            problem = chain.first_failure(self.selection.required(MANAGER), values, pools) or self._of_empty_pool()
             if problem:
                 return problem
+
         # If no manager is found for the attributes, and the node publishes nothing at all, consider every manager that
         # the selectors allow. The attribute may be one that no manager declares, such as one that a pool adds.
-        return first_failure(self._managers() or (() if self.node.published else self._allowed()), values)
+        managers = self._managers()
+        if not managers and not self.node.published:
+            managers = self._allowed()
+        return chain.first_failure(managers, values)
 
     def _of_empty_pool(self) -> Problem | None:
         """Look among the node's problems for the pool, because a node with very many pools lists none in its chain."""
@@ -313,8 +336,10 @@ class _Search:
         """
         if named := self.selection.required(MANAGER):
             return named
-        declared, missing = self.cluster.attributes, set(self._missing_attributes())
-        return [type_ for type_ in self._allowed() if missing.issubset(declared[type_] or ())] or self._undeclared()
+        declared = self.cluster.attributes
+        missing = set(self._missing_attributes())
+        declaring = [type_ for type_ in self._allowed() if missing.issubset(declared[type_] or ())]
+        return declaring or self._undeclared()
 
     def _undeclared(self) -> list[str]:
         """Return the managers that may own an attribute which no manager declares.

@@ -69,9 +69,13 @@ def _is_refusal_lifted(
 
     managers = managers_by_request(cluster, claim.status.allocation)
     # Check twice. Without its status, the claim is checked with the parameters of the classes as they are now.
-    allocated, classes = to_json(claim), [to_json(device_class) for device_class in cluster.classes]
+    allocated = to_json(claim)
+    classes = [to_json(device_class) for device_class in cluster.classes]
     old_errors = check(allocated, classes, driver=driver, managers=managers).errors
-    if not old_errors or check(allocated | {"status": {}}, classes, driver=driver, managers=managers).errors:
+    if not old_errors:
+        return False
+    new_errors = check(allocated | {"status": {}}, classes, driver=driver, managers=managers).errors
+    if new_errors:
         return False
 
     # The node may have other plugins than this command, so its own verdict counts where it has given one.

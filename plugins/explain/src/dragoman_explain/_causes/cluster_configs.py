@@ -61,7 +61,8 @@ def _why_unapplied(body: JsonObject) -> Problem | None:
     conditions = {text_at(condition, "type"): condition for condition in objects_at(body, "status", "conditions")}
     applied = conditions.get("Applied", {})
     generation = object_at(body, "metadata").get("generation")
-    if not applied or (generation and applied.get("observedGeneration", generation) != generation):
+    is_stale = generation and applied.get("observedGeneration", generation) != generation
+    if not applied or is_stale:
         cause = "no controller has processed this version of it"
         return _problem(body, cause, "check with dragoman status --cluster that the controller runs")
 

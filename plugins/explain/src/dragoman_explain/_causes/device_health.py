@@ -1,6 +1,10 @@
 """Adds to a report why Dragoman's devices are unhealthy, which their taint does not show but the NodeReport does.
 
 It also replaces the advice to tolerate that taint, which would only hide the cause.
+
+The report is that of ``dragoman explain``. It has an outcome for each node (this package's own class ``NodeReport``),
+in which ``short`` lists the requests that lack devices. A *finding* is one of the allocator's checks that a device
+fails, and a *remedy* is a change that would make the request fit.
 """
 
 from __future__ import annotations
@@ -21,7 +25,10 @@ from dragoman_kit.commands.terminal import node_names
 
 
 def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
-    """Add why the devices that nearly fit are unhealthy. Add a cause where nothing else keeps a request from a node."""
+    """Add why the devices that nearly fit are unhealthy.
+
+    Where nothing but their health keeps a request from a node, also add that as a cause.
+    """
     key = f"{driver}/unhealthy"
     tainted = {
         node.node: [device for short_request in node.short for device in _tainted(short_request, key)]
@@ -31,7 +38,7 @@ def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
         return report
 
     problem_by_device = dict(unhealthy_devices(objects, driver))
-    nodes = [_repaired(node, tainted[node.node], problem_by_device, key) for node in report.nodes]
+    nodes = [_with_repair_advice(node, tainted[node.node], problem_by_device, key) for node in report.nodes]
 
     # Nodes with the same class, reason and advice share one cause.
     groups: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
@@ -44,14 +51,10 @@ def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
                 why = "; ".join(dict.fromkeys(problem.message for problem in problems))
                 groups[request.device_class, why, _advice(problems)].append(node.node)
 
-    causes = [
-        Cause(
-            text=f"{class_title(report, name)} has no healthy device on {node_names(names)}{why and f': {why}'}",
-            advice=advice,
-            nodes=names,
-        )
-        for (name, why, advice), names in groups.items()
-    ]
+    causes = []
+    for (device_class, why, advice), names in groups.items():
+        text = f"{class_title(report, device_class)} has no healthy device on {node_names(names)}"
+        causes.append(Cause(text=f"{text}: {why}" if why else text, advice=advice, nodes=names))
     return replace(report, nodes=nodes, causes=[*report.causes, *causes])
 
 
@@ -65,9 +68,12 @@ def _tainted(request: RequestReasons, key: str) -> Iterator[DeviceId]:
 
 
 def _only_unhealthy(request: RequestReasons, key: str) -> bool:
+    """Return whether every device that the request asks for has the taint ``key``, and taints are all that stops it."""
+    if request.fits or request.causes.keys() - UNWANTED != {Check.TAINT}:
+        return False
     wanted = [device for device in request.devices if UNWANTED.isdisjoint(finding.check for finding in device.findings)]
-    only_taints = request.causes.keys() - UNWANTED == {Check.TAINT} and not request.fits
-    return only_taints and len(wanted) == len(list(_tainted(request, key))) > 0
+    unhealthy = list(_tainted(request, key))
+    return bool(wanted) and len(unhealthy) == len(wanted)
 
 
 def node_causes(objects: ObjectReader, driver: str) -> list[NodeCauses]:
@@ -86,7 +92,9 @@ def unhealthy_devices(objects: ObjectReader, driver: str) -> Iterator[tuple[Devi
             yield (driver, node.name, device), cause
 
 
-def _repaired(node: NodeReport, tainted: Sequence[DeviceId], known: Mapping[DeviceId, Problem], key: str) -> NodeReport:
+def _with_repair_advice(
+    node: NodeReport, tainted: Sequence[DeviceId], known: Mapping[DeviceId, Problem], key: str
+) -> NodeReport:
     """Return the node's report with its devices' problems, and with a repair as the remedy instead of a toleration."""
     if not tainted or node.reasons is None:
         return node

@@ -1,4 +1,7 @@
-"""Makes a node that is down the main cause of a report, because all else that is known of that node is out of date."""
+"""Makes a node that is down the main cause of a report, because all else that is known of that node is out of date.
+
+A report is about one *subject*: the pod, claim or template that the user asks ``dragoman explain`` about.
+"""
 
 from __future__ import annotations
 

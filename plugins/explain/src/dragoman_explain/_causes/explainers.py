@@ -129,9 +129,14 @@ def _workload(pod: JsonObject) -> str:
 
 def _unmatched(report: Report) -> dict[str, list[str]]:
     """Return the nodes on which a class has no device at all, by the name of the class."""
-    nodes_by_class: defaultdict[str, dict[str, None]] = defaultdict(dict)
-    for node in report.nodes if report.state is State.STUCK else ():
-        for request in node.reasons.requests if node.reasons and node.state is State.STUCK else ():
+    if report.state is not State.STUCK:
+        return {}
+
+    nodes_by_class: defaultdict[str, dict[str, None]] = defaultdict(dict)  # each value is an ordered set
+    for node in report.nodes:
+        if not node.reasons or node.state is not State.STUCK:
+            continue
+        for request in node.reasons.requests:
             # A device is "foreign" if the class's selectors reject it. The list may be cut short, but it starts with
             # the devices of the class. So if all listed devices are foreign, the class has none on this node.
             if request.missing and all(device.foreign for device in request.devices):

@@ -3,6 +3,9 @@
 It starts from the *rejections* on one node. A rejection is a part of a CEL selector that is false, or fails, for some
 devices. Each name that this part reads, and each value that it expects, is compared with what the devices of all nodes
 publish. The names in constraints and capacity requests are checked in the same way.
+
+A ``Read`` is one thing that a selector reads: its ``path``, such as ``("attributes", DOMAIN, "vlan")``, and the values
+that it is ``expected`` to have.
 """
 
 from __future__ import annotations
@@ -117,7 +120,8 @@ class Misspellings:
                 near = [driver for driver in read.expected if similar_names(driver, drivers, cutoff=_DRIVER_CUTOFF)]
                 yield from _unknown_values(rejection, "driver", near, drivers)
             case [section, domain, identifier] if section in _NOUNS:
-                name, published = _Name(section, domain, identifier), self._published({*rejection.drivers, domain})
+                name = _Name(section, domain, identifier)
+                published = self._published({*rejection.drivers, domain})
                 if name in published:
                     yield from _unknown_values(rejection, identifier, read.expected, published[name].values, in_class)
                     return
@@ -140,7 +144,8 @@ class Misspellings:
         for device in request.devices[:1]:
             if SELECTOR_CHECKS.isdisjoint(other.check for other in device.findings):
                 for finding in device.findings:
-                    yield from self._of_finding(request.request, finding, driver=device.device[0])
+                    driver, _pool, _name = device.device
+                    yield from self._of_finding(request.request, finding, driver)
 
     def _of_finding(self, request: str, finding: Finding, driver: str) -> Iterator[Cause]:
         """Check the names in a ``finding``, which is one check that a device of this driver fails."""
@@ -154,10 +159,13 @@ class Misspellings:
                     advice=f"use a name that the devices of all its requests have {_RECREATE}",
                 )
 
+        # "missing" lists the capacities that the request asks for and the device lacks.
         for key in finding.data.get("missing", ()):
             keys = {name: entry.key for name, entry in self._of_driver(driver).items() if name.section == "capacity"}
             # Before Kubernetes 1.38, a request must spell it as the slice does, with or without the domain.
-            if key not in keys.values() and (meant := _nearest(_Name.of("capacity", key, driver), keys)):
+            if key in keys.values():
+                continue
+            if meant := _nearest(_Name.of("capacity", key, driver), keys):
                 yield Misspelling(
                     text=f"request {request} asks for the capacity {key}, which no device for it has "
                     f"(did you mean {keys[meant]}?)",
@@ -194,6 +202,7 @@ def _decisive_rejections(node: NodeReport) -> list[Rejection]:
     """Return the rejections that are errors, or that leave a request no device that it could wait for."""
     if errors := [rejection for rejection in node.rejections if rejection.error]:
         return errors
+    # A device that fits, or that fails only a check after the selectors, shows that the selectors are right.
     if any(request.fits or request.causes.keys() - SELECTOR_CHECKS for request in node.short):
         return []
     # On a "doubtful" node the user may not read everything, so any of its rejections may be the decisive one.
@@ -208,8 +217,10 @@ def _values_in_class(report: Report, rejection: Rejection) -> set[str]:
 
     A request's own selector sees only the devices of its class. For a class's selector the result is empty.
     """
+    if rejection.device_class:
+        return set()
     literals: set[str] = set()
-    for node in () if rejection.device_class else report.nodes:
+    for node in report.nodes:
         for other in node.rejections:
             if (other.claim, other.selector, other.part) == (rejection.claim, rejection.selector, rejection.part):
                 literals.update(*other.values.values())

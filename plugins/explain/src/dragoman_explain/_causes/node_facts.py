@@ -1,6 +1,9 @@
-"""Collects what is known of each node's managers and pools, for ``chain`` and ``misspellings``.
+"""Collects what is known of each node's managers and pools, so that ``explain`` can say why a device is missing.
 
 The sources are the node's NodeReport, its slices, ClusterConfigs, and the plugins that are installed with this command.
+A NodeReport has a *chain*: how far each manager and pool got from an installed plugin to published devices, and where
+it *stops*. A ClusterConfig is *rejected* if it is invalid or conflicts with another, and *unapplied* if it is not in
+force on all its nodes, for any reason.
 """
 
 from __future__ import annotations
@@ -109,7 +112,10 @@ class ClusterFacts:
 
     @cached_property
     def attributes(self) -> Mapping[str, Collection[str] | None]:
-        """Every manager that is known anywhere, with the attributes that any of its versions declares."""
+        """Every manager that is known anywhere, with the attributes that any of its versions declares.
+
+        The value is None for a manager that does not declare which attributes its devices have.
+        """
         declared: dict[str, Collection[str] | None] = {manager.type: manager.attributes for manager in self._installed}
         reported = {(manager.type, manager.attributes) for chain in self._chains for manager in chain.managers}
         reported |= {(type_, None) for node in self._nodes.values() for type_ in node.published if type_}
@@ -126,7 +132,8 @@ class ClusterFacts:
         pools = {pool.name for chain in self._chains for pool in chain.pools or ()}
         names = {MANAGER: set(self.attributes), POOL: pools}
         for node in self._nodes.values():
-            pools.update(str(name) for attributes in node.published.values() for name in attributes.get(POOL, ()))
+            for attributes in node.published.values():
+                names[POOL].update(str(name) for name in attributes.get(POOL, ()))
             for attribute, value in node.absent:
                 names.setdefault(attribute, set()).add(value)
         return names

@@ -1,6 +1,9 @@
 """Turns the command line's arguments into subjects: the pods, claims and templates to explain.
 
 An argument names an object or a file. A workload in a file stands for the pods that it would create.
+
+An object of an unknown kind may have a field that only looks like a pod spec. Such a pod template is called *partial*,
+because the object's controller may add to it.
 """
 
 from __future__ import annotations
@@ -60,7 +63,10 @@ class Asked:
             _in_files={key_of(manifest, namespace) for manifests in files.values() for manifest in manifests},
         )
         for text in dict.fromkeys(subjects):
-            asked.keys += asked._add_file(text, files[text]) if text in files else [object_names.parse(text, namespace)]
+            if text in files:
+                asked.keys += asked._add_file(text, files[text])
+            else:
+                asked.keys.append(object_names.parse(text, namespace))
         return asked
 
     def _add_file(self, name: str, manifests: Sequence[Manifest]) -> list[Key]:
@@ -69,15 +75,15 @@ class Asked:
         if not subjects:
             raise Unusable(f"{name} has no claim, template or pod to explain: give a cluster's manifests with -f")
 
-        # A template is a subject only if the file has no pod or claim. Pods from partial templates do not count.
-        others = [key for key in subjects if key.kind != _TEMPLATE]
-        if all(key in self.partial for key in others):
+        # A claim template is a subject only if the file has no pod or claim. Pods that are partial do not count.
+        pods_and_claims = [key for key in subjects if key.kind != _TEMPLATE]
+        if all(key in self.partial for key in pods_and_claims):
             return subjects
 
-        used = {template for key in others for template in _claim_templates(key, self.new[key].body)}
+        used = {template for key in pods_and_claims for template in _claim_templates(key, self.new[key].body)}
         if unused := [object_names.short(key) for key in subjects if key.kind == _TEMPLATE and key not in used]:
             note(f"{name}: not tried, because no pod in it uses them: {some(unused)}")
-        return others
+        return pods_and_claims
 
     def _add(self, manifest: Manifest) -> list[Key]:
         """Add one object of a file, and return the subjects that it is or stands for."""

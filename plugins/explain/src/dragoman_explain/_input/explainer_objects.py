@@ -1,6 +1,7 @@
 """Supplies Kubernetes objects to explainers, the functions with which plugins add causes to a report.
 
-Most subjects need nothing beyond the store, so the cluster is asked only on demand.
+The *store* has the objects that ``dragoman explain`` has already read, from the cluster or from files. Most questions
+need nothing beyond it, so the cluster is asked only on demand.
 """
 
 from __future__ import annotations
@@ -36,12 +37,14 @@ class Objects:
 
     def _merged(self, kind: ObjectKind, namespace: str) -> Sequence[JsonObject] | None:
         """Return the cluster's objects of a kind, replaced or supplemented by those in the store."""
-        store, stored = self._store, self._given(kind, namespace)
+        store = self._store
+        stored = self._stored(kind, namespace)
         is_listed = store.listed.get((kind.kind, "")) or store.listed.get((kind.kind, namespace))
         if store.from_files:
+            # If the files have no object of the kind, it is unknown whether any exists.
             fetched: Sequence[JsonObject] | None = () if stored else None
         elif is_listed and not self._is_partial(kind, namespace):
-            fetched = ()
+            fetched = ()  # the store has them all
         else:
             fetched = self._cluster().list(kind, namespace)
         if fetched is None or not stored:
@@ -55,11 +58,13 @@ class Objects:
         has_all_pods = kind.kind == "Pod" and self._store.knows_pod(Key("Pod", namespace, ""))
         return kind.kind in self._store.partial and not has_all_pods
 
-    def _given(self, kind: ObjectKind, namespace: str) -> Sequence[JsonObject]:
+    def _stored(self, kind: ObjectKind, namespace: str) -> Sequence[JsonObject]:
         """Return the store's objects of a kind, each with its namespace filled in."""
         group = kind.api_version.rpartition("/")[0]
+        # The kinds in PLURALS are those that the command itself reads. The store keeps all other kinds in ``others``.
         stored = [manifest for _, manifest in self._store.of_kind(kind.kind)] if kind.kind in PLURALS else []
         if self._is_partial(kind, namespace):
+            # The cluster's objects will be fetched whole, so keep only those from the user's files.
             stored = [manifest for manifest in stored if manifest.source != CLUSTER]
 
         objects = []

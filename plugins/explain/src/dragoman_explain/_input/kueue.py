@@ -84,7 +84,8 @@ class _Workload(Struct):
     @property
     def why(self) -> str:
         """A sentence on why a waiting Workload is not admitted."""
-        start, quota = f"Kueue has not admitted it to queue {self.spec.queue_name}", self.condition("QuotaReserved")
+        start = f"Kueue has not admitted it to queue {self.spec.queue_name}"
+        quota = self.condition("QuotaReserved")
         if not self.spec.active:
             return f"{start}: its Workload {self.metadata.name} is deactivated"
         if quota.status == "True":
@@ -101,10 +102,12 @@ def with_queue(cluster: ClusterState, report: Report, objects: ObjectReader) -> 
         return report
 
     pod, details = cluster.pods[report.key], cluster.details(report.key)
-    needs = _needs(pod, report.claims)
+    needs = _needs(pod, report.claims)  # a sentence about what Kueue requires of the claims
     if any(gate.name == _GATE for gate in details.spec.scheduling_gates):
         return replace(report, causes=[*report.causes, _why_gated(details, needs, objects)])
-    if needs and QUEUE_LABEL in (details.metadata.labels or {}) and not details.status.phase:
+    is_queued = QUEUE_LABEL in (details.metadata.labels or {})
+    is_from_file = not details.status.phase
+    if needs and is_queued and is_from_file:
         return replace(report, notes=[*report.notes, f"Kueue must admit it first, which was not checked; {needs}"])
     return report
 

@@ -93,7 +93,8 @@ class Live:
         self.add_all(store, "Node")
         self._list_in(store, "ResourceClaim", namespaces, everywhere=True)
         self._list_in(store, "ResourceClaimTemplate", namespaces, everywhere=everywhere)
-        store.lacks_events = self._list_in(store, "Event", namespaces, everywhere=everywhere) == set()
+        event_namespaces = self._list_in(store, "Event", namespaces, everywhere=everywhere)
+        store.lacks_events = event_namespaces == set()  # None would mean that all namespaces were listed
         self.add_pods(store, namespaces, everywhere=everywhere)
 
     def add_pods(self, store: Store, namespaces: Collection[str], *, everywhere: bool) -> None:
@@ -114,7 +115,8 @@ class Live:
             bodies = self._select(store, kind, namespace, "metadata.name", names)
             if bodies is not None:
                 self._add(store, bodies)
-                store.absent |= {key for name in names if (key := Key(kind, namespace, name)) not in store.objects}
+                asked_for = {Key(kind, namespace, name) for name in names}
+                store.absent |= {key for key in asked_for if key not in store.objects}
 
     def add_events(self, store: Store, pods: Iterable[Key]) -> None:
         """Add the events of these pods."""
@@ -157,9 +159,8 @@ class Live:
                 # Move the claim to the end, so that the store keeps the order in which the API server lists claims.
                 store.objects[key] = store.objects.pop(key)
             elif status.get("allocation"):
-                self._add(
-                    store, [claim | {"metadata": metadata | {"managedFields": []}, "status": status | {"devices": []}}]
-                )
+                slim = claim | {"metadata": metadata | {"managedFields": []}, "status": status | {"devices": []}}
+                self._add(store, [slim])
 
     def check_right(self, store: Store, kind: str) -> None:
         """Record if the user may not list a kind in the whole cluster."""
@@ -173,9 +174,14 @@ class Live:
 
         ``new`` are the subjects from files. Those are not read from the cluster, but their references are followed.
         """
-        pending, seen = [] if all(store.listed.values()) else [*subjects, *new], set()
+        if all(store.listed.values()):
+            return  # no list was refused
+
+        pending = [*subjects, *new]
+        seen = set()
         while pending:
-            if (key := pending.pop()) in seen:
+            key = pending.pop()
+            if key in seen:
                 continue
             seen.add(key)
             if key not in new and store.hides(key):
@@ -191,7 +197,7 @@ class Live:
                     continue
                 self.list_queued(store, key.namespace)
                 if key.kind in CUSTOM_WORKLOADS:
-                    continue
+                    continue  # its API version is not known, so it cannot be read
                 self._get(store, key)
             if key not in store.objects:
                 with suppress(ApiRefused):  # it is only a hint, and a tenant may not list other namespaces

@@ -3,8 +3,8 @@
 First come the subjects, their claims, the other pods of those claims, and the pods' events. If all have their devices,
 their nodes complete the answer. Only a subject that the scheduler has yet to place needs all nodes, slices and claims.
 
-A *subject* is a pod, claim or workload that the user asks about. The objects go into a *store*. An object is *hidden*
-if the user may not read it.
+A *subject* is a pod, claim or workload that the user asks about. ``Live`` reads objects from the API server into a
+*store*. An object is *hidden* if the user may not read it.
 """
 
 from __future__ import annotations

@@ -50,6 +50,7 @@ class Nearby:
         """Return the objects, or None if they are unknown."""
         store = self._store
         if kind == EVENTS and kind.kind in store.partial:
+            # Only the events of the subjects' pods were read, and those suffice.
             return None if store.lacks_events else self._stored(kind, namespace)
         if store.own_nodes is None or (store.refused(kind.kind) and not namespace):
             return self._everything.list(kind, namespace)
@@ -57,9 +58,7 @@ class Nearby:
         readers: dict[ObjectKind, Callable[[], Sequence[JsonObject] | None]] = {
             RESOURCE_SLICES: lambda: self._stored(kind),
             RESOURCE_CLAIMS: lambda: self._claims(namespace),
-            NODES: lambda: (
-                [*self._first_nodes[0], *self._stored(kind)] if self._has_many_nodes else self._first_nodes[0]
-            ),
+            NODES: self._nodes,
             NODE_REPORTS: self._reports,
         }
         return readers[kind]() if kind in readers else self._everything.list(kind, namespace)
@@ -111,6 +110,11 @@ class Nearby:
             return self._cluster().first(kind, count, namespace)
         except Forbidden:
             return (), 0  # the answer names a missing right by itself
+
+    def _nodes(self) -> Sequence[JsonObject]:
+        """Return all nodes of a small cluster. Of a large one, return the first nodes and the subjects' own."""
+        nodes, _ = self._first_nodes
+        return [*nodes, *self._stored(NODES)] if self._has_many_nodes else nodes
 
     def _claims(self, namespace: str) -> Sequence[JsonObject] | None:
         """Return the claims of a namespace, or of all for "", as far as they are few enough.

@@ -92,9 +92,14 @@ def _kind(word: str) -> str | None:
 def _key(text: str, namespace: str) -> Key | None:
     word, *names = text.split("/")
     kind = _kind(word)
-    if kind is None or not 1 <= len(names) <= 2 or not all(names) or (len(names) == 2 and kind not in NAMESPACED):
+    if kind is None or not all(names):
         return None
-    return Key(kind, (names[0] if len(names) == 2 else namespace) if kind in NAMESPACED else "", names[-1])
+    match names:
+        case [name]:
+            return Key(kind, namespace if kind in NAMESPACED else "", name)
+        case [own_namespace, name] if kind in NAMESPACED:
+            return Key(kind, own_namespace, name)
+    return None
 
 
 def _example(text: str) -> str:

@@ -32,14 +32,15 @@ def features(release: str | None, gates: str | None, implied: Collection[str] = 
     Raises ``Misused``.
     """
     try:
-        defaults = Features.of(None, release)
+        defaults = Features.of(None, release)  # no gate is changed yet
         changes = dict.fromkeys(implied, True) | _changes(gates)
         Features.of(changes)  # refuses gates that are not known
     except InvalidInput as error:
         raise Misused(str(error)) from error
 
     enabled = {gate for gate, value in changes.items() if value}
-    return Features((defaults.gates | enabled) - (changes.keys() - enabled), defaults.rules)
+    disabled = changes.keys() - enabled
+    return Features((defaults.gates | enabled) - disabled, defaults.rules)
 
 
 def implied_gates(store: Store) -> set[str]:
@@ -57,7 +58,11 @@ def _fields(device: object) -> set[str]:
     """Return the fields of a device and of its attributes."""
     match device:
         case {"attributes": dict(attributes), **others}:
-            return set(map(str, others)).union(*(value for value in attributes.values() if isinstance(value, dict)))
+            fields = set(map(str, others))
+            for value in attributes.values():
+                if isinstance(value, dict):
+                    fields.update(value)
+            return fields
         case dict():
             return set(device)
     return set()

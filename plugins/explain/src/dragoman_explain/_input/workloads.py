@@ -1,7 +1,7 @@
 """Finds the pods of a workload, such as a Deployment, that is named on the command line.
 
 The pods are found by their own owner references and labels. So a dump need not hold the workload, and a tenant need not
-be allowed to read it.
+be allowed to read it. The *store* has the objects that ``dragoman explain`` has read, from a cluster or from files.
 """
 
 from __future__ import annotations

@@ -82,7 +82,8 @@ class ClusterState:
         """Decode the store's objects. Raises ``Unusable``, naming the manifest."""
         slices = list(_read(store, ResourceSlice).values())
         rules = list(_read(store, DeviceTaintRule).values())
-        claims, classes = _read(store, ResourceClaim), list(_read(store, DeviceClass).values())
+        claims = _read(store, ResourceClaim)
+        classes = list(_read(store, DeviceClass).values())
         _check_times(slices, rules, claims)
 
         return cls(
@@ -162,7 +163,8 @@ class ClusterState:
 
     def events_of(self, pod: PodDetails) -> list[Event]:
         """Return the events of a pod, oldest first, without those of an earlier pod of that name."""
-        uid, events = pod.metadata.uid, self._events.get(Key("Pod", pod.metadata.namespace, pod.metadata.name), ())
+        events = self._events.get(Key("Pod", pod.metadata.namespace, pod.metadata.name), ())
+        uid = pod.metadata.uid  # empty for a pod from a hand-written file
         own_events = [event for event in events if not uid or event.subject.uid in ("", uid)]
         return sorted(own_events, key=lambda event: event.last_seen)
 
@@ -181,7 +183,8 @@ class ClusterState:
         key = Key("Pod", namespace, consumer.name)
         if consumer.resource != "pods" or not self.store.knows_pod(key):
             return None
-        return consumer_state(consumer, _decode(self.store, key, Pod, uid="") if key in self.store.objects else None)
+        pod = _decode(self.store, key, Pod, uid="") if key in self.store.objects else None
+        return consumer_state(consumer, pod)
 
     @cached_property
     def _nodes(self) -> Mapping[str, Node]:
@@ -216,7 +219,9 @@ def _decode(store: Store, key: Key, kind: type[_T], *, uid: str) -> _T:
     try:
         if key.kind == "ResourceSlice":
             check_device_shape(manifest.body)
-        return decode(kind, {**manifest.body, "kind": None, "metadata": {"uid": uid, **manifest.body["metadata"]}})
+        metadata = {"uid": uid, **manifest.body["metadata"]}
+        # The key has settled the kind. It is blanked so that a type of another name, such as PodDetails, accepts it.
+        return decode(kind, {**manifest.body, "kind": None, "metadata": metadata})
     except InvalidInput as error:
         raise Unusable(f"{manifest.source}: {key}: {error}") from error
 

@@ -53,11 +53,15 @@ class Link:
     gateways: Sequence[str] = ()
     vrf: str = ""
     source_routing: bool = False
+    """Whether packets from the link's addresses are routed by a table of their own."""
     confines_routes: bool = False
+    """Whether the link's routes are only in that table, and not in the main one."""
     removes_default_route: bool = False
+    """Whether the pod loses its default route through the cluster's link."""
     dhcp_default_route: str = ""
     """The parameter ``dhcpDefaultRoute`` in lower case, such as ``preferred`` or ``fallback``."""
     keeps_cluster_routes: bool = False
+    """Whether the cluster's own ranges stay on the cluster's link when the default route moves."""
     mode: str = ""
     """The device's attribute ``mode``, such as macvlan's ``bridge``."""
     hides_node: bool = False

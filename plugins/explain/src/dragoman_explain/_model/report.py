@@ -1,4 +1,8 @@
-"""The report on one subject (a pod, claim or template): its state, and why. It is independent of the output format."""
+"""The report on one subject (a pod, claim or template): its state, and why. It is independent of the output format.
+
+A ``Report`` has a ``NodeReport`` for each node that was tried, and a ``Held`` for each claim that is already allocated.
+The *nearest* node or device is the one that comes closest to fitting.
+"""
 
 from __future__ import annotations
 
@@ -84,6 +88,7 @@ class NodeReport:
     allocations: Mapping[str, AllocationResult] = field(default_factory=dict)
     """By claim, as ``namespace/name``."""
     reasons: NodeReasons | None = None
+    """The allocator's account of its attempt on this node, request by request."""
     charges: Sequence[NodeAllocatableClaimStatus] = ()
     """What the claims add to the pod's cpu, memory and huge pages (KEP-5517)."""
     misfit: Misfit | None = None
@@ -111,11 +116,12 @@ class NodeReport:
 
     @property
     def distance(self) -> int:
-        """How far the node is from fitting."""
+        """How far the node is from fitting, as a score for sorting. It is 0 if the subject fits."""
         if self.state is State.FITS:
             return 0
-        if self.reasons is not None and self.reasons.results is None:
+        if self.reasons is not None and self.reasons.results is None:  # the allocator found no allocation
             return self.reasons.distance
+        # Something other than the search for devices keeps the subject from this node.
         return sys.maxsize if self.permanent else 1
 
 
@@ -167,7 +173,7 @@ class Report:
 
     @property
     def is_stuck_on_nodes(self) -> bool:
-        """Whether each node has its own reason, so that ``text`` has that of the nearest."""
+        """Whether the subject is stuck for a separate reason on each node. ``text`` then has the nearest node's."""
         has_other_cause = self.main_cause or self.blocked or any(node.fatal for node in self.nodes)
         return self.state is State.STUCK and not has_other_cause
 

@@ -106,8 +106,9 @@ class Store:
 
     def hides(self, key: Key) -> bool:
         """Return whether an object is not here but may exist, because the user may not read it."""
-        unlisted = self.listed.get((key.kind, key.namespace), self.listed.get((key.kind, ""))) is False
-        return unlisted and key not in self.objects and key not in self.absent
+        allowed_everywhere = self.listed.get((key.kind, ""))
+        allowed = self.listed.get((key.kind, key.namespace), allowed_everywhere)  # None if no list was tried
+        return allowed is False and key not in self.objects and key not in self.absent
 
     def add(self, manifest: Manifest, namespace: str) -> Key | None:
         """Add or replace an object, with ``namespace`` as its default. Return None for an irrelevant kind.
@@ -221,7 +222,8 @@ def key_of(manifest: Manifest, namespace: str) -> Key | None:
         return None
 
     metadata = _metadata(manifest.body)
-    name, own_namespace = metadata.get("name") or metadata.get("generateName"), metadata.get("namespace") or namespace
+    name = metadata.get("name") or metadata.get("generateName")
+    own_namespace = metadata.get("namespace") or namespace
     if not isinstance(name, str) or not isinstance(own_namespace, str):
         raise Unusable(f"{manifest.source}: the {kind} has no metadata.name")
     return Key(kind, own_namespace if kind in NAMESPACED else "", name)
@@ -230,7 +232,9 @@ def key_of(manifest: Manifest, namespace: str) -> Key | None:
 def _placed(body: JsonObject, key: Key) -> JsonObject:
     """Return a copy of the object with the key's name and namespace."""
     metadata = {**_metadata(body), "name": key.name}
-    return {**body, "metadata": {**metadata, "namespace": key.namespace} if key.namespace else metadata}
+    if key.namespace:
+        metadata["namespace"] = key.namespace
+    return {**body, "metadata": metadata}
 
 
 def _metadata(body: JsonObject) -> JsonObject:

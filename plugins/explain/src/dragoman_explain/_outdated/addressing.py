@@ -3,6 +3,9 @@
 A link keeps the addresses that it started with. There are three ways to learn what a new one would get: from today's
 parameters, from today's AddressPool, and otherwise from the links that were created later. A link's ``assignment`` is
 what its address provider gave it. Its *address source* is that provider, or DHCP.
+
+An AddressPool's ``spec`` has ``ranges``. Each range has a subnet (``cidr``), and may have a ``gateway`` and be limited
+to a part of that subnet (``start`` and ``end``).
 """
 
 from __future__ import annotations
@@ -40,21 +43,30 @@ def of_pool(link: PodLink, spec: JsonObject) -> Iterator[Change]:
     """
     for address in map(ip_interface, link.assignment.addresses):
         ranges = [entry for entry in spec["ranges"] if _subnet(entry).version == address.version]
-        # The address's own ranges: those that assign it, else those whose subnet has it, else all of its IP version.
-        own_ranges = [entry for entry in ranges if _assigns(entry, address.ip)]
-        own_ranges = own_ranges or [entry for entry in ranges if address.ip in _subnet(entry)] or ranges
+        own_ranges = _own_ranges(ranges, address.ip)
 
         # Another range may have a wider subnet around the link's. New pods of that range get a shorter prefix.
         wider = [subnet for subnet in map(_subnet, ranges) if _is_wider(subnet, address.network)]
         if address.network not in map(_subnet, own_ranges):
             yield from compare(_PREFIX, [address.network], map(_subnet, own_ranges))
         elif wider:
-            yield Change(_PREFIX, str(address.network), str(wider[0]), f"give their range the subnet {wider[0]} too")
+            fix = f"give their range the subnet {wider[0]} too"
+            yield Change(_PREFIX, str(address.network), str(wider[0]), fix_first=fix)
 
         if link.assignment.records_gateways:
-            gateways, offered = _gateways(link, address.version), [_range_gateways(spec, entry) for entry in own_ranges]
-            if offered and gateways not in offered:
-                yield from compare(_GATEWAY, gateways, offered[0])
+            gateways = _gateways(link, address.version)
+            gateways_by_range = [_range_gateways(spec, entry) for entry in own_ranges]
+            if gateways_by_range and gateways not in gateways_by_range:
+                yield from compare(_GATEWAY, gateways, gateways_by_range[0])
+
+
+def _own_ranges(ranges: list[JsonObject], address: _Address) -> list[JsonObject]:
+    """Return the ranges that assign the address, or else those whose subnet has it, or else all of them."""
+    if assigning := [entry for entry in ranges if _assigns(entry, address)]:
+        return assigning
+    if containing := [entry for entry in ranges if address in _subnet(entry)]:
+        return containing
+    return ranges
 
 
 class NewestLinks:
@@ -87,14 +99,17 @@ class NewestLinks:
             for other, created in self._of_other_lengths(source, subnet):
                 if created > since and other.version == subnet.version and other.overlaps(subnet):
                     yield from compare(_PREFIX, [subnet], [other])
-            if (newest := self._on_node[source, link.node, subnet]).created > link.created:
+            newest = self._on_node[source, link.node, subnet]
+            if newest.created > link.created:
                 yield from compare(_GATEWAY, _gateways(link, subnet.version), _gateways(newest, subnet.version))
 
     def _of_other_lengths(self, source: tuple[str, ...], subnet: _Subnet) -> Iterator[tuple[_Subnet, str]]:
         """Yield the source's subnets with another prefix length, each with the creation time of its newest link."""
         for length, links in self._by_length.items():
             if length != subnet.prefixlen:
-                yield from ((other, link.created) for (origin, other), link in links.items() if origin == source)
+                for (other_source, other_subnet), link in links.items():
+                    if other_source == source:
+                        yield other_subnet, link.created
 
 
 def _sources(parameters: JsonObject) -> tuple[str, ...]:
@@ -105,8 +120,9 @@ def _sources(parameters: JsonObject) -> tuple[str, ...]:
 
 def _assigned_subnets(link: PodLink) -> set[_Subnet]:
     """Return the subnets of the addresses that came from a provider or from DHCP, without the static ones."""
-    parameters = link.parameters
-    return _subnets(link.ips) - _subnets(parameters.get("addresses")) if _sources(parameters) else set()
+    if not _sources(link.parameters):
+        return set()
+    return _subnets(link.ips) - _subnets(link.parameters.get("addresses"))
 
 
 def _subnets(addresses: Iterable[str] | None) -> set[_Subnet]:
@@ -122,10 +138,15 @@ def _gateways(link: PodLink, version: int) -> set[_Address]:
 
 
 def _range_gateways(spec: JsonObject, entry: JsonObject) -> set[_Address]:
-    """Return the gateways that a link gets from one range: those of the range and the pool's routes that it reaches."""
+    """Return the gateways that a link gets from one range: the range's own, and the next hops of the pool's routes."""
     subnet = _subnet(entry)
     named = _next_hops([entry, *(spec.get("routes") or ())])
-    return {hop for hop in named if hop in subnet or (hop.version == subnet.version == 6 and hop.is_link_local)}
+    return {hop for hop in named if _is_on_link(hop, subnet)}
+
+
+def _is_on_link(hop: _Address, subnet: _Subnet) -> bool:
+    both_ipv6 = hop.version == 6 and subnet.version == 6
+    return hop in subnet or (both_ipv6 and hop.is_link_local)
 
 
 def _subnet(entry: JsonObject) -> _Subnet:

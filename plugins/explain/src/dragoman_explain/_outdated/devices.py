@@ -61,6 +61,7 @@ class _Search:
         """Return the offer of each selection's old device if ``only_own``, or else those of all its node's devices."""
         wanted = defaultdict(list)
         for selection in selections:
+            # The device name "" stands for any device of the node.
             wanted[selection.node, selection.device if only_own else ""].append(selection)
 
         by_selection: dict[Selection, list[Offer]] = {}
@@ -89,7 +90,10 @@ class _Search:
 
 
 def changes(link: PodLink, offered: Sequence[Offer], parameters: JsonObject) -> list[Change]:
-    """Return the changes towards the most similar offer, for a claim with these parameters."""
+    """Return how a new link would differ from the old one. ``parameters`` are those that a new claim would have.
+
+    If several devices are offered, the one with the fewest changes counts.
+    """
     # If the link's old device is unknown, only the parameters can be compared.
     if link.offer is None:
         return list(_changes(link, Offer(), Offer(), parameters))
@@ -98,7 +102,8 @@ def changes(link: PodLink, offered: Sequence[Offer], parameters: JsonObject) -> 
 
 
 def _changes(link: PodLink, old: Offer, new: Offer, parameters: JsonObject) -> Iterator[Change]:
-    old_vlan, new_vlan = number(link.parameters, "vlan") or old.vlan, number(parameters, "vlan") or new.vlan
+    old_vlan = number(link.parameters, "vlan") or old.vlan
+    new_vlan = number(parameters, "vlan") or new.vlan
     # A parent such as bond0.100 is the usual way to choose a VLAN under Multus.
     if old.parent != new.parent and _lower_link(old, old_vlan) == _lower_link(new, new_vlan):
         # Parent bond0.100, and parent bond0 with VLAN 100, are the same network. Compare with the old offer, because
@@ -120,12 +125,14 @@ def _lower_link(offer: Offer, vlan: int) -> str:
 def _mtu_change(link: PodLink, old: Offer, new: Offer, chosen: int) -> Iterator[Change]:
     """Yield the change of the MTU. ``chosen`` is the one in today's parameters, or 0."""
     old_chosen = number(link.parameters, "mtu")
-    old_mtu, new_mtu = old_chosen or old.default_mtu or old.parent_mtu, chosen or new.default_mtu or new.parent_mtu
+    old_mtu = old_chosen or old.default_mtu or old.parent_mtu
+    new_mtu = chosen or new.default_mtu or new.parent_mtu
     if new_mtu and not old_mtu:
         old_mtu = link.unpublished_mtu
     if not old_chosen and new.parent_mtu and new.parent == old.parent:
         # When a parent's MTU changes, the kernel lowers the MTU of every link on it, but raises only that of ipvlan.
         old_mtu = new.parent_mtu if link.manager == "ipvlan" else min(old_mtu, new.parent_mtu)
 
+    # If the old MTU is unknown, only an MTU that today's parameters choose counts as a change.
     if old_mtu or chosen:
         yield from compare("MTU", [old_mtu or "of the device"], [new_mtu or "that of the device"])

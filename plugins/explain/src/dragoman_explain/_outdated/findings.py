@@ -1,4 +1,7 @@
-"""Words the messages of ``status`` and ``explain`` about outdated pods, whose network changed after they started."""
+"""Words the messages of ``status`` and ``explain`` about outdated pods, whose network changed after they started.
+
+A ``Survey`` finds those pods. It returns each outdated link with its changes, such as another VLAN or gateway.
+"""
 
 from __future__ import annotations
 
@@ -48,12 +51,13 @@ def unchecked(survey: Survey) -> list[str]:
 
 def _causes(outdated: Outdated, subject: str = "") -> Iterator[Cause]:
     """Yield one cause for all pods of a network with the same changes. The pod ``subject`` is named first."""
+    # The inner dictionaries are ordered sets of pod names.
     groups: defaultdict[tuple[str, Sequence[Change]], dict[str, None]] = defaultdict(dict)
     for link in sorted(outdated, key=lambda link: (link.pod != subject, link.pod)):
         groups[link.network, outdated[link]][link.pod] = None
 
     for (network, changes), pods in groups.items():
-        steps = [change.first for change in changes if change.first]
+        steps = [change.fix_first for change in changes if change.fix_first]
         steps.append(f"recreate {'pod' if len(pods) == 1 else 'the pods'} {some(list(pods), _PODS_SHOWN)}")
         yield Cause(
             text=f"{network} has changed, and {_who_keeps(list(pods), subject)} {' and '.join(map(str, changes))}",

@@ -26,7 +26,7 @@ class Change(NamedTuple):
     setting: str
     old: str
     new: str
-    first: str = ""
+    fix_first: str = ""
     """What the user must correct first, before recreating the pod. Empty if recreating the pod is enough."""
 
     def __str__(self) -> str:
@@ -35,7 +35,8 @@ class Change(NamedTuple):
 
 def compare(setting: str, old: Iterable[object], new: Iterable[object]) -> Iterator[Change]:
     """Yield a change if two sets of values differ."""
-    before, after = (", ".join(sorted(set(map(str, side)))) or "none" for side in (old, new))
+    before = ", ".join(sorted(set(map(str, old)))) or "none"
+    after = ", ".join(sorted(set(map(str, new)))) or "none"
     if before != after:
         yield Change(setting, before, after)
 
@@ -106,12 +107,14 @@ def pod_links(claim: JsonObject, driver: str) -> Iterator[PodLink]:
             # An agent names the pool of its ResourceSlices after the node. A ReportedDevice lacks the pool, but its
             # ``data`` is the very object from its status entry, so identity finds that entry.
             node = next(entry["pool"] for entry in entries if entry.get("data") is device.data)
-            yield _link(claim, device, status, f"{claim['metadata']['namespace']}/{status.attachment.pod_name}", node)
+            pod = f"{claim['metadata']['namespace']}/{status.attachment.pod_name}"
+            yield _link(claim, device, status, pod, node)
 
-    # reported_devices() silently skips an entry whose data it cannot parse. Such an entry is no device's ``data``.
-    attached = [entry["data"] for entry in entries if object_at(entry, "data").get("attachment")]
-    if any(all(data is not device.data for device in devices) for data in attached):
-        raise ValueError("an attached device has unreadable status data")
+    # reported_devices() silently skips an entry whose data it cannot parse, so look for such an entry.
+    parsed = {id(device.data) for device in devices}
+    for entry in entries:
+        if object_at(entry, "data").get("attachment") and id(entry["data"]) not in parsed:
+            raise ValueError("an attached device has unreadable status data")
 
 
 def _link(claim: JsonObject, device: ReportedDevice, status: StatusData, pod: str, node: str) -> PodLink:
@@ -144,7 +147,9 @@ def _assignment(status: StatusData, data: JsonObject) -> Assignment:
     if (answer := status.addresses) is None:
         return Assignment()
     next_hops = [route["gateway"] for route in answer.routes or () if route.get("gateway")]
-    return Assignment(answer.addresses, (*answer.gateways, *next_hops), "gateways" in data["addresses"])
+    return Assignment(
+        answer.addresses, (*answer.gateways, *next_hops), records_gateways="gateways" in data["addresses"]
+    )
 
 
 def _compared(parameters: JsonObject) -> JsonObject:

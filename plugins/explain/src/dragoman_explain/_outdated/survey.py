@@ -77,8 +77,9 @@ class Survey:
         offers = self._offers(wanted)
         outdated = {}
         for link in wanted:
-            if changes := tuple(dict.fromkeys(self._changes(link, newest[link.device_class], offers.get(link, ())))):
-                outdated[link] = changes
+            changes = self._changes(link, newest[link.device_class], offers.get(link, ()))
+            if distinct := tuple(dict.fromkeys(changes)):
+                outdated[link] = distinct
         return outdated
 
     def _offers(self, links: Iterable[PodLink]) -> dict[PodLink, Sequence[Offer]]:
@@ -89,6 +90,7 @@ class Survey:
                 selectors = (*selectors_of(object_at(device_class, "spec")), *link.selectors)
                 selections[link] = devices.Selection(link.node, link.device, selectors)
 
+        # In a large cluster, the reader fetches the slices of other nodes only for these suspects.
         suspects = (link.node for link in selections if self._has_other_parameters(link))
         slices = self._slices({link.node for link in selections}, suspects) if selections else ()
         if slices is None and RESOURCE_SLICES not in self.unread:
@@ -106,10 +108,12 @@ class Survey:
     def _changes(self, link: PodLink, newest: addressing.NewestLinks, offers: Sequence[Offer]) -> Iterator[Change]:
         # New pods get nothing from a malformed class or pool, which is reported where they wait.
         with contextlib.suppress(*MALFORMED):
-            device_class, old = self._classes.get(link.device_class), link.parameters
+            device_class = self._classes.get(link.device_class)
+            old = link.parameters
             new = self._parameters(link, device_class) if device_class else old
             yield from addressing.of_parameters(old, new)
-            if (pool := addressing.pool_name(new)) and pool in self._pools:
+            pool = addressing.pool_name(new)
+            if pool and pool in self._pools:
                 yield from addressing.of_pool(link, self._pools[pool]["spec"])
             else:
                 yield from newest.changes(link)

@@ -1,4 +1,7 @@
-"""Renders a running pod's links and default routes, as text and as JSON."""
+"""Renders a running pod's links and default routes for ``dragoman explain``, as text and as JSON.
+
+A ``Fact`` is a line that a plugin adds to the answer. It may name the interface that it is about.
+"""
 
 from __future__ import annotations
 
@@ -42,8 +45,10 @@ def _details(link: Link) -> Iterator[str]:
 
     if link.routes is not None and not link.bond:
         reached = [_route(route) for route in link.routes]
-        reached += ["what its DHCP server, address provider or node adds"] if link.learns_routes else []
-        yield f"configured routes{f' in VRF {link.vrf}' if link.vrf else ''}: {'; '.join(reached) or 'none'}"
+        if link.learns_routes:
+            reached.append("what its DHCP server, address provider or node adds")
+        where = f" in VRF {link.vrf}" if link.vrf else ""
+        yield f"configured routes{where}: {'; '.join(reached) or 'none'}"
         if link.hides_node and link.addresses:
             limit = f"it cannot reach its own node on {link.parent} without node access"
             yield f"note: like any {link.manager} link, {limit}"

@@ -41,12 +41,15 @@ def render(answer: Answer, *, nodes: int, devices: int = 3, details: bool = Fals
 
 def _sections(reports: Sequence[Report], nodes: int) -> Iterator[list[str]]:
     """Yield the lines of each answer once: the replicas of a workload usually share theirs."""
-    groups: dict[tuple[str, str, tuple[str, ...]], list[Key]] = {}
+    subjects_by_answer: dict[tuple[str, str, tuple[str, ...]], list[Key]] = {}
     for report in reports:
         key = report.key
-        groups.setdefault((key.kind, key.namespace, tuple(_report(report, nodes))), []).append(key)
+        lines = tuple(_report(report, nodes))
+        subjects_by_answer.setdefault((key.kind, key.namespace, lines), []).append(key)
 
-    for (_, _, (headline, *details)), (first, *same) in groups.items():
+    for (_kind, _namespace, lines), subjects in subjects_by_answer.items():
+        headline, *details = lines
+        first, *same = subjects
         others = [f"  the same for {', '.join(replica.name for replica in same)}"] if same else []
         yield [f"{short(first)}: {headline}", *details, *others]
 
@@ -101,8 +104,10 @@ def _equal_nodes(report: Report, group: Sequence[NodeReport]) -> Iterator[str]:
 
 
 def _summary(nodes: Sequence[NodeReport]) -> Iterator[str]:
-    for text, group in _grouped(nodes, _brief).items():
-        yield f"  {_names(group)}: {text if len(group) > 1 else _brief(group[0])}"
+    for masked_text, group in _grouped(nodes, _brief).items():
+        # The text of a group has "<node>" in place of the node's name. A single node keeps its name.
+        text = masked_text if len(group) > 1 else _brief(group[0])
+        yield f"  {_names(group)}: {text}"
 
 
 def _causes(report: Report) -> Iterator[str]:
@@ -111,7 +116,8 @@ def _causes(report: Report) -> Iterator[str]:
         yield f"  would help: {main.advice}"
     for cause in (other for other in report.causes if other is not main):
         yield f"  {'also' if report.state is State.STUCK else 'warning'}: {cause.text}"
-        if cause.advice and not (main and cause.advice == main.advice):
+        repeats_advice = main is not None and cause.advice == main.advice
+        if cause.advice and not repeats_advice:
             yield f"    would help: {cause.advice}"
 
 
@@ -139,6 +145,7 @@ def _node(node: NodeReport) -> Iterator[str]:
         yield f"{node.state.value}: {node.text}"
     yield from map(_rejection, node.rejections)
     yield from node.details
+    # A charge is what a claim adds to the pod's CPU and memory.
     for charge in node.charges:
         amounts = [f"{resource.name} {resource.quantity}" for resource in charge.mapping or ()]
         amounts += [

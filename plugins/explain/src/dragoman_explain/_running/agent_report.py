@@ -1,11 +1,14 @@
 """Finds what the agent of a pod's node knows to be wrong with the pod's network.
 
-The NodeReport has the node's current problems, whose facts name the claims, pods or addresses that they concern. Events
-add what the agent checks only once. This module names only reasons of the agent itself. A plugin's problem needs no
-entry here: it is shown with its own advice, unless the plugin's explainer has returned a cause with the same reason.
+The NodeReport has the node's current problems. Each has a ``reason``, and ``facts`` that name the claims, pods or
+addresses that it concerns. The pod's events add what the agent checks only once. The findings go into the ``Report``,
+the answer of ``dragoman explain``, as *causes* (problems with advice) or as mere notes.
 
-A problem that names no pod becomes only a note. An agent before 0.1.3 names pods only in events. So a pod's warning
-event counts as a cause for as long as the node reports a problem with the same reason and no pod.
+The constants below name only reasons of the agent itself. A plugin's problem is shown with its own advice, unless that
+plugin has already added a cause with the same reason to the report.
+
+A problem that names no pod becomes only a note, with one exception. An agent before 0.1.3 names pods only in events. So
+if the pod has a warning event with the same reason as such a problem, that event becomes a cause.
 """
 
 from __future__ import annotations
@@ -108,7 +111,8 @@ class NodeFindings:
 
 def node_findings(cluster: ClusterState, report: Report, links: list[Link], agent: AgentReport) -> NodeFindings:
     """Collect the node's findings from the claims' status, the NodeReport and the pod's events."""
-    findings, shown = NodeFindings(), _shown_reasons(report, links)
+    findings = NodeFindings()
+    shown = _shown_reasons(report, links)
     for link in links:
         for warning in link.warnings:
             findings.causes.append(Cause(text=f"on {link.name}, {warning.message}", advice=warning.advice))
@@ -126,7 +130,7 @@ def node_findings(cluster: ClusterState, report: Report, links: list[Link], agen
         if _concerns(problem.subjects, pod.metadata.uid, report, links):
             findings.causes.append(Cause(text=problem.message, advice=problem.advice))
             events.pop(problem.reason, None)
-        elif problem.subjects == _Subjects():
+        elif problem.subjects == _Subjects():  # all empty
             unattributed.add(problem.reason)
 
     _add_events(findings, events, unattributed, report.bound_to)

@@ -2,7 +2,7 @@
 
 If a container has run before, as after a reboot, the kubelet doubles its back-off at each attempt to create it. That
 includes the attempts which are refused because the pod's devices are not attached yet. The back-off is reset only
-once the container has run for ten minutes.
+once the container has run for ten minutes. A *refusal* below is the pod's event about such a refused attempt.
 """
 
 from __future__ import annotations
@@ -21,6 +21,8 @@ from dragoman_kit.timestamps import parse_time
 _FIRST_BACKOFF: Final = 10
 _MAX_BACKOFF: Final = 300
 """Seconds, with the kubelet's default settings."""
+_MAX_DOUBLINGS: Final = 8
+"""By then the back-off is far beyond ``_MAX_BACKOFF``, so further restarts make no difference."""
 _ENDED_UNSEEN: Final = "Unknown"
 """The reason of a container that was gone when the runtime started, as after a reboot."""
 _ADVICE: Final = (
@@ -83,11 +85,16 @@ def _has_not_run_since(container: ContainerStatus, refusal: Event, events: Seque
 
 def _has_inherited_backoff(container: ContainerStatus, refusal: Event) -> bool:
     """Return whether the last run followed the refusal, and the back-off is longer than its restarts can explain."""
-    waiting, last_run = container.state.waiting, container.last_state.terminated
-    started, refused = parse_time(last_run.started_at if last_run else None), parse_time(refusal.last_seen)
-    # A run that began more than two full back-offs after the refusal is taken to be unrelated to it.
-    if waiting is None or started is None or refused is None or started - refused > 2 * _MAX_BACKOFF:
+    waiting = container.state.waiting
+    last_run = container.last_state.terminated
+    started = parse_time(last_run.started_at if last_run else None)
+    refused = parse_time(refusal.last_seen)
+    if waiting is None or started is None or refused is None:
         return False
-    # The back-off doubles with each restart. After 8 restarts it is far beyond _MAX_BACKOFF, so stop doubling there.
-    own_backoff = _FIRST_BACKOFF << min(max(container.restart_count, 0), 8)
+    if started - refused > 2 * _MAX_BACKOFF:
+        return False  # a run that began so long after the refusal is taken to be unrelated to it
+
+    # The back-off doubles with each restart.
+    doublings = min(max(container.restart_count, 0), _MAX_DOUBLINGS)
+    own_backoff = _FIRST_BACKOFF * (1 << doublings)
     return backoff_seconds(waiting) > own_backoff

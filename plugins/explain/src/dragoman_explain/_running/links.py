@@ -1,4 +1,8 @@
-"""Reconstructs a running pod's links from its claims: from what any DRA driver reports, and Dragoman's status data."""
+"""Reconstructs a running pod's links from its claims, so that ``dragoman explain`` need not enter the pod.
+
+Any DRA driver may report a link's name and addresses in the claim's ``status.devices``. Dragoman's agent adds its own
+status data there, such as the manager and the routes; a ``ReportedDevice`` is that data for one device.
+"""
 
 from __future__ import annotations
 
@@ -47,22 +51,29 @@ def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driv
             device=f"{result.driver}/{result.pool}/{result.device}",
             device_class=classes.get(result.request) or "",
         )
-        # At most one entry: what Dragoman's agent has reported about this device.
-        own = [device for device in reported if (device.request, device.name) == (result.request, result.device)]
-        if own and result.driver == driver and _is_in_other_pod(own[0], claim, pod):
+        # What Dragoman's agent has reported about this device, if anything.
+        own = _reported_device(reported, result) if result.driver == driver else None
+        if own is not None and _is_in_other_pod(own, claim, pod):
             yield replace(link, is_in_other_pod=True)
             continue
 
-        link = _with_health(_with_network_data(link, stored.body, result), cluster, pod, claim, result, driver)
-        if own and result.driver == driver:
-            link = _with_own_data(link, own[0], reported)
+        link = _with_network_data(link, stored.body, result)
+        link = _with_health(link, cluster, pod, claim, result, driver)
+        if own is not None:
+            link = _with_own_data(link, own, reported)
             link = replace(
                 link,
                 changed=changed_parameters(cluster, link.device_class, configs, result),
                 outages=outages_of(result.device, cluster.events_of(pod)),
-                lacks_uplink=_lacks_uplink(cluster, result) and not own[0].parameters.get("gatewayAddresses"),
+                lacks_uplink=_lacks_uplink(cluster, result) and not own.parameters.get("gatewayAddresses"),
             )
         yield link
+
+
+def _reported_device(reported: Sequence[ReportedDevice], result: DeviceResult) -> ReportedDevice | None:
+    return next(
+        (device for device in reported if (device.request, device.name) == (result.request, result.device)), None
+    )
 
 
 def _is_in_other_pod(device: ReportedDevice, claim: ResourceClaim, pod: PodDetails) -> bool:
@@ -111,13 +122,17 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
         mode=data.attribute("mode"),
         # The kernel does not let macvlan and ipvlan links reach their own node. The link plugin nodeAccess adds a way.
         hides_node=data.manager in ("macvlan", "ipvlan")
-        and values.BOOLEAN.normalise(object_at(parameters, "linkPlugins", "nodeAccess").get("enabled")) is not True,
-        source_routing=values.BOOLEAN.normalise(parameters.get("sourceRouting")) is True,
-        confines_routes=values.BOOLEAN.normalise(parameters.get("confineRoutes")) is True,
-        removes_default_route=values.BOOLEAN.normalise(parameters.get("removeDefaultRoute")) is True,
+        and not _is_true(object_at(parameters, "linkPlugins", "nodeAccess").get("enabled")),
+        source_routing=_is_true(parameters.get("sourceRouting")),
+        confines_routes=_is_true(parameters.get("confineRoutes")),
+        removes_default_route=_is_true(parameters.get("removeDefaultRoute")),
         dhcp_default_route=str(parameters.get("dhcpDefaultRoute") or "").lower(),
-        keeps_cluster_routes=values.BOOLEAN.normalise(parameters.get("keepClusterRoutes")) is True,
+        keeps_cluster_routes=_is_true(parameters.get("keepClusterRoutes")),
     )
+
+
+def _is_true(parameter: object) -> bool:
+    return values.BOOLEAN.normalise(parameter) is True
 
 
 def _with_health(

@@ -21,7 +21,10 @@ _PARAMETER: Final = "keepClusterRoutes"
 def diverted_replies(
     objects: ObjectReader, pod: PodDetails, links: Sequence[Link], generated: Mapping[str, Origin]
 ) -> Iterator[Cause]:
-    """Yield a cause for each link that has a route to a node. ``generated`` has the origins of classes."""
+    """Yield a cause for each link that has a route to a node.
+
+    ``generated`` has the classes that a plugin has created, each with its origin, such as a Multus definition.
+    """
     if not any(map(_specific_routes, links)):
         return
     if any(link.keeps_cluster_routes for link in links):
@@ -65,7 +68,7 @@ def _specific_routes(link: Link) -> list[Route]:
 
 def _remedy(link: Link, generated: Mapping[str, Origin]) -> str:
     if link.source_routing and any(not route.network.prefixlen for route in link.routes or ()):
-        # keepClusterRoutes would make that route the default of the whole pod.
+        # The link has a default route in its own table. keepClusterRoutes would make it the default of the whole pod.
         confine = "" if link.device_class in generated else "set confineRoutes: true, or "
         return f"{confine}keep the nodes out of the subnets and routes of {link.source}"
     origin = generated.get(link.device_class)

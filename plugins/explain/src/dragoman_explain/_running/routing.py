@@ -36,12 +36,12 @@ def default_routes(links: Sequence[Link], pod_ips: Sequence[str]) -> list[Defaul
     for version, cluster_metric in _CLUSTER_METRICS.items():
         # The extra links' default routes, as (link, route), without those that lose against the cluster's.
         rivals = [(link, route) for link in links for route in _defaults(link) if route.network.version == version]
-        rivals = [
-            rival for rival in rivals if version not in on_cluster_link or (rival[1].metric or 0) <= cluster_metric
-        ]
+        if version in on_cluster_link:
+            rivals = [(link, route) for link, route in rivals if (route.metric or 0) <= cluster_metric]
         # Whether traffic to Services and cluster DNS stays on the cluster link, or the cluster lacks this IP version.
         keeps = any(link.keeps_cluster_routes for link in links) or version not in cluster_versions
-        if version == 4 and (leased := _leased_default(links, has_rival=bool(rivals))):
+        leased = _leased_default(links, has_rival=bool(rivals)) if version == 4 else None
+        if leased:
             defaults.append(
                 DefaultRoute(version=4, interface=leased.interface, keeps_cluster_routes=keeps, is_leased=True)
             )
@@ -57,19 +57,31 @@ def default_routes(links: Sequence[Link], pod_ips: Sequence[str]) -> list[Defaul
 
 
 def _leased_default(links: Sequence[Link], *, has_rival: bool) -> Link | None:
-    """Return the link whose DHCP lease provides the default route. ``has_rival``: another link configures one."""
+    """Return the link whose DHCP lease provides the default route, by the links' parameter ``dhcpDefaultRoute``.
+
+    A ``preferred`` lease always wins. A ``fallback`` loses if a link has a configured default route (``has_rival``).
+    """
     by_rank = {link.dhcp_default_route: link for link in links if link.addresses and not link.vrf}
-    return by_rank.get("preferred") or (None if has_rival else by_rank.get("fallback"))
+    if "preferred" in by_rank:
+        return by_rank["preferred"]
+    return None if has_rival else by_rank.get("fallback")
 
 
 def _defaults(link: Link) -> Iterator[Route]:
     """Yield the link's default routes in the main table."""
-    for route in () if link.vrf else link.routes or ():
-        # confineRoutes moves a route with a metric to the link's own table. Source routing moves one without a metric,
-        # unless keepClusterRoutes is set.
-        in_own_table = link.confines_routes if route.metric else link.source_routing and not link.keeps_cluster_routes
-        if not (route.network.prefixlen or route.table or in_own_table):
+    if link.vrf:
+        return
+    for route in link.routes or ():
+        is_default = route.network.prefixlen == 0
+        if is_default and not route.table and not _moves_to_own_table(link, route):
             yield route
+
+
+def _moves_to_own_table(link: Link, route: Route) -> bool:
+    """Return whether the agent puts this default route only into the link's own routing table."""
+    if route.metric:
+        return link.confines_routes
+    return link.source_routing and not link.keeps_cluster_routes
 
 
 def routing_warnings(links: Sequence[Link], pod_ips: Sequence[str], generated: Collection[str]) -> Iterator[Cause]:
@@ -134,8 +146,10 @@ def _cluster_overlap(link: Link, pod_ips: Sequence[str]) -> Iterator[Cause]:
 
 def _idle_gateways(link: Link) -> Iterator[Cause]:
     """Yield a cause for each gateway of the link, if no route of its IP version has a next hop."""
+    if link.source_routing or link.learns_routes:
+        return  # the link has further routes, which may use the gateway
     used = {route.gateway for route in link.routes or ()}
-    for gateway in () if link.source_routing or link.learns_routes else parsed(link.gateways):
+    for gateway in parsed(link.gateways):
         if not any(hop and ip_address(hop).version == gateway.version for hop in used):
             yield Cause(
                 text=f"no route uses the gateway {gateway.ip} of {link.interface}, so the link reaches only its subnet",
@@ -162,7 +176,8 @@ def _shared_subnets(links: Sequence[Link]) -> Iterator[Cause]:
             if address.network.num_addresses > 1 and not address.is_link_local:
                 users.setdefault((link.vrf, str(address.network)), {})[link.interface] = None
 
-    for (_, subnet), (*others, last) in users.items():
+    for (_vrf, subnet), interfaces in users.items():
+        *others, last = interfaces
         if others:
             yield Cause(
                 text=f"{', '.join(others)} and {last} are in one subnet, {subnet}, so only one of them carries the "

@@ -19,8 +19,12 @@ from dragoman_kit.wording import some
 
 
 def as_terminating(cluster: ClusterState, report: Report, agent: AgentReport) -> Report:
-    """Return the report with what keeps the pod from ending, in place of what would keep it from working."""
-    pod, node = cluster.details(report.key), report.bound_to
+    """Return the report with what keeps the pod from ending, in place of what would keep it from working.
+
+    ``report`` is the answer of ``dragoman explain`` so far, and ``agent`` the NodeReport of the pod's node.
+    """
+    pod = cluster.details(report.key)
+    node = report.bound_to
     # The kubelet sets a final phase only once the claims are released.
     causes = [] if pod.status.phase in FINISHED else _release_failures(report, agent)
     notes = [*report.notes, *agent.notes]
@@ -30,7 +34,8 @@ def as_terminating(cluster: ClusterState, report: Report, agent: AgentReport) ->
     if not causes:
         text = f"terminating on node {node}, with a grace period until {pod.metadata.deletion_timestamp}"
     elif report.blocked and not agent.has_expired and not _is_overdue(cluster, pod):
-        # The claim's status shows a failure too. That may date from before the deletion, and need not delay the end.
+        # The claim's status shows a failure too (``blocked``). It may date from before the deletion. So while the agent
+        # reports and the grace period lasts, do not yet say that the pod cannot end.
         text = f"terminating on node {node}, but its node reports a failure of {causes[0].text}"
     else:
         text = f"cannot end on node {node}, because {causes[0].text}"

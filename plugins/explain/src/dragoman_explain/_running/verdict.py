@@ -65,7 +65,8 @@ def _held_back(report: Report, agent: AgentReport) -> Report:
 
 def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str, survey: Survey) -> Report:
     """Return the report of a pod in the phase Running, with its links and its causes, the gravest first."""
-    pod, agent = cluster.details(report.key), _agent_report(cluster, report, objects, driver)
+    pod = cluster.details(report.key)
+    agent = _agent_report(cluster, report, objects, driver)
     # The phase stays Running after a reboot, and while the claims of a finished job cannot be released.
     if pod.has_no_running_container and report.state is State.ALLOCATED and agent.failures_of(report.claims):
         return _held_back(report, agent)
@@ -170,11 +171,15 @@ def _without_address(links: Sequence[Link], generated: Collection[str]) -> Itera
     The plugin behind a ``generated`` class reports this in its own words, so such a link is skipped, unless it should
     have learnt its configuration from the network or the node.
     """
-    for link in (other for other in links if other.learns_routes or other.device_class not in generated):
-        if link.routes is not None and not (link.addresses or link.bond):
-            yield Cause(
-                text=f"{link.interface} has no IP address from {link.source}",
-                advice="check its DHCP server or address provider; a link that inherits needs an address on the node"
-                if link.learns_routes
-                else "unless the application configures the link, give the network addresses, and recreate the pod",
-            )
+    for link in links:
+        if link.device_class in generated and not link.learns_routes:
+            continue
+        is_own_link = link.routes is not None  # only Dragoman's links have known routes
+        if not is_own_link or link.addresses or link.bond:
+            continue
+
+        if link.learns_routes:
+            advice = "check its DHCP server or address provider; a link that inherits needs an address on the node"
+        else:
+            advice = "unless the application configures the link, give the network addresses, and recreate the pod"
+        yield Cause(text=f"{link.interface} has no IP address from {link.source}", advice=advice)

@@ -1,4 +1,7 @@
-"""Describe allocated claims: devices, nodes, pending binding conditions and evictions."""
+"""Describes the allocated claims of a subject, the pod or claim that ``dragoman explain`` was asked about.
+
+That covers their devices and nodes, pending binding conditions, evictions, and devices that are in no slice.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from dragoman_explain._waiting.subjects import Subject
 
 
 def held(cluster: ClusterState, subject: Subject) -> list[Held]:
-    """Describe the claims of the subject that are allocated."""
+    """Describe the subject's allocated claims, except the ``planned`` ones that only this command has allocated."""
     return [
         Held(
             claim=f"{claim.metadata.namespace}/{claim.metadata.name}",
@@ -41,19 +44,26 @@ def evicted(cluster: ClusterState, subject: Subject) -> Sequence[Eviction]:
 
 
 def unpublished(cluster: ClusterState, claim: ResourceClaim) -> Iterator[str]:
-    """Yield a note for each allocated device that is in no slice, unless no slices were given at all."""
-    if cluster.store.refused("ResourceSlice"):
+    """Yield a note for each allocated device that is in no slice, unless the slices are unknown."""
+    files_lack_slices = cluster.store.from_files and not cluster.slices
+    if cluster.store.refused("ResourceSlice") or files_lack_slices:
         return
-    for result in (claim.status.allocation.devices.results if claim.status.allocation else None) or ():
-        if (cluster.slices or not cluster.store.from_files) and not cluster.slices_of(result):
+    for result in _results(claim):
+        if not cluster.slices_of(result):
             yield Phrase(
                 device_mention(result.driver, result.pool, result.device), " is in no ResourceSlice: check its driver"
             )
 
 
+def _results(claim: ResourceClaim) -> Sequence[DeviceResult]:
+    if claim.status.allocation is None:
+        return ()
+    return claim.status.allocation.devices.results or ()
+
+
 def _waits(claim: ResourceClaim) -> Iterator[str]:
-    """Yield what the claim's binding conditions still wait for."""
-    for result in (claim.status.allocation.devices.results if claim.status.allocation else None) or ():
+    """Yield what the claim's binding conditions still wait for. Each text follows the words "waits for"."""
+    for result in _results(claim):
         met = _met(claim, result)
         for condition in result.binding_conditions or ():
             if condition not in met:

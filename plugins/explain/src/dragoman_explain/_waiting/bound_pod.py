@@ -20,12 +20,15 @@ BYPASSED: Final = (
 
 def obstacles(cluster: ClusterState, pod: PodDetails, node: str, claim: ResourceClaim) -> Iterator[Reason]:
     """Yield what is wrong with the claim's allocation and reservation for a pod on ``node``."""
-    name, allocation = claim_name(claim), claim.status.allocation
+    name = claim_name(claim)
+    allocation = claim.status.allocation
     if allocation is None:
         scheduled = any(event.reason == "Scheduled" for event in cluster.events_of(pod))
         lost = "it lost its allocation after the pod was scheduled; recreate the pod"
         # If the cluster's events cannot be read, the pod may have been scheduled after all, so name both causes.
-        doubt = "" if not cluster.store.lacks_events or cluster.store.from_files else "it has lost its allocation, or "
+        # Files without events get no such doubt, because a pod with nodeName in a manifest is the usual mistake there.
+        events_are_hidden = cluster.store.lacks_events and not cluster.store.from_files
+        doubt = "it has lost its allocation, or " if events_are_hidden else ""
         yield Reason(lost if scheduled else f"it is not allocated: {doubt}{BYPASSED}", name)
         return
 
@@ -36,15 +39,19 @@ def obstacles(cluster: ClusterState, pod: PodDetails, node: str, claim: Resource
         yield Reason(text, name)
 
 
-def _elsewhere(cluster: ClusterState, claim: ResourceClaim, allocation: AllocationResult, name: str) -> str:
-    """Return where the claim's devices are, or "" if the node ``name`` can use them or that is unknown."""
-    node, selector = cluster.node(name), allocation.node_selector
+def _elsewhere(cluster: ClusterState, claim: ResourceClaim, allocation: AllocationResult, node_name: str) -> str:
+    """Return where the claim's devices are, or "" if this node can use them or that is unknown."""
+    node = cluster.node(node_name)
+    selector = allocation.node_selector
     if selector is None:
         homes = {
             slice_.spec.node_name for result in allocation.devices.results or () for slice_ in cluster.slices_of(result)
         }
         # A slice without a node name is not tied to one node, so its devices may be usable on this one.
-        return "" if not homes or homes & {name, None, ""} else f"node {min(filter(None, homes))}"
+        has_unbound_slice = not all(homes)
+        if not homes or node_name in homes or has_unbound_slice:
+            return ""
+        return f"node {min(filter(None, homes))}"
     if node.metadata.labels is None and any(term.match_expressions for term in selector.node_selector_terms):
         return ""  # the node's labels were not given
     return allocation_text.selector_text(selector) if allocation_text.misses(claim, node) else ""

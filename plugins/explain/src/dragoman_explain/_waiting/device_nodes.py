@@ -1,4 +1,8 @@
-"""Warns about device nodes, such as ``/dev/vfio/N``, that a pod's claims provide but none of its containers gets."""
+"""Warns about device nodes, such as ``/dev/vfio/N``, that a pod's claims provide but none of its containers gets.
+
+A container gets a claim's device nodes only if it lists that claim under ``resources.claims``. Each manager can say
+which device nodes a device would have, so ``dragoman explain`` can warn before the pod runs.
+"""
 
 from __future__ import annotations
 
@@ -25,9 +29,13 @@ def unused_nodes(
     if subject.pod is None or subject.ended:
         return None
 
-    entries, expected = subject.pod.spec.resource_claims or (), list[device_nodes.RequestNodes]()
+    entries = subject.pod.spec.resource_claims or ()
+    expected: list[device_nodes.RequestNodes] = []
     for claim in subject.claims:
-        if allocation := claim.status.allocation or (nodes[0].allocations.get(claim_name(claim)) if nodes else None):
+        allocation = claim.status.allocation
+        if allocation is None and nodes:
+            allocation = nodes[0].allocations.get(claim_name(claim))  # what it would get on the best node
+        if allocation:
             names = [entry.name for entry in entries if entry.resource_claim_name == claim.metadata.name]
             expected += _expected(cluster, allocation, names, driver, managers)
     if problem := device_nodes.unused(cluster.store.objects[subject.key].body.get("spec") or {}, expected):
@@ -45,6 +53,7 @@ def _expected(
     managers: Sequence[DeviceManager],
 ) -> Iterator[device_nodes.RequestNodes]:
     """Yield the device nodes of each allocated request. ``names`` are the claim's names in the pod."""
+    # Give the driver's configuration the JSON form that select_parameters reads.
     configs = [
         {
             "source": config.source,

@@ -1,4 +1,9 @@
-"""Describes the claims that hold the devices which a subject needs: whether their pods exist, and how to free them."""
+"""Describes the claims that hold the devices which a subject needs: whether their pods exist, and how to free them.
+
+A *subject* is a pod, claim or template that the user asks ``dragoman explain`` about. Subjects are answered in turn,
+and ``cluster.planned`` has the claims that an earlier subject has taken in that simulation. A *remedy* is a change that
+the allocator suggests; one of the kind ``release`` names a claim to free.
+"""
 
 from __future__ import annotations
 
@@ -73,8 +78,6 @@ def _release_unused(cluster: ClusterState, claim: ResourceClaim) -> tuple[str, s
     The scheduler counts a device as used while ``status.allocation`` names it, whatever the node has released.
     """
     name, consumers = claim_name(claim), cluster.consumers(claim)
-    # Files may simply lack a running pod, and deallocating its claim would give its device to a second pod.
-    maybe_running = (ConsumerState.GONE,) if cluster.store.from_files else ()
     unused = f"delete claim {name}, which no pod uses"
     if cluster.is_sandbox:  # it has no patch command
         return unused, _delete(cluster, claim.metadata.namespace, [f"resourceclaim/{claim.metadata.name}"])
@@ -83,7 +86,8 @@ def _release_unused(cluster: ClusterState, claim: ResourceClaim) -> tuple[str, s
     if not consumers and not claim.metadata.deletion_timestamp:
         return unused, shlex.join([*kubectl, "delete", "resourceclaim", claim.metadata.name])
 
-    unsure = any(state in maybe_running for _, state in consumers)
+    # Files may simply lack a running pod, and deallocating its claim would give its device to a second pod.
+    unsure = cluster.store.from_files and any(state is ConsumerState.GONE for _, state in consumers)
     first = "delete its pods if they still exist; otherwise " if unsure else ""
     patch = ["patch", "resourceclaim", claim.metadata.name, "--subresource=status", "--type=merge", "-p", _DEALLOCATE]
     step = f"free claim {name}: {first}check kube-controller-manager, or deallocate the claim yourself"

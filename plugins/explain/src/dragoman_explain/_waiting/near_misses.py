@@ -1,4 +1,9 @@
-"""Describes a node on which claims do not fit: the main reason, the nearest devices, and what would help."""
+"""Describes a node on which claims do not fit: the main reason, the nearest devices, and what would help.
+
+The input is the allocator's account of its attempt. For each request, that lists the devices, starting with those that
+come *nearest* to fitting. A device's *findings* are the checks that it fails. It is *foreign* if it is outside the
+request's class. Its *holders* are the claims that have it now.
+"""
 
 from __future__ import annotations
 
@@ -28,20 +33,23 @@ def describe(cluster: ClusterState, now: NodeReasons, idle: NodeReasons | None, 
     cause = f"{_no_match(short)}{misfit.text()}"
 
     details: list[str] = []
-    held: dict[str, None] = {}
+    held: dict[str, None] = {}  # an ordered set of claim names
     for request in short:
-        near = [device for device in request.devices if device.findings]
-        near = ([device for device in near if not device.foreign] or near)[:devices]
-        details += [f"nearest to request {request.request}:"] if near else []
+        unfit = [device for device in request.devices if device.findings]
+        of_class = [device for device in unfit if not device.foreign]
+        near = (of_class or unfit)[:devices]
+        if near:
+            details.append(f"nearest to request {request.request}:")
         details += [f"  {_device(cluster, device)}" for device in near]
         held |= dict.fromkeys(name for device in near for name in _holders(device))
     if main.conflict is not None and not main.conflict.minimal:
         details.append("the conflict may be smaller: the search for it reached its limit")
 
+    nearest_device = nearest(short[0]) if short else ""
     return NodeReport(
         node=now.node,
         state=State.STUCK,
-        text="; nearest: ".join(filter(None, [cause, *map(nearest, short[:1])])),
+        text="; nearest: ".join(filter(None, [cause, nearest_device])),
         reasons=replace(now, remedies=[holders.advice(cluster, remedy) for remedy in now.remedies]),
         misfit=misfit,
         cause=cause,
@@ -54,19 +62,22 @@ def describe(cluster: ClusterState, now: NodeReasons, idle: NodeReasons | None, 
 
 def _short_requests(reasons: NodeReasons) -> list[RequestReasons]:
     """Return the requests that lack devices. If some are known to conflict, return only those."""
-    named = {(request.claim, request.request) for request in reasons.conflict.requests} if reasons.conflict else set()
-    return [
-        request
-        for request in reasons.requests
-        if request.missing
-        and not reasons.everywhere
-        and (not named or (request.claim, request.request.partition("/")[0]) in named)
-    ]
+    if reasons.everywhere:
+        return []  # an error has aborted the search
+
+    short = [request for request in reasons.requests if request.missing]
+    if not reasons.conflict or not reasons.conflict.requests:
+        return short
+    # A conflict names whole requests, so cut off the subrequest in a name such as "nic/fast".
+    conflicting = {(request.claim, request.request) for request in reasons.conflict.requests}
+    return [request for request in short if (request.claim, request.request.partition("/")[0]) in conflicting]
 
 
 def _no_match(requests: list[RequestReasons]) -> str:
+    """Return the start of the reason if selectors alone reject every device, and otherwise ""."""
     causes = {check for request in requests for check in request.causes}
-    if not causes or causes - {Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR} or any(short.fits for short in requests):
+    only_selectors = bool(causes) and causes <= {Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR}
+    if not only_selectors or any(request.fits for request in requests):
         return ""
     return f"no device matches the selector of the {'request' if Check.REQUEST_SELECTOR in causes else 'class'}: "
 
@@ -76,7 +87,8 @@ def _holders(device: DeviceReasons) -> Iterator[str]:
 
 
 def _device(cluster: ClusterState, device: DeviceReasons) -> str:
-    text = f"{'/'.join(device.device)}: {'; '.join(' '.join(finding.text.split()) for finding in device.ranked)}"
+    findings = "; ".join(" ".join(finding.text.split()) for finding in device.ranked)
+    text = f"{'/'.join(device.device)}: {findings}"
     values = ", ".join(dict.fromkeys(_compared_values(cluster, device)))
     return f"{text} (it has {values})" if values else text
 
@@ -90,4 +102,5 @@ def _compared_values(cluster: ClusterState, device: DeviceReasons) -> Iterator[s
         for key, value in (*(spec.attributes or {}).items(), *(spec.capacity or {}).items()):
             if key.rpartition("/")[2] in words:
                 # An attribute or a capacity is an object whose first field, such as "string", has the value.
-                yield f"{key} = {encode(next(iter(to_json(value).values()), 0)).decode()}"
+                plain = next(iter(to_json(value).values()), 0)
+                yield f"{key} = {encode(plain).decode()}"

@@ -3,6 +3,9 @@
 The *subject* is the pod, claim or template that the user asks about. Each node gets a ``NodeReport`` with the devices
 that the subject would get there, or with the reasons why it would get none. The allocator's search can take very long,
 so it is limited to a number of steps. A node on which it reaches that limit is *undecided*.
+
+The allocator's ``Explainer`` runs the search on one node, and returns ``NodeReasons``: either the ``results``, or why
+each request lacks devices.
 """
 
 from __future__ import annotations
@@ -45,7 +48,7 @@ class NodeTrial:
     def __init__(self, cluster: ClusterState, subject: Subject, *, nearest: int | None) -> None:
         """``nearest`` is how many nearly fitting devices are kept per request and node. Raises ``InvalidInput``."""
         self._cluster = cluster
-        self._claims = Claims([*cluster.claims.values(), *subject.made])
+        self._claims = Claims([*cluster.claims.values(), *subject.made])  # ``made`` are yet to come from templates
         self._wanted = [claim for claim in subject.claims if claim.status.allocation is None]
         self._allocated = [claim for claim in subject.claims if claim.status.allocation is not None]
         self._pod = subject.pod
@@ -81,6 +84,7 @@ class NodeTrial:
 
         reasons = self._explainer.explain(wanted, node, steps=self._steps, remedies=True)
         report = self._report(node, wanted, reasons)
+        # The scheduler places no pod on a node that is down.
         if report.state is State.FITS and not self._bound_to and (down := self._cluster.down_node(name)):
             return NodeReport(node=name, state=State.STUCK, text=f"the node is {down.summary}", down=down)
         if report.misfit and report.misfit.reasons.everywhere:
@@ -159,7 +163,7 @@ def at_all(trial: NodeTrial, devices: int) -> list[NodeReport]:
     processes = min(_processors(), devices // PAYS_FROM, len(nodes))
     if processes > 1 and _can_fork():
         context = multiprocessing.get_context("fork")
-        with ProcessPoolExecutor(processes, context, _start_worker, (trial,)) as pool:
+        with ProcessPoolExecutor(processes, context, initializer=_start_worker, initargs=(trial,)) as pool:
             reports = list(pool.map(_at, nodes, chunksize=max(1, len(nodes) // (4 * processes))))
     else:
         reports = [trial.at(node) for node in nodes]

@@ -35,12 +35,18 @@ class ParameterCheck:
     managers: Sequence[DeviceManager] = ()
 
     def of(self, world: ClusterState, subject: Subject, nodes: Sequence[NodeReport]) -> tuple[list[Reason], list[str]]:
-        """Return what the node would refuse, and notes. ``nodes`` are those that were tried, the best first."""
+        """Return what the node would refuse, and notes.
+
+        ``subject`` is the pod, claim or template that the user asks about. ``nodes`` has the result on each node that
+        was tried, the best first. A claim that is not allocated is checked with what it would get on the best node.
+        """
         errors: list[Reason] = []
         notes: list[str] = []
         for claim in subject.claims:
             name = claim_name(claim)
-            allocation = claim.status.allocation or (nodes[0].allocations.get(name) if nodes else None)
+            allocation = claim.status.allocation
+            if allocation is None and nodes:
+                allocation = nodes[0].allocations.get(name)
             if allocation is None and nodes and nodes[0].state is State.STUCK:
                 continue  # an earlier step fails, so no node gets to see the parameters
 
@@ -57,14 +63,14 @@ class ParameterCheck:
         self, world: ClusterState, claim: ResourceClaim, allocation: AllocationResult | None
     ) -> ParameterFindings:
         classes = _classes_of(world, claim)
-        configs = [claim.spec.devices.config, allocation and allocation.devices.config]
-        if not any(configs) and not any(device_class.spec.config for device_class in classes):
+        has_config = claim.spec.devices.config or (allocation and allocation.devices.config)
+        if not has_config and not any(device_class.spec.config for device_class in classes):
             return ParameterFindings()
 
         body = {
             "metadata": {"namespace": claim.metadata.namespace},
             "spec": to_json(claim.spec),
-            "status": {"allocation": allocation and to_json(allocation)},
+            "status": {"allocation": to_json(allocation) if allocation else None},
         }
         managers = managers_by_request(world, allocation) if allocation else {}
         return self.check(body, list(map(to_json, classes)), driver=self.driver, managers=managers)

@@ -2,6 +2,9 @@
 
 Unseen claims, pods and taint rules can only take devices away. So they cast doubt on the verdict that a subject fits,
 but not on the verdict that it does not. Unseen nodes can change either verdict.
+
+A *subject* is the pod, claim or template that the user asks about. ``store.refused(kind)`` says that the user may not
+list that kind in the whole cluster. A *remedy* is a change that would make the subject fit.
 """
 
 from __future__ import annotations
@@ -43,12 +46,16 @@ def qualified(cluster: ClusterState, subject: Subject, node: NodeReport) -> Node
         return NodeReport(node=node.node, state=State.UNDECIDED, text=text, rejections=node.rejections, doubtful=True)
 
     # A remedy is only shown if it is known to help.
-    return replace(node, reasons=node.reasons and replace(node.reasons, remedies=()))
+    if node.reasons is None:
+        return node
+    return replace(node, reasons=replace(node.reasons, remedies=()))
 
 
 def scheduler_notes(cluster: ClusterState, subject: Subject) -> Iterator[str]:
     """Yield the scheduler's own verdict on a pod. It is brief, but based on everything."""
-    for condition in cluster.details(subject.key).status.conditions if subject.pod is not None else ():
+    if subject.pod is None:
+        return
+    for condition in cluster.details(subject.key).status.conditions:
         if (condition.type, condition.status) == ("PodScheduled", "False"):
             yield f"the scheduler reports: {' '.join((condition.message or condition.reason).split())}"
 
@@ -69,6 +76,9 @@ def _depends_on_node(cluster: ClusterState, subject: Subject, node: NodeReport) 
     """Whether a misfit may be due to the labels, resources or features of a node that is known only by name."""
     if not cluster.store.refused("Node"):
         return False
-    if node.reasons is None or subject.extended or any(not slice_.spec.node_name for slice_ in cluster.slices):
+    if node.reasons is None:
+        return True  # something other than the search for devices has ruled the node out
+    has_slice_without_node = any(not slice_.spec.node_name for slice_ in cluster.slices)  # it may select by labels
+    if subject.extended or has_slice_without_node:
         return True
     return any(Check.NODE_OPERATIONS in request.tally for request in node.reasons.requests)

@@ -1,4 +1,8 @@
-"""Schedules several subjects in turn: it orders them as the scheduler does, and lets each take its devices."""
+"""Schedules several subjects in turn: it orders them as the scheduler does, and lets each take its devices.
+
+A *subject* is a pod, claim or template that the user asks ``dragoman explain`` about. Only the command's own copy of
+the cluster's state is changed.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +32,9 @@ def in_order(cluster: ClusterState, keys: Iterable[Key]) -> list[Key]:
 
     def position(key: Key) -> tuple[bool, int, bool, str]:
         created = cluster.store.get(key).body["metadata"].get("creationTimestamp") or ""
-        return key.kind != "Pod", -_priority(cluster, key), not created, created
+        follows_pods = key.kind != "Pod"
+        is_not_created_yet = not created
+        return follows_pods, -_priority(cluster, key), is_not_created_yet, created
 
     return sorted(dict.fromkeys(keys), key=position)
 

@@ -60,14 +60,14 @@ def rejections(
     cluster: ClusterState, claims: Sequence[ResourceClaim], node: Node, reasons: NodeReasons
 ) -> list[Rejection]:
     """Explain the selectors of the requests that lack devices, or that fail."""
-    requests = [
-        candidate
-        for candidate in reasons.requests
-        if candidate.error or (candidate.missing and SELECTOR_CHECKS & {*candidate.tally, *candidate.causes})
-    ]
+    requests = [request for request in reasons.requests if request.error or _lacks_selected_devices(request)]
+    if not requests:
+        return []
+
     try:
         # A plan for no claims yields the devices that the node can use.
-        devices = [device for device, _ in cluster.allocator.plan([], node)[0].candidates] if requests else []
+        view, _ = cluster.allocator.plan([], node)
+        devices = [device for device, _ in view.candidates]
         return [
             rejection
             for request in requests
@@ -75,6 +75,11 @@ def rejections(
         ]
     except AllocatorError:
         return []  # an invalid selector or slice, which the reasons name
+
+
+def _lacks_selected_devices(request: RequestReasons) -> bool:
+    """Return whether the request lacks devices, and a selector is among the checks that the node's devices fail."""
+    return bool(request.missing) and not SELECTOR_CHECKS.isdisjoint({*request.tally, *request.causes})
 
 
 def selectors_of(
@@ -119,7 +124,8 @@ def _of(
     # Collect the failures of all devices by selector, part and error. A part that occurs twice counts once per device.
     groups: defaultdict[tuple[int, str, str], list[Part]] = defaultdict(list)
     for step, failed_parts, _ in failed:
-        for part in {failed_part.text: failed_part for failed_part in failed_parts}.values():
+        distinct_parts = {part.text: part for part in failed_parts}
+        for part in distinct_parts.values():
             groups[step, part.text, part.error].append(part)
 
     for (step, text, error), same in groups.items():
@@ -140,7 +146,7 @@ def _of(
 
 
 def _first_failure(cel: Environment, selectors: Sequence[_Selector], device: DeviceRecord) -> _Failure | None:
-    driver = device.id[0]
+    driver, _pool, _name = device.id
     for step, selector in enumerate(selectors):
         if failed := failing_parts(cel, selector.expression, driver, device.spec):
             # If the device is of the wrong driver, its other failures do not matter.

@@ -1,6 +1,7 @@
 """Finds why a pod fails to start on its node, from claim conditions, pod events and container states.
 
-Texts are built as a ``Phrase``: a ``str`` that remembers which objects it mentions, so that output can rename them.
+Texts are built as a ``Phrase``: a ``str`` that remembers which objects it mentions. The brief output can then replace
+the name of a generated claim or device with what the user wrote.
 """
 
 from __future__ import annotations
@@ -17,12 +18,14 @@ from dragoman_allocator.objects.meta import Condition
 from dragoman_explain._model.phrases import Phrase, device_mention
 from dragoman_explain._model.pods import ContainerStatus, Detail, Event, PodDetails
 
-_STEPS: Final = {"Ready": "is not ready", "NetworkReady": "is not attached"}
+_WORDS_IF_FALSE: Final = {"Ready": "is not ready", "NetworkReady": "is not attached"}
 """The conditions of a device in a claim's status, with the words for each if it is false."""
 _NO_SANDBOX_YET: Final = "NotAttached"
 """The reason of a false condition that is no failure: the device waits for its pod sandbox."""
 _BEFORE_SANDBOX: Final = ("FailedPrepareDynamicResources", "FailedCreatePodSandBox")
 """Reasons of events about failures that are over once the pod has a sandbox."""
+_NOT_ATTACHED: Final = "DeviceNotAttached"
+"""The reason of the agent's event about a device that it could not attach."""
 _AFTER_SANDBOX: Final = ("Pulling", "Pulled", "Created", "Started")
 """Reasons of events that prove that the pod has a sandbox."""
 _STARTING: Final = ("", "ContainerCreating", "PodInitializing")
@@ -44,7 +47,10 @@ _BACKOFF: Final = re.compile(r"back-off (?:(\d{1,6})m)?(\d{1,6})s")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeFailure(Reason):
-    """A failure on the pod's node, with the ``reason`` and ``message`` of its condition, event or container state."""
+    """A failure on the pod's node, with the ``reason`` and ``message`` of its condition, event or container state.
+
+    From ``Reason`` it inherits ``text``, the sentence to show, and ``claim``, the claim that it is about, if any.
+    """
 
     reason: str
     message: str
@@ -75,14 +81,15 @@ class NodeFailure(Reason):
 
 def is_failure(condition: Condition) -> bool:
     """Return whether a device's condition says that it could not be prepared or attached."""
-    return condition.type in _STEPS and condition.status == "False" and condition.reason != _NO_SANDBOX_YET
+    return condition.type in _WORDS_IF_FALSE and condition.status == "False" and condition.reason != _NO_SANDBOX_YET
 
 
 def of_claim(claim: ResourceClaim) -> Iterator[NodeFailure]:
     """Yield the failures that drivers report in ``status.devices``."""
     for device in claim.status.devices or ():
         for condition in filter(is_failure, device.conditions or ()):
-            what = Phrase(device_mention(device.driver, device.pool, device.device), f" {_STEPS[condition.type]}")
+            mention = device_mention(device.driver, device.pool, device.device)
+            what = Phrase(mention, f" {_WORDS_IF_FALSE[condition.type]}")
             yield _reported(what, condition.reason, condition.message, claim_name(claim))
 
 
@@ -95,9 +102,10 @@ def of_pod(pod: PodDetails, events: Iterable[Event]) -> Iterator[NodeFailure]:
     terminated = [container.state.terminated for container in pod.containers]
     restarting = pod.status.phase == "Running" and bool(terminated) and all(terminated)
 
-    # Events matter only while a container is yet to start. That includes a pod that has no container statuses yet.
-    # An event is skipped if it only repeats the message of a failed container.
-    if failed or starting or restarting or (not pod.containers and pod.status.phase != "Running"):
+    has_no_statuses_yet = not pod.containers and pod.status.phase != "Running"
+
+    # Events matter only while a container is yet to start. One that only repeats a container's message is skipped.
+    if failed or starting or restarting or has_no_statuses_yet:
         for event in _current(pod, events):
             if not any(failure.message and failure.message in event.text for failure in failed.values()):
                 yield _reported("the node reports a failure", event.reason, event.text)
@@ -149,11 +157,15 @@ def _current(pod: PodDetails, events: Iterable[Event]) -> list[Event]:
             latest.clear()
         elif event.reason in _AFTER_SANDBOX:
             latest = {reason: earlier for reason, earlier in latest.items() if reason not in _BEFORE_SANDBOX}
-        elif event.reason in (*_BEFORE_SANDBOX, "DeviceNotAttached") or (
-            event.reason == "Failed" and _ABOUT_DEVICES.search(event.text)
-        ):
+        elif _is_failure_event(event):
             latest[event.reason] = event
     return [failure for failure in latest.values() if not (failure.reason in _BEFORE_SANDBOX and _has_sandbox(pod))]
+
+
+def _is_failure_event(event: Event) -> bool:
+    if event.reason == "Failed":  # the kubelet uses this reason for images too
+        return _ABOUT_DEVICES.search(event.text) is not None
+    return event.reason in (*_BEFORE_SANDBOX, _NOT_ATTACHED)
 
 
 def _has_sandbox(pod: PodDetails) -> bool:

@@ -125,11 +125,12 @@ def _add_claim(subject: Subject, cluster: ClusterState, claim: ResourceClaim) ->
 
     # The parts of a request are the request itself, or each of its ``firstAvailable`` alternatives.
     class_names = {class_.metadata.name for class_ in cluster.classes}
-    for request, part in (named_part for whole in claim.spec.devices.requests or () for named_part in parts(whole)):
-        if (name := part.device_class_name) in class_names:
-            subject.blocked += [
-                Reason(text, part=f"class {name}") for text in _refusal(subject, cluster, Key("DeviceClass", "", name))
-            ]
+    request_parts = [named_part for whole in claim.spec.devices.requests or () for named_part in parts(whole)]
+    for request, part in request_parts:
+        name = part.device_class_name
+        if name in class_names:
+            refusal = _refusal(subject, cluster, Key("DeviceClass", "", name))
+            subject.blocked += [Reason(text, part=f"class {name}") for text in refusal]
         elif cluster.store.hides(Key("DeviceClass", "", name)):
             subject.cannot_read(f"DeviceClass {name}")
         elif name:
@@ -201,7 +202,8 @@ def _resolve(subject: Subject, cluster: ClusterState, pod: Pod, wanted: PodClaim
     if wanted.resource_claim_template_name and wanted.name not in generated:
         return _from_template(subject, cluster, pod, wanted, new=new)
 
-    key = Key("ResourceClaim", subject.key.namespace, wanted.resource_claim_name or generated.get(wanted.name) or "")
+    name = wanted.resource_claim_name or generated.get(wanted.name) or ""
+    key = Key("ResourceClaim", subject.key.namespace, name)
     if key.name and cluster.store.hides(key):
         subject.cannot_read(key)
         return None
@@ -256,7 +258,8 @@ def _from_template(subject: Subject, cluster: ClusterState, pod: Pod, wanted: Po
         subject.blocked.append(Reason(Phrase("ResourceClaim not created yet: ", failures[-1] if failures else waiting)))
 
     # The "…" stands for the random suffix that the claim's real name would have.
-    name, owner = f"{pod.metadata.name}-{wanted.name}-…", OwnerReference(uid=pod.metadata.uid, controller=True)
+    name = f"{pod.metadata.name}-{wanted.name}-…"
+    owner = OwnerReference(uid=pod.metadata.uid, controller=True)
     metadata = Metadata(name=name, namespace=template.namespace, uid=f"made {name}", owner_references=[owner])
     _generate(subject, cluster, template, metadata)
     return name
@@ -273,14 +276,16 @@ def _why_missing(subject: Subject, cluster: ClusterState, template: Key) -> str:
 
 def _unknown_requests(pod: Pod, claims: list[ResourceClaim]) -> Iterator[str]:
     """Yield a note for each request that a container names, and its claim lacks."""
-    by_claim = {
+    requests_by_claim = {
         claim.metadata.name: [request.name for request in claim.spec.devices.requests or ()] for claim in claims
     }
-    by_entry = {entry.name: by_claim[entry.resource_claim_name or ""] for entry in pod.spec.resource_claims or ()}
+    requests_by_entry = {
+        entry.name: requests_by_claim[entry.resource_claim_name or ""] for entry in pod.spec.resource_claims or ()
+    }
     for container in (*(pod.spec.init_containers or ()), *(pod.spec.containers or ())):
         for use in container.resources.claims or ():
-            # The default lets a claim pass that could not be resolved, because its requests are unknown.
-            if use.request and use.request not in by_entry.get(use.name, [use.request]):
+            requests = requests_by_entry.get(use.name)  # None if the claim could not be resolved
+            if use.request and requests is not None and use.request not in requests:
                 yield f"container {container.name} gets no device: claim {use.name} has no request {use.request}"
 
 

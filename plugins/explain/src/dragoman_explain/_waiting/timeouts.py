@@ -34,9 +34,9 @@ def with_timeouts(cluster: ClusterState, report: Report) -> Report:
     although = f", although it fits on {headlines.fitting_nodes(report.nodes)}" if fits else ""
 
     reported = _reported_node(cluster, report.key)
-    # Move the node on which the scheduler has timed out to the front, because the note and the advice name the first.
-    slow.sort(key=lambda node: node.node != reported)
-    if slow and slow[0].node == reported:
+    if any(node.node == reported for node in slow):
+        # Move the node on which the scheduler has timed out to the front: the note and the advice name the first.
+        slow.sort(key=lambda node: node.node != reported)
         text = f"the scheduler times out on node {reported} and then places the pod nowhere{although}"
         return _with_cause(replace(report, state=State.STUCK, text=f"stuck because {text}"), text, slow)
 
@@ -64,7 +64,10 @@ def _way_out(nodes: Sequence[str]) -> str:
 
 
 def _reported_node(cluster: ClusterState, key: Key) -> str:
-    for condition in cluster.details(key).status.conditions if key.kind == "Pod" else ():
+    """Return the node on which the scheduler says that it has timed out for this pod, or ""."""
+    if key.kind != "Pod":
+        return ""
+    for condition in cluster.details(key).status.conditions:
         is_refusal = (condition.type, condition.status) == ("PodScheduled", "False")
         if is_refusal and (timeout := _TIMEOUT.search(condition.message)):
             return timeout[1]

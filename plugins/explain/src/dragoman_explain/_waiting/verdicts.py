@@ -48,16 +48,15 @@ def explain(
 
 def _report(cluster: ClusterState, subject: Subject, nearest: int | None, check: ParameterCheck) -> Report:
     """Return the report on one subject. If the subject fits, its devices become taken in ``cluster``."""
-    # A pod earlier in this run may have taken the claim already.
-    first = cluster.planned.get(claim_name(subject.claims[0])) if subject.key.kind == "ResourceClaim" else None
-    if first:
-        text = f"would be allocated on node {first.nodes[0].node}, for {short(first.key)}"
-        return Report(key=subject.key, state=State.FITS, text=text, nodes=first.nodes[:1])
+    # A pod earlier in this run may have taken the claim already. ``planned`` then has that pod's report.
+    taker = cluster.planned.get(claim_name(subject.claims[0])) if subject.key.kind == "ResourceClaim" else None
+    if taker:
+        text = f"would be allocated on node {taker.nodes[0].node}, for {short(taker.key)}"
+        return Report(key=subject.key, state=State.FITS, text=text, nodes=taker.nodes[:1])
 
     allocated = [claim for claim in subject.claims if claim.status.allocation is not None]
     notes = [note for claim in allocated for note in (*holders.notes(cluster, claim), *unpublished(cluster, claim))]
-    # Nodes matter for a pod that uses devices, and for a claim or template that is not allocated.
-    needs_node = not subject.ended and (subject.uses_devices if subject.pod is not None else not allocated)
+    needs_node = _needs_node(subject)
     nodes = _try_nodes(cluster, subject, nearest) if needs_node else []
 
     # Check the parameters by the agent's rules.
@@ -85,8 +84,9 @@ def _report(cluster: ClusterState, subject: Subject, nearest: int | None, check:
         held=held(cluster, subject),
         evictions=evicted(cluster, subject),
     )
-    # Nothing is left to decide if the pod has ended, or if nothing stands in the way and no node is to be chosen.
-    if subject.ended or (not subject.blocked and not subject.hidden and (subject.node or not needs_node)):
+    has_obstacle = subject.blocked or subject.hidden
+    awaits_node = needs_node and not subject.node
+    if subject.ended or not (has_obstacle or awaits_node):
         return report
 
     # Qualify each node's result by what the user may not read, which can make it undecided.
@@ -100,6 +100,13 @@ def _report(cluster: ClusterState, subject: Subject, nearest: int | None, check:
     if report.state is State.FITS:
         scheduling.assume(cluster, subject, report)
     return report
+
+
+def _needs_node(subject: Subject) -> bool:
+    """Return whether nodes matter: for a pod that uses devices, and for a claim or template that is not allocated."""
+    if subject.pod is not None:
+        return subject.uses_devices and not subject.ended
+    return all(claim.status.allocation is None for claim in subject.claims)
 
 
 def _try_nodes(cluster: ClusterState, subject: Subject, nearest: int | None) -> list[NodeReport]:
