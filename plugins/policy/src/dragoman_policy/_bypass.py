@@ -31,9 +31,14 @@ def of_pod(body: JsonObject, capabilities: Set[str] = _CAPABILITIES) -> str:
 
 
 def raw_sockets(body: JsonObject) -> str:
-    """Return which container may have ``NET_RAW``. Runtimes may grant it unless it is dropped."""
+    """Return which container may have ``NET_RAW``. Runtimes may grant it unless it is dropped.
+
+    Its packet sockets get past a policy's rules. But most pods have it, so ``of_pod`` does not count it.
+    """
     for name, security in _containers(body):
-        if "NET_RAW" in _capabilities(security, "add") or not _capabilities(security, "drop") & {"ALL", "NET_RAW"}:
+        is_added = "NET_RAW" in _capabilities(security, "add")
+        is_dropped = not _capabilities(security, "drop").isdisjoint({"ALL", "NET_RAW"})
+        if is_added or not is_dropped:
             return f"its container {name} may have NET_RAW"
     return ""
 
@@ -50,7 +55,11 @@ def of_record(record: Record) -> str:
 
 
 def of_device(name: str, *, has_link: bool, companions: Iterable[str], parent_rdma: bool) -> str:
-    """Return how a device's traffic bypasses the rules. ``companions`` are the kinds of what moves with its link."""
+    """Return how a device's traffic bypasses the rules.
+
+    ``companions`` are the kinds of the further devices that the pod gets with the link, such as ``rdma``.
+    ``parent_rdma`` says whether the pod gets the RDMA device of the link's parent.
+    """
     if not has_link:
         return f"its device {name} is no link of the pod, as under vfio, so nothing filters its traffic"
     if parent_rdma or "rdma" in companions:
@@ -68,5 +77,6 @@ def _containers(body: JsonObject) -> Iterator[tuple[str, JsonObject]]:
 def _capabilities(security: JsonObject, key: str) -> set[str]:
     """Return the capabilities that a security context lists under ``add`` or ``drop``."""
     names = [name.upper() for name in (security.get("capabilities") or {}).get(key) or ()]
-    # containerd puts CAP_ before every name, so it does not drop CAP_NET_RAW. Other runtimes accept that spelling.
+    # Runtimes differ on the prefix CAP_, so assume the worst. "add: CAP_NET_RAW" counts, because some runtimes accept
+    # it. "drop: CAP_NET_RAW" does not, because containerd puts another CAP_ before it, and then drops nothing.
     return {name.removeprefix("CAP_") if key == "add" else name for name in names}

@@ -1,6 +1,7 @@
 """Reads the devices of a ResourceClaim into the ``Device`` records from which a policy's peers are found.
 
 The facts come from the claim's status, which the agents write. Tenants cannot write it, so it can be trusted.
+A ``ReportedDevice`` is one device in that status, and its ``StatusData`` is Dragoman's own part of the entry.
 """
 
 from __future__ import annotations
@@ -62,13 +63,15 @@ class Device:
 
 def read_devices(claim: JsonObject, driver: str) -> tuple[Device, ...] | None:
     """Return the claim's devices of this driver that a pod has now, or None if there are none."""
-    devices, reported = [], reported_devices(claim, driver)
+    devices = []
+    reported = reported_devices(claim, driver)
     for device in reported:
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
             data = device.status
-            # Take a device that is attached to a pod, or that has no ``target`` to attach. Skip one whose
-            # target the agent has cut from a status that was too large.
-            if (device.pod_uid or data.target is None) and "target" not in data.truncated:
+            # A device is in use if it is attached to a pod, or if it has no link to attach (``target``), as under vfio.
+            is_in_use = device.pod_uid or data.target is None
+            # But the target may also be missing because the agent has cut it from a status that was too large.
+            if is_in_use and "target" not in data.truncated:
                 devices.append(_device(device, data, reported))
     return tuple(devices) or None
 
@@ -109,14 +112,17 @@ def _accepts_routers(sysctls: JsonObject) -> bool | None:
     switches = [is_on[key] for key in ("accept_ra", "autoconf") if key in is_on]
     if is_on.get("disable_ipv6") or not all(switches):
         return False
-    return True if switches or is_on.get("use_tempaddr") else None
+    if switches or is_on.get("use_tempaddr"):
+        return True
+    return None
 
 
 def _not_loaded(reported: ReportedDevice, *, filtered: bool) -> str:
     """Return the text for ``Device.not_loaded``, from the failed repair that the agent reports."""
     # ``drift`` is the agent's message about the failed repair. ``plugins`` is None if the agent is too old to name the
     # link plugins that it concerns.
-    cause, plugins = " ".join(reported.drift.split()), reported.status.unrepaired_link_plugins
+    cause = " ".join(reported.drift.split())
+    plugins = reported.status.unrepaired_link_plugins
     if PLUGIN_TYPE in (plugins or ()):
         return f"is open, or keeps earlier rules, because its rules could not be loaded: {cause}"
     if cause and filtered and plugins is None:

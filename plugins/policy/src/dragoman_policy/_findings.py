@@ -3,7 +3,8 @@
 The controller reports these findings as events and problems. The commands show them too.
 
 A policy names *networks*: Multus definitions or DeviceClasses. A network is *served* if one of Dragoman's classes
-provides it. An ``Endpoint`` is one link of a pod. A link is *open* if nothing filters its traffic.
+provides it. An ``Endpoint`` is one link of a pod. A link is *open* if nothing filters its traffic. A policy's
+``faults`` are its mistakes, and its ``rules`` have a key only for the directions that it isolates.
 """
 
 from __future__ import annotations
@@ -126,7 +127,8 @@ def unknown_networks(policy: Policy, own: Collection[str], may_exist: Callable[[
     """
     if policy.networks.isdisjoint(own):
         policy = replace(policy, faults=tuple(filter(in_annotation, policy.faults)))
-        yield from of_policy(policy, {*own, *filter(may_exist, policy.networks)}, ())
+        existing = {*own, *filter(may_exist, policy.networks)}
+        yield from of_policy(policy, served=existing, definitions=())
 
 
 def _guess(network: str, served: Collection[str]) -> str:

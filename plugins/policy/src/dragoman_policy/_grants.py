@@ -44,13 +44,18 @@ class Grant:
         ``address`` is the far end's in canonical form, or "" if unknown. ``members`` returns the addresses of the pods
         that a query selects.
         """
-        if self.protocol not in (None, protocol) or not (self.ports is None or port in self.ports):
+        if self.protocol is not None and self.protocol != protocol:
+            return False
+        if self.ports is not None and port not in self.ports:
             return False
         if self.blocks is not None:
             ip = ipaddress.ip_address(address) if address else None
             if ip is None or int(ip) not in self.blocks.get(ip.version, ()):
                 return False
-        return self.peers is None or Member(address, port if self.peers.port else 0) in members(self.peers)
+        if self.peers is None:
+            return True
+        # A member has a port only if the query names one.
+        return Member(address, port if self.peers.port else 0) in members(self.peers)
 
 
 Grants = Mapping[Direction, Sequence[Grant]]

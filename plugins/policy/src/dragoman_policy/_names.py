@@ -42,6 +42,7 @@ def networks_of(device_class: str, report_as: str) -> frozenset[str]:
 
 def display_name(networks: frozenset[str]) -> str:
     """Return the name of a link's network to show: the definition's, or else the class's."""
+    # A definition comes first, because False sorts before True.
     return min(networks, key=is_class).removeprefix(_CLASS)
 
 

@@ -165,7 +165,9 @@ def read_shard(body: JsonObject) -> Shard | None:
     """Parse a PeerSet. Returns None for an object that the controller cannot have written."""
     try:
         labels: Mapping[str, str] = body["metadata"]["labels"]
-        query, spec, index = labels[QUERY_LABEL], body["spec"], int(body["spec"]["shard"])
+        spec = body["spec"]
+        query = labels[QUERY_LABEL]
+        index = int(spec["shard"])
         if body["metadata"]["name"] != shard_name(labels[DRIVER_LABEL], query, index):
             return None
         excluded = {entry["network"]: _members(entry["members"]) for entry in spec.get(EXCLUDED) or ()}

@@ -66,7 +66,9 @@ class PodInfo:
 
 def read_pod(body: JsonObject) -> PodInfo | None:
     """Read a Pod object. Returns None for a pod that has ended, or has no extra network."""
-    metadata, spec, status = body["metadata"], body.get("spec") or {}, body.get("status") or {}
+    metadata = body["metadata"]
+    spec = body.get("spec") or {}
+    status = body.get("status") or {}
     if status.get("phase") in ("Succeeded", "Failed"):
         return None
 
@@ -150,5 +152,5 @@ def _parse_network_status(text: str, namespace: str) -> Iterator[MultusLink]:
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
             # The entry marked "default" is the cluster network. A name without a namespace is in the pod's own.
             if not entry.get("default"):
-                name = entry["name"] if entry["name"].count("/") else f"{namespace}/{entry['name']}"
+                name = entry["name"] if entry["name"].count("/") > 0 else f"{namespace}/{entry['name']}"
                 yield MultusLink(name, str(entry.get("interface", "")), tuple(map(canonical, entry.get("ips") or ())))

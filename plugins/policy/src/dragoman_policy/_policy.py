@@ -101,7 +101,8 @@ def trimmed(body: JsonObject) -> JsonObject:
 
 def read_policy(body: JsonObject) -> Policy:
     """Read a MultiNetworkPolicy object, valid or not."""
-    metadata, faults = object_at(body, "metadata"), list[Fault]()
+    metadata = object_at(body, "metadata")
+    faults: list[Fault] = []
     namespace = str(metadata.get("namespace") or "default")
     networks = frozenset(_networks(object_at(metadata, "annotations"), namespace, faults))
 
@@ -110,7 +111,7 @@ def read_policy(body: JsonObject) -> Policy:
         spec = schema.decode(_spec.Spec, data, "spec")
     except InvalidConfig as error:
         faults += error.faults
-        spec = _closed(object_at(data))
+        spec = _spec_without_rules(object_at(data))
 
     isolated = {Direction(policy_type.lower()) for policy_type in spec.policy_types}
     # Kubernetes' default for a policy without policyTypes.
@@ -130,25 +131,25 @@ def read_policy(body: JsonObject) -> Policy:
     )
 
 
-def _closed(data: JsonObject) -> _spec.Spec:
+def _spec_without_rules(data: JsonObject) -> _spec.Spec:
     """Return the replacement for an invalid spec.
 
     It has no rules. It selects at least the pods, and isolates at least the directions, that ``data`` may have meant.
     """
     # Take the narrowest selector that is valid: the whole podSelector, else its matchLabels, else all pods. The wider
     # one is tried first, and the narrower one overwrites it.
-    selector, labels = LabelSelector(), {"matchLabels": object_at(data, "podSelector").get("matchLabels", {})}
-    for attempt in (labels, data.get("podSelector", {})):
+    selector = LabelSelector()
+    only_labels = {"matchLabels": object_at(data, "podSelector").get("matchLabels", {})}
+    for attempt in (only_labels, data.get("podSelector", {})):
         with contextlib.suppress(InvalidConfig):
             selector = schema.decode(LabelSelector, attempt)
 
-    types = data.get("policyTypes") or ["Ingress", *(["Egress"] if data.get("egress") else ())]
+    default_types = ["Ingress", "Egress"] if data.get("egress") else ["Ingress"]
     try:
-        return _spec.Spec(
-            pod_selector=selector, policy_types=schema.decode(_spec.Spec, {"policyTypes": types}).policy_types
-        )
+        types = schema.decode(_spec.Spec, {"policyTypes": data.get("policyTypes") or default_types}).policy_types
     except InvalidConfig:
-        return _spec.Spec(pod_selector=selector, policy_types=("Ingress", "Egress"))
+        types = ("Ingress", "Egress")
+    return _spec.Spec(pod_selector=selector, policy_types=types)
 
 
 def _rules(direction: Direction, spec: _spec.Spec, faults: list[Fault]) -> Iterator[Rule]:
@@ -169,7 +170,8 @@ def _rules(direction: Direction, spec: _spec.Spec, faults: list[Fault]) -> Itera
 def _networks(annotations: JsonObject, namespace: str, faults: list[Fault]) -> Iterator[str]:
     """Yield the networks that a policy's annotations name, and add invalid entries to ``faults``."""
     for key in _ANNOTATIONS:
-        path, text = schema.dotted(("metadata", "annotations", key)), annotations.get(key) or ""
+        path = schema.dotted(("metadata", "annotations", key))
+        text = annotations.get(key) or ""
         if not isinstance(text, str):
             faults.append(Fault(path, 'must be text, with commas between the names, such as "storage,backup"'))
             continue

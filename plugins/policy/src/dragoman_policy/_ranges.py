@@ -23,7 +23,7 @@ class NftSet(NamedTuple):
     """An nftables set with constant content."""
 
     name: str
-    """Has a hash of the content, so a set never changes while rules use it."""
+    """Has a hash of the content. Other content gets another name, so a set never changes while rules use it."""
     elements: bytes
     """A list in JSON."""
 

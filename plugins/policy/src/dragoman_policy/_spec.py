@@ -64,7 +64,8 @@ class IpBlock:
     def spans(self) -> tuple[int, list[Span]]:
         """Return the IP version, and the ranges of addresses between the exceptions. Some of them may be empty."""
         outer = _network(self.cidr)
-        spans, (start, end) = [], _span(outer)
+        start, end = _span(outer)
+        spans = []
         for first, last in merged(_span(_network(text)) for text in self.except_):
             spans.append((start, first - 1))
             start = last + 1

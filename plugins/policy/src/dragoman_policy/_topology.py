@@ -74,11 +74,13 @@ class _Segment(NamedTuple):
 
     def has(self, holder: Endpoint, address: str) -> bool:
         """Return whether a holder of the address is on this segment, perhaps under another network's name."""
+        shares_network = not holder.networks.isdisjoint(self.networks)
         if holder.device:
-            return bool(holder.networks & self.networks) or (self.wire is not None and holder.device.wire == self.wire)
+            shares_wire = self.wire is not None and holder.device.wire == self.wire
+            return shares_network or shares_wire
         # Any tenant can forge Multus's annotation. So it counts only for an address in this segment's subnets.
         # Otherwise a tenant could claim the address of a peer that is behind a router, and so shut that peer out.
-        return bool(holder.networks & self.networks) and any(ip_address(address) in subnet for subnet in self.subnets)
+        return shares_network and any(ip_address(address) in subnet for subnet in self.subnets)
 
 
 class _WatchedQuery(NamedTuple):
@@ -207,8 +209,11 @@ class Topology:
         """Return the most trustworthy holders of an address among the endpoints that ``is_there`` accepts."""
         candidates = self._endpoints_with([("address", address)])
         holders = [endpoint for endpoint in candidates if address in endpoint.addresses and is_there(endpoint)]
-        assigned = [holder for holder in holders if holder.is_assigned(address)]
-        return assigned or [holder for holder in holders if holder.device] or holders
+        if assigned := [holder for holder in holders if holder.is_assigned(address)]:
+            return assigned
+        if autoconfigured := [holder for holder in holders if holder.device]:
+            return autoconfigured
+        return holders  # all have it only from Multus's annotation
 
     def _endpoints_with(self, terms: Iterable[_Term]) -> Iterator[Endpoint]:
         """Yield all endpoints of the pods that have any of the terms."""
@@ -247,7 +252,7 @@ class Topology:
             return set()
 
         # Whether an address is a member also depends on its other holders, and on the segments.
-        affected = addresses | self._shared if segments_changed else addresses
+        affected = (addresses | self._shared) if segments_changed else addresses
         changed.extend(self._endpoints_with(("address", address) for address in affected))
         return {name for endpoint in changed for name in self._watched_queries_of(endpoint)}
 

@@ -32,7 +32,9 @@ def explain_policies(request: ExplainSubject) -> Iterator[Cause | Fact]:
 
     # For a stuck pod, yield no further causes: apart from rules that are not loaded, no policy makes it lose a device.
     if endpoints:
-        yield from (line for line in _explain(request, endpoints) if isinstance(line, Fact) or not request.stuck)
+        for line in _explain(request, endpoints):
+            if isinstance(line, Fact) or not request.stuck:
+                yield line
 
 
 def _explain(request: ExplainSubject, endpoints: Sequence[Endpoint]) -> Iterator[Cause | Fact]:
@@ -46,14 +48,18 @@ def _explain(request: ExplainSubject, endpoints: Sequence[Endpoint]) -> Iterator
 
     policies = sorted(map(read_policy, bodies), key=lambda policy: policy.name)
     selected = [endpoint for endpoint in endpoints if selecting(policies, endpoint.pod, endpoint.networks)]
-    for finding in (problem for problem in _findings.of_pods(selected) if problem.reason != _findings.NOT_LOADED):
-        yield Cause(text=f"its policies are not enforced: {finding.message}", advice=finding.advice)
+    for finding in _findings.of_pods(selected):
+        if finding.reason != _findings.NOT_LOADED:  # the caller has yielded those
+            yield Cause(text=f"its policies are not enforced: {finding.message}", advice=finding.advice)
     for policy in policies:
         if policy.selector.matches(endpoints[0].pod.labels):
             yield from _mistakes(request, policy, endpoints)
 
     for link in links:
-        yield from _rules(policies, link) if link in selected else [_open(policies, link)]
+        if link in selected:
+            yield from _rules(policies, link)
+        else:
+            yield _open(policies, link)
 
 
 def _endpoints(request: ExplainSubject) -> Sequence[Endpoint]:

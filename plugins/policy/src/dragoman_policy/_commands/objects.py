@@ -62,7 +62,8 @@ class Objects:
         key = f"{metadata.get('namespace')}/{metadata['name']}"
         match body["kind"]:
             case "Pod":
-                self.topology.set_pod(key, pod := _pods.read_pod(body))
+                pod = _pods.read_pod(body)
+                self.topology.set_pod(key, pod)
                 self.pods[key] = self._why_no_endpoint(body, pod)
             case "ResourceClaim":
                 self.topology.set_claim(key, read_devices(body, self.driver))
@@ -86,7 +87,8 @@ class Objects:
 
     def may_exist(self, network: str) -> bool:
         """Return False only for a network that is known to be missing."""
-        return network in self.networks or network.rpartition("/")[0] not in self.networks_listed
+        namespace = network.rpartition("/")[0]  # "" for a DeviceClass
+        return network in self.networks or namespace not in self.networks_listed
 
     def published(self, query: str) -> Answer:
         """Return the peers' addresses for the query with this id, as the nodes see them in the PeerSets."""
@@ -108,7 +110,8 @@ class Objects:
 
 def from_files(files: Sequence[Path], driver: str, namespace: str) -> Objects:
     """Read manifests; ``namespace`` is that of objects that name none. Raises ``Unreadable``."""
-    objects, seen = Objects(driver=driver, source="the dump"), set()
+    objects = Objects(driver=driver, source="the dump")
+    seen = set()
     documents = manifests.unique(manifests.read(files, _KINDS), namespace)
     for document in documents:
         kind = str(document.body.get("kind", "documents without a kind"))
@@ -140,10 +143,12 @@ def _metadata(metadata: JsonObject, namespace: str) -> JsonObject:
 
 def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> Objects:
     """Read the objects of all namespaces, or only of these if the user may not. Raises ``DragomanError``."""
-    reader, objects = CompactReader(cluster), Objects(driver=driver, source="the cluster")
+    reader = CompactReader(cluster)
+    objects = Objects(driver=driver, source="the cluster")
     for kind in (kinds.NETWORK_POLICIES, kinds.PODS, kinds.RESOURCE_CLAIMS):
         if (bodies := reader.list(kind)) is None:
-            bodies, objects.scope = list(_in_namespaces(reader, kind, namespaces)), namespaces
+            bodies = list(_in_namespaces(reader, kind, namespaces))
+            objects.scope = namespaces
         for body in bodies:
             objects.add(body)
 
@@ -159,8 +164,8 @@ def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> 
 
 def _add_networks(reader: CompactReader, objects: Objects, namespaces: Collection[str]) -> None:
     """Add the classes and definitions. No verdict depends on them, so a user who may not list them still gets one."""
+    # The namespaces of the definitions that policies name.
     named = {network.rpartition("/")[0] for policy in objects.policies for network in policy.networks} - {""}
-    # ``named`` are the namespaces of the definitions that policies name.
 
     def add(kind: ObjectKind, covered: Iterable[str], namespace: str = "") -> bool:
         """List a kind, and note the namespaces ``covered`` as complete. Return whether the user may list it."""

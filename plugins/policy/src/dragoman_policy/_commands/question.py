@@ -64,7 +64,8 @@ class _Port(NamedTuple):
 
 def answer(question: Question, connect: Connect) -> list[Verdict]:
     """Return a verdict for each pair of links, IP family and port number. Raises ``DragomanError``."""
-    targets, port = (_target(question.source, "FROM"), _target(question.destination, "TO")), _port(question.port)
+    targets = (_target(question.source, "FROM"), _target(question.destination, "TO"))
+    port = _port(question.port)
 
     if question.files:
         home = question.namespace or "default"
@@ -94,14 +95,17 @@ def _target(text: str, hint: str) -> _Target:
     except ValueError:
         pass
 
-    *namespace, name = text.split("/")
-    namespace = namespace[1:] if namespace and namespace[0] in ("pod", "pods", "po") else namespace
-    # Each function of ``rules`` returns an error text, which is empty for a valid name.
-    is_pod = len(namespace) < 2 and not any([*map(rules.dns_label, namespace), rules.dns_subdomain(name)])
+    *prefixes, name = text.split("/")
+    if prefixes and prefixes[0] in ("pod", "pods", "po"):
+        del prefixes[0]
+    # What remains before the name can only be a namespace. Each function of ``rules`` returns an error text, if any.
+    has_valid_namespace = len(prefixes) <= 1 and not any(map(rules.dns_label, prefixes))
+    has_valid_name = not rules.dns_subdomain(name)
     # Three or more numbers with dots are a valid pod name, but far more likely a mistyped address.
-    if not is_pod or re.fullmatch(r"\d+(\.\d+){2,}", name):
+    looks_like_address = re.fullmatch(r"\d+(\.\d+){2,}", name)
+    if not has_valid_namespace or not has_valid_name or looks_like_address:
         raise click.BadParameter(f"{text!r} is not an IP address, NAME, pod/NAME or NAMESPACE/NAME", param_hint=hint)
-    return _Target(namespace="".join(namespace), name=name)
+    return _Target(namespace=prefixes[0] if prefixes else "", name=name)
 
 
 def _port(text: str) -> _Port:
@@ -123,7 +127,9 @@ def _port(text: str) -> _Port:
         message = f"{port!r} is not a number from 1 to {_spec.MAX_PORT}, a container port's name or icmp"
         raise click.BadParameter(message, param_hint="PORT") from None
     assert parsed is not None
-    return _Port(protocol.upper() or ("TCP" if isinstance(parsed, int) else ""), parsed)
+    if not protocol and isinstance(parsed, int):
+        protocol = "TCP"
+    return _Port(protocol.upper(), parsed)
 
 
 def _networks(name: str | None, home: str) -> frozenset[str] | None:
@@ -186,10 +192,7 @@ def _pairs(
     if not pairs:
         raise DragomanError(f"{names} are the same pod, whose own traffic uses no extra link")
 
-    # Keep the pairs of one IP family. An end without an address has version 0, and fits either.
-    pairs = [
-        (source, destination) for source, destination in pairs if len({source.version, destination.version} - {0}) < 2
-    ]
+    pairs = [(source, destination) for source, destination in pairs if _have_same_family(source, destination)]
     if not pairs:
         raise DragomanError(f"{names} have no IP family in common")
 
@@ -203,6 +206,11 @@ def _pairs(
         or (destination.address in reached and _is_on_link(objects, source, destination.address))
     ]
     return connected or pairs
+
+
+def _have_same_family(source: End, destination: End) -> bool:
+    """Return whether two ends have the same IP version. An end without an address fits either."""
+    return not source.address or not destination.address or source.version == destination.version
 
 
 def _is_on_link(objects: Objects, end: End, address: str) -> bool:
@@ -224,5 +232,6 @@ def _flows(source: End, destination: End, port: _Port) -> Iterator[Flow]:
     if not matching:
         others = ", ".join(f"{named.name}/{named.protocol.lower()}" for named in pod.ports)
         wanted = f"{port.protocol} port {port.port}".strip()
-        raise DragomanError(f"pod {pod.key} has no {wanted}; give a number{f' or one of {others}' if others else ''}")
+        alternatives = f" or one of {others}" if others else ""
+        raise DragomanError(f"pod {pod.key} has no {wanted}; give a number{alternatives}")
     yield from (Flow(source, destination, named.protocol, named.number) for named in dict.fromkeys(matching))

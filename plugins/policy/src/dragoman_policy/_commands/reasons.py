@@ -1,4 +1,7 @@
-"""Describes a policy rule's peers and ports in words, for ``dragoman policy check`` and ``dragoman explain``."""
+"""Describes a policy rule's peers and ports in words, for ``dragoman policy check`` and ``dragoman explain``.
+
+An ``Endpoint`` is one link of a pod, with its networks and addresses.
+"""
 
 from __future__ import annotations
 
@@ -40,10 +43,12 @@ def allowed(policy: Policy, rule: Rule, direction: Direction, own: Endpoint) -> 
     """Describe a rule's peers and ports, as the selected pod sees them."""
     is_ingress = direction is Direction.INGRESS
     who = " or ".join(_peer(peer, policy.namespace) for peer in rule.peers) or "anywhere"
-    names = (
-        _port(port, own) if is_ingress or isinstance(port.port, int | None) else f"{port.port}/{port.protocol}"
-        for port in rule.ports
-    )
+    names = []
+    for port in rule.ports:
+        if isinstance(port.port, str) and not is_ingress:
+            names.append(f"{port.port}/{port.protocol}")  # the number for that name depends on the destination
+        else:
+            names.append(_port(port, own))
     return f"{'from' if is_ingress else 'to'} {who} on {', '.join(names) or 'any port'}"
 
 

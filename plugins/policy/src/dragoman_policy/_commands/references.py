@@ -1,6 +1,7 @@
 """Lists the networks, pod labels and port names that a policy refers to.
 
-``dragoman config check`` looks each of them up among the other objects that it checks, to find misspelt names.
+``dragoman config check`` looks each ``Reference`` up among the other objects that it checks, to find misspelt names.
+Besides the kinds of objects, it knows the kinds ``container port`` and ``KEY label``, the values of a pod label.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ _ADVICE = (
     (NETWORK_DEFINITIONS.kind, f"name it in the annotation {FOR_DEFINITIONS}"),
     (CLAIM_TEMPLATES.kind, f"name its class in the annotation {FOR_CLASSES}"),
 )
+"""What to do if a network's name turns out to be that of an object of another kind, by that kind."""
 _NO_MATCH = "a policy that matches nothing protects no pod"
 
 
@@ -34,7 +36,8 @@ def references(body: JsonObject) -> Iterator[Reference]:
         for index, rule in enumerate(list_at(body, "spec", direction)):
             path = f"spec.{direction}[{index}]"
             for position, peer in enumerate(map(object_at, list_at(rule, side))):
-                yield from _labels(peer, f"{path}.{side}[{position}]", "" if "namespaceSelector" in peer else namespace)
+                peer_namespace = "" if "namespaceSelector" in peer else namespace  # "" stands for any
+                yield from _labels(peer, f"{path}.{side}[{position}]", peer_namespace)
             for position, port in enumerate(list_at(rule, "ports")):
                 name = text_at(port, "port")
                 yield Reference(path=f"{path}.ports[{position}].port", name=name, kinds=("container port",))

@@ -47,8 +47,10 @@ def text(verdicts: Sequence[Verdict], output: str) -> str:
 
 
 def _row(verdict: Verdict) -> list[object]:
-    flow, word = verdict.flow, "allowed" if verdict.allowed else "denied"
-    word += ", but no route" if verdict.allowed and verdict.missing_routes else ""
+    flow = verdict.flow
+    word = "allowed" if verdict.allowed else "denied"
+    if verdict.allowed and verdict.missing_routes:
+        word += ", but no route"
     return [
         _network(flow),
         flow.source.address,
@@ -63,7 +65,7 @@ def _row(verdict: Verdict) -> list[object]:
 def _network(flow: Flow) -> str:
     if shared := flow.source.shared_networks(flow.destination):
         return display_name(shared)
-    return " to ".join(display_name(end.endpoint.networks) for end in flow[:2] if end.endpoint)
+    return " to ".join(display_name(end.endpoint.networks) for end in (flow.source, flow.destination) if end.endpoint)
 
 
 def _cell(end: End, side: Side, direction: Direction) -> str:
@@ -107,10 +109,10 @@ def _end(end: End) -> JsonObject:
     link = end.endpoint
     return {
         "address": end.address or None,
-        "namespace": link and link.pod.namespace,
-        "pod": link and link.pod.name,
-        "interface": (link and link.interface) or None,
-        "network": link and display_name(link.networks),
+        "namespace": link.pod.namespace if link else None,
+        "pod": link.pod.name if link else None,
+        "interface": link.interface if link and link.interface else None,
+        "network": display_name(link.networks) if link else None,
     }
 
 

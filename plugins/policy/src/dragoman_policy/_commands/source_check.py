@@ -1,4 +1,8 @@
-"""Adds to ``dragoman explain`` which links have the source check, and to ``status`` the pods that still lack it."""
+"""Adds to ``dragoman explain`` which links have the source check, and to ``status`` the pods that still lack it.
+
+The *source check* is a link plugin that lets a pod send only with its own MAC and addresses. A class *demands* it in
+its parameters. A claim keeps the parameters from its allocation, so a pod that is older than that demand is unchecked.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +33,7 @@ def explain_checked_links(request: ExplainSubject) -> Iterator[Fact]:
 
 def _effect(device: ReportedDevice) -> str:
     """Describe what the source check does on a checked link."""
+    # ``drift`` is the agent's message about a failed repair. An older agent does not name the link plugins at fault.
     unrepaired = device.status.unrepaired_link_plugins
     if device.drift and (unrepaired is None or TYPE in unrepaired):
         return "demanded, but it may not be in force while the link is not repaired"
@@ -53,9 +58,8 @@ def unchecked_pods(request: ExplainStatus) -> Iterator[Problem]:
     pods = set[str]()
     networks = set[str]()
     for claim in request.objects.list(RESOURCE_CLAIMS) or ():
-        nodes = {
-            entry["pool"] for entry in objects_at(claim, "status", "devices")
-        }  # a DRA pool is named after its node
+        # A DRA pool is named after its node.
+        nodes = {entry["pool"] for entry in objects_at(claim, "status", "devices")}
         if request.node and request.node not in nodes:
             continue
         for device in reported_devices(claim, request.driver):

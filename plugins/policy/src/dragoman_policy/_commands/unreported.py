@@ -34,7 +34,9 @@ def of_sender(sender: Endpoint) -> Iterator[Caveat]:
     )
     if device is None:
         yield Caveat(f"{start} Multus does not report those", is_likely=False)
-    elif device.autoconfigured is None and device.accepts_routers is not False:
-        yield Caveat(f"{start} the agent on {sender.pod.node} is too old to report those", bool(device.accepts_routers))
+    # ``accepts_routers`` is None unless the link's parameters turn autoconfiguration on or off.
+    elif device.has_earlier_agent and device.accepts_routers is not False:
+        text = f"{start} the agent on {sender.pod.node} is too old to report those"
+        yield Caveat(text, is_likely=bool(device.accepts_routers))
     elif len(device.autoconfigured or ()) >= MAX_ADDRESSES:
         yield Caveat(f"{start} a link reports at most {MAX_ADDRESSES} of those", is_likely=True)

@@ -1,4 +1,8 @@
-"""Checks policies for ``dragoman config check``, with the reader of the nodes and the controller."""
+"""Checks MultiNetworkPolicy manifests for ``dragoman config check``.
+
+It uses ``read_policy``, as the nodes and the controller do, so it finds the same mistakes. It also warns of what is
+valid but has no effect.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +35,8 @@ def _check(body: JsonObject) -> Iterator[Fault]:
     if message:
         yield Fault("metadata.name", message)
 
-    policy, spec = read_policy(body), trimmed(body)["spec"] or {}
+    policy = read_policy(body)
+    spec = trimmed(body)["spec"] or {}
     yield from policy.faults
     if policy.faults:
         return
@@ -51,8 +56,10 @@ def _annotation_warnings(metadata: JsonObject, policy: Policy) -> Iterator[Confi
     misspelt = []
     for section in ("annotations", "labels"):
         for key in metadata[section] if isinstance(metadata.get(section), dict) else ():
+            if section == "annotations" and key in _ANNOTATIONS:
+                continue
             close = similar_names(key, _ANNOTATIONS, cutoff=0.8)
-            if (close or "policy-for" in key) and not (section == "annotations" and key in _ANNOTATIONS):
+            if close or "policy-for" in key:
                 meant = close[0] if close else " or ".join(_ANNOTATIONS)
                 message = f"has no effect; did you mean the annotation {meant}?"
                 misspelt.append(ConfigWarning(dotted(("metadata", section, key)), message))

@@ -41,7 +41,9 @@ class End(NamedTuple):
     @property
     def version(self) -> int:
         """The IP version, or 0 without an address."""
-        return (6 if ":" in self.address else 4) if self.address else 0
+        if not self.address:
+            return 0
+        return 6 if ":" in self.address else 4
 
     def shared_networks(self, other: End) -> frozenset[str]:
         """Return the networks that both are on. A host that is no pod may be on any."""
@@ -126,7 +128,8 @@ class Verdict:
     def enforced(self) -> bool:
         """Whether real traffic follows the verdict. One side that surely drops the flow is enough."""
         sides = (self.egress, self.ingress)
-        return any(not (side.allows or side.doubts) for side in sides) or not any(side.doubts for side in sides)
+        is_surely_dropped = any(not side.allows and not side.doubts for side in sides)
+        return is_surely_dropped or not any(side.doubts for side in sides)
 
 
 def decide(objects: Objects, flow: Flow) -> Verdict:
@@ -139,26 +142,29 @@ def decide(objects: Objects, flow: Flow) -> Verdict:
         ingress=ingress,
         notes=list(dict.fromkeys([*notes, *egress.notes, *ingress.notes])),
         missing_routes=[
-            *_missing_route(objects, flow.source, flow.destination, "to"),
-            *_missing_route(objects, flow.destination, flow.source, "back to"),
+            *_missing_route(objects, flow.source, flow.destination, is_reply=False),
+            *_missing_route(objects, flow.destination, flow.source, is_reply=True),
         ],
     )
 
 
-def _missing_route(objects: Objects, near: End, far: End, word: str) -> Iterator[str]:
-    """Yield a message if ``near`` is known to have no route to ``far``. ``word`` is "to", or "back to" for replies."""
-    link = objects.links.get((near.endpoint.pod.uid, near.endpoint.interface)) if near.endpoint else None
-    if near.endpoint is None or link is None or link.learns_routes or not (near.address and far.address):
+def _missing_route(objects: Objects, near: End, far: End, *, is_reply: bool) -> Iterator[str]:
+    """Yield a message if ``near`` is known to have no route to ``far``."""
+    if near.endpoint is None or not near.address or not far.address:
+        return
+    link = objects.links.get((near.endpoint.pod.uid, near.endpoint.interface))
+    if link is None or link.learns_routes:
         return
     # An IPv6 link with an autoconfigured address gets routes from routers, and a link-local address needs no route.
     hears_routers = far.version == 6 and near.endpoint.device and near.endpoint.device.autoconfigured
     if hears_routers or unreported.is_link_local(far.address):
         return
     # Source routing sends replies to the link's gateway, without a route of the pod's.
-    if word != "to" and link.parameters.get("sourceRouting"):
+    if is_reply and link.parameters.get("sourceRouting"):
         return
 
     if not any(ip_address(far.address) in route.network for route in link.routes):
+        word = "back to" if is_reply else "to"
         yield f"pod {near.endpoint.pod.key} has no route {word} {far.address} on {link.interface}"
 
 
@@ -240,7 +246,7 @@ def _ignored_exclusion(objects: Objects, flow: Flow, direction: Direction, grant
     reporting autoconfigured addresses, because one release added both features.
     """
     near, far = flow.ends(direction)
-    if not (near.endpoint and near.endpoint.device) or near.endpoint.device.autoconfigured is not None:
+    if not (near.endpoint and near.endpoint.device and near.endpoint.device.has_earlier_agent):
         return
     if flow.admitted_by(grants, direction, lambda query: Answer(objects.topology.answer(query).members)):
         node = near.endpoint.pod.node
@@ -254,9 +260,7 @@ def _misses(objects: Objects, policy: Policy, direction: Direction, flow: Flow, 
         grants = list(peer_grants(policy, rule))
         if flow.admitted_by(grants, direction, objects.topology.answer):
             yield Miss(policy.name, rule.index, reasons.ports(rule, flow.destination.endpoint))
-        elif (
-            far.endpoint and far.address and any(grant.peers and far.endpoint.answers(grant.peers) for grant in grants)
-        ):
+        elif far.address and _is_selected(far, grants):
             yield Miss(policy.name, rule.index, f"selects the peer, but another pod also reports {far.address}")
         else:
             yield Miss(policy.name, rule.index, reasons.peers(policy, rule, far.endpoint))
@@ -266,6 +270,12 @@ def _misses(objects: Objects, policy: Policy, direction: Direction, flow: Flow, 
     yield from (Miss(policy.name, None, f"has a mistake: {_findings.mistake(policy, fault)}") for fault in faults)
     if not (faults or policy.rules[direction]):
         yield Miss(policy.name, None, f"has no {direction} rule")
+
+
+def _is_selected(end: End, grants: Sequence[Grant]) -> bool:
+    """Return whether the end is a pod that one of the grants selects by its labels."""
+    endpoint = end.endpoint
+    return endpoint is not None and any(grant.peers and endpoint.answers(grant.peers) for grant in grants)
 
 
 def _not_loaded(endpoint: Endpoint) -> Iterator[str]:
@@ -323,14 +333,14 @@ def _unpublished(
     if objects.shards is None or not all(policy.uid for policy in policies):
         return
     if bool(flow.admitted_by(grants, direction, lambda query: objects.published(query.id))) != is_allowed:
-        address = flow.ends(direction)[1].address
-        state = f"do not have {address} yet, so it is dropped" if is_allowed else f"still let {address} pass"
+        _, far = flow.ends(direction)
+        state = f"do not have {far.address} yet, so it is dropped" if is_allowed else f"still let {far.address} pass"
         yield f"the PeerSets {state}; if that lasts, check that the controller runs, with 'dragoman status --cluster'"
 
 
 def _notes(objects: Objects, flow: Flow, *, is_allowed: bool) -> Iterator[str]:
     """Yield the notes on the flow as a whole: mistakes in the policies of its pods, and what the verdict assumes."""
-    for end in flow[:2]:
+    for end in (flow.source, flow.destination):
         if end.endpoint:
             yield from _mistakes(objects, end.endpoint.pod, is_allowed=is_allowed)
         elif not (objects.scope or unreported.is_link_local(end.address)):

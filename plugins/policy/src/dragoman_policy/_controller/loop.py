@@ -66,7 +66,8 @@ class _Reconciler:
         driver, logger = context.driver_name, context.logger
         self._lock = threading.Lock()
         """Guards the topology."""
-        self._topology = topology = Topology()
+        topology = Topology()
+        self._topology = topology
         self._peer_sets = PeerSets(controllers.RepairLimiter(cluster), driver)
         self._incomplete: set[str] = set()
         """The ids of the queries whose answers the installed PeerSet CRD cannot hold, because it is outdated."""
@@ -77,6 +78,8 @@ class _Reconciler:
         self._checks = WorkQueue(self._check_policy, logger, workers=2)
         """The policies to check for problems, as ``namespace/name``."""
 
+        # Each index groups an informer's objects by the keys that its function returns. Its listeners are called with
+        # each key whose objects have changed.
         self._by_peers = Index[str, Policy](lambda _, policy: queries_of(policy))
         """The policies, by the ids of their queries."""
         self._by_network = Index[str, Policy](lambda _, policy: policy.networks)
@@ -180,6 +183,7 @@ class _Reconciler:
         policy = self._policies.get(key)
         with self._lock:
             self._topology.watch(key, policy.subjects if policy else None)
+            # ``subjects`` is the query for the pods that the policy applies to.
             findings = list(_findings.of_pods(self._topology.select(policy.subjects))) if policy else []
 
         if policy:

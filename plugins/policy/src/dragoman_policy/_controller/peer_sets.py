@@ -83,11 +83,13 @@ class PeerSets:
             written = self._cluster.apply(path, body)
         except DragomanError as error:
             # For a field that the CRD lacks, server-side apply answers 500 with nothing but the field's path.
-            if not wanted.excluded or f".spec.{EXCLUDED}: " not in str(error):
+            crd_lacks_field = wanted.excluded and f".spec.{EXCLUDED}: " in str(error)
+            if not crd_lacks_field:
                 raise
             if stored is None or stored.members != wanted.members:
                 self._cluster.apply(path, write_shard(self._driver, query, index, Answer(wanted.members)))
             return False
+        # The API server may also drop the unknown field silently.
         return not wanted.excluded or EXCLUDED in written["spec"]
 
     def _path(self, query: str, index: int) -> str:

@@ -1,4 +1,8 @@
-"""Shows the findings about policies: as events of the policy and its pods, and as problems in ``dragoman status``."""
+"""Shows the findings about policies: as events of the policy and its pods, and as problems in ``dragoman status``.
+
+A *finding* is a mistake in a network policy, or a reason why it is not enforced on a pod. The kit's ``Notices`` turns
+each finding that lasts into an event.
+"""
 
 from __future__ import annotations
 
@@ -69,7 +73,8 @@ def _summaries(findings: Sequence[PolicyFinding]) -> dict[str, PolicyFinding]:
     for reason, group in grouped.items():
         if by_pod := {finding.pod.name: finding for finding in group if finding.pod}:
             first = by_pod[min(by_pod)]
-            message = f"pod {min(by_pod)}{', among others' if len(by_pod) > 1 else ''}: {first.message}"
+            others = ", among others" if len(by_pod) > 1 else ""
+            message = f"pod {min(by_pod)}{others}: {first.message}"
             summaries[reason] = PolicyFinding(reason, message, own_advice=first.own_advice)
         else:
             summaries[reason] = PolicyFinding(reason, "; ".join(finding.message for finding in group[:5]))

@@ -1,7 +1,7 @@
 """Reads which of a pod's addresses belong to one link, and which to its other links.
 
-Linux accepts packets and answers ARP for each of a pod's addresses on every link. The rules need these addresses, so
-that a second link is no way around a link's policies.
+Linux accepts packets and answers ARP for each of a pod's addresses on every link. The nftables rules that enforce a
+link's network policies need these addresses, so that a second link is no way around those policies.
 """
 
 from __future__ import annotations
@@ -50,13 +50,17 @@ def read_addresses(link: Attachment) -> Addresses:
             raise DeviceError(f"cannot read the pod's addresses: {error}") from error
 
     index = next((info.index for info in links if info.name == link.interface), None)
-    with_arp = {info.index for info in links if info.index != index and _has_arp(info)}
-    own = {ip_interface(address).ip for address in link.addresses}
-    own |= {_address(entry) for entry in entries if entry["index"] == index}
-    others = {_address(entry) for entry in entries if entry["index"] in with_arp}
+    other_arp_links = {info.index for info in links if info.index != index and _has_arp(info)}
+    on_this_link = {ip_interface(address).ip for address in link.addresses}
+    on_this_link |= {_address(entry) for entry in entries if entry["index"] == index}
+    on_other_links = {_address(entry) for entry in entries if entry["index"] in other_arp_links}
+
+    only_here = on_this_link - on_other_links
+    only_elsewhere = on_other_links - on_this_link
     return Addresses(
-        own=frozenset(address for address in own - others if not (address.version == 6 and address.is_link_local)),
-        others=frozenset(address for address in others - own if address.version == 4),
+        # An IPv6 link-local address is valid only on its own link, so no other link is a way to it.
+        own=frozenset(address for address in only_here if not (address.version == 6 and address.is_link_local)),
+        others=frozenset(address for address in only_elsewhere if address.version == 4),
     )
 
 
@@ -67,7 +71,8 @@ def announce_addresses(namespace: Netns, interfaces: Iterable[str]) -> None:
             ipv4 = [
                 str(_address(entry)) for entry in netlink.addresses(link.index) if entry["family"] == socket.AF_INET
             ]
-            if link.up and (link.mac or "").count(":") == 5:  # Ethernet
+            is_ethernet = (link.mac or "").count(":") == 5  # a MAC of six bytes
+            if link.up and is_ethernet:
                 announce(namespace, link, ipv4)
 
 

@@ -12,7 +12,12 @@ for the addresses of another. A rule's first argument is its *label*. Labels and
 so they must not change.
 
 Who has opened a connection comes from conntrack (``ct``): ``original`` packets go from the client to the server, and
-``reply`` packets back. ``th`` is nft's word for the transport header.
+``reply`` packets back. ``th`` is nft's word for the transport header. A direction is *isolated* if a policy selects the
+link for it.
+
+Tracking starts with a pod's first rules, so conntrack may have the wrong direction for a connection that was already
+open. Such a connection gets the conntrack label ``UNKNOWN_DIRECTION``. It is then also checked by a *backwards* chain
+from ``ruleset``, which judges it as if its other end were the client, and drops it if that is not allowed.
 """
 
 from __future__ import annotations
@@ -39,7 +44,8 @@ EARLIER_PORTS_SET: Final = "earlier_udp_ports"
 UNKNOWN_DIRECTION_RULE: Final = "unknown direction"
 
 # ICMPv6 types.
-_MULTICAST_LISTENER, _NEIGHBOUR_DISCOVERY = (130, 131, 132, 143), (133, 134, 135, 136, 137)
+_MULTICAST_LISTENER: Final = (130, 131, 132, 143)
+_NEIGHBOUR_DISCOVERY: Final = (133, 134, 135, 136, 137)
 _DHCP_SERVER_PORT: Final = 67
 _SCTP_FIRST_CHUNK: Final[JsonObject] = {"payload": {"base": "th", "offset": 96, "len": 8}}
 """The type of an SCTP packet's first chunk: the byte after the common header. nft counts in bits."""
@@ -89,7 +95,8 @@ def link_tables(
     if "NFT_FIB_INET" not in missing:
         chains["output"] = list(_check_source())
     for way in _WAYS:
-        chains[way.hook], chains[way.chain] = [], list(_exempt(allow_icmp=allow_icmp))
+        chains[way.hook] = []
+        chains[way.chain] = list(_exempt(allow_icmp=allow_icmp))
         if "NF_CONNTRACK_LABELS" not in missing:
             chains[way.hook] += _label_earlier_connections(way)
             chains[way.chain] += _judge_unknown_direction(way)
@@ -159,11 +166,14 @@ def _exempt(*, allow_icmp: bool) -> Iterator[NftRule]:
 
 def _judge_unknown_direction(way: _Way) -> Iterator[NftRule]:
     """Yield the additional checks for the connections that ``_label_earlier_connections`` has labelled."""
-    original, reply = match(_ct("direction"), "original"), match(_ct("direction"), "reply")
-    # A connection of unknown direction must be allowed whichever end has opened it. So it must also pass a "backwards"
-    # chain, which judges it as if the other end were the client. UDP needs no connection, so there it is enough that
-    # each datagram would be allowed as the first of an exchange.
-    unknown, not_udp = match(_ct("label"), UNKNOWN_DIRECTION, "in"), match(meta("l4proto"), PROTOCOLS["UDP"], "!=")
+    original = match(_ct("direction"), "original")
+    reply = match(_ct("direction"), "reply")
+    unknown = match(_ct("label"), UNKNOWN_DIRECTION, "in")
+    not_udp = match(meta("l4proto"), PROTOCOLS["UDP"], "!=")
+
+    # A connection of unknown direction must be allowed whichever end has opened it, so it must also pass the backwards
+    # chain. UDP needs no connection, so there it is enough that each datagram would be allowed as the first of an
+    # exchange.
     yield rule(UNKNOWN_DIRECTION_RULE, unknown, reply, _go("jump", backwards(way.direction)))
     yield rule(UNKNOWN_DIRECTION_RULE, unknown, reply, _is("UDP"), ACCEPT)
     yield rule(UNKNOWN_DIRECTION_RULE, unknown, original, not_udp, _go("jump", backwards(way.opposite)))

@@ -53,7 +53,8 @@ class Connections:
         """
         # Track the connections that sockets show. Then note all entries, to recognize those that appear during the
         # load. ``before`` stays empty if conntrack cannot be read, because ``_conntrack`` suppresses that error.
-        ports, before = self.track_open(), set[Entry]()
+        ports = self.track_open()
+        before: set[Entry] = set()
         with self._conntrack() as conntrack:
             before = set(conntrack.entries())
 
@@ -81,7 +82,8 @@ class Connections:
         with self._conntrack() as conntrack:
             for entry in conntrack.udp_entries():
                 flow = entry.original
-                if (entry.has_unknown_direction or flow.source_port == flow.destination_port) and is_forbidden(flow):
+                may_be_backwards = entry.has_unknown_direction or flow.source_port == flow.destination_port
+                if may_be_backwards and is_forbidden(flow):
                     conntrack.delete(flow)
 
     def _track_sockets(self, protocol: int) -> list[Socket]:
@@ -110,9 +112,11 @@ def _track(conntrack: Conntrack, connection: Connection) -> None:
     flow = connection.flow
     for _ in range(_ATTEMPTS):
         entry = conntrack.get(flow)
-        # An existing entry is replaced only if it may be wrong, and the socket shows the direction for certain.
-        if entry and not (connection.is_certain and _is_doubtful(entry, flow)):
-            return
+        if entry:
+            # An existing entry is replaced only if it may be wrong, and the socket shows the direction for certain.
+            must_replace = connection.is_certain and _is_doubtful(entry, flow)
+            if not must_replace:
+                return
         with contextlib.suppress(FileExistsError, FileNotFoundError):
             conntrack.create(flow, replace=entry is not None)
             return

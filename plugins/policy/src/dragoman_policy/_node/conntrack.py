@@ -1,4 +1,8 @@
-"""Reads and writes a pod's table of tracked connections (conntrack) through netlink. All calls raise ``OSError``."""
+"""Reads and writes a pod's table of tracked connections (conntrack) through netlink. All calls raise ``OSError``.
+
+A link's network policy rules treat a connection as ingress or egress by the direction of its conntrack entry. This
+module lets the plugin correct the entries of connections that were open before the pod got its first rules.
+"""
 
 from __future__ import annotations
 
@@ -22,14 +26,20 @@ UNKNOWN_DIRECTION: Final = 100
 A label is used instead of the packet mark, because the mark belongs to the pod's own programs.
 """
 
-# linux/netfilter/nfnetlink_conntrack.h
-_NEW, _GET, _DELETE = (1 << 8 | message for message in range(3))  # the high byte is the subsystem, ctnetlink
+# Message types and attribute types, from linux/netfilter/nfnetlink_conntrack.h.
+_CTNETLINK: Final = 1 << 8  # the high byte of a message type is its subsystem
+_NEW, _GET, _DELETE = _CTNETLINK | 0, _CTNETLINK | 1, _CTNETLINK | 2
+# The attributes of an entry (CTA_*).
 _ORIGINAL, _REPLY, _STATUS, _PROTOINFO, _TIMEOUT, _LABELS, _FILTER = 1, 2, 3, 4, 7, 22, 25
+# The two parts of a tuple, which is the value of _ORIGINAL or _REPLY.
 _ADDRESSES, _PORTS = 1, 2
 _ADDRESS_KEYS: Final = {4: (1, 2), 6: (3, 4)}
 """The attribute types of the source and the destination address, by IP version."""
+# Inside _PORTS.
 _PROTOCOL, _SOURCE_PORT, _DESTINATION_PORT = 1, 2, 3
+# _TCP is inside _PROTOINFO, and the others are inside _TCP.
 _TCP, _TCP_STATE, _TCP_FLAGS_ORIGINAL, _TCP_FLAGS_REPLY = 1, 1, 4, 5
+# Inside _FILTER, with the flag that makes a dump compare the protocol.
 _FILTER_ORIGINAL, _BY_PROTOCOL = 1, 1 << 3
 
 _ANSWERED_ASSURED_CONFIRMED: Final = 0b1110
@@ -112,8 +122,11 @@ class Conntrack:
             attributes.append(nested(_PROTOINFO, nested(_TCP, pack(_TCP_STATE, bytes([_TCP_ESTABLISHED])), *flags)))
 
         creation = _about(_NEW, original, *attributes, flags=NLM_F_CREATE | NLM_F_EXCL)
-        # Both requests go in one datagram, because a packet between deletion and creation would create its own entry.
-        self._netlink.exchange(*([_about(_DELETE, original)] if replace else []), creation)
+        if replace:
+            # Both requests go in one datagram, because a packet between them would create its own entry.
+            self._netlink.exchange(_about(_DELETE, original), creation)
+        else:
+            self._netlink.exchange(creation)
 
     def _dump(self, request: bytes, protocols: Container[int]) -> list[Entry]:
         replies = map(nfnetlink.attributes, self._netlink.exchange((_GET, NLM_F_DUMP, request)))
@@ -158,7 +171,7 @@ def _entry(attributes: dict[int, bytes]) -> Entry:
         original,
         is_translated=_flow(attributes, _REPLY) != original.reply,
         missed_handshake=bool(flags & _BE_LIBERAL),
-        has_unknown_direction=bool(label_words[word] >> bit & 1),
+        has_unknown_direction=bool(label_words[word] & (1 << bit)),
     )
 
 

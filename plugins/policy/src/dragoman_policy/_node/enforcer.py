@@ -9,7 +9,8 @@ query's *answer*, in PeerSet objects.
 
 An *attachment* is the agent's description of a link in a pod, and a ``Link`` is this plugin's state for it. A link's
 *note* is a file that keeps its pod's data, and whether it has rules, across restarts. *Damage* is a change of the rules
-that somebody else has made.
+that somebody else has made. A link's ``filter`` holds its nftables tables and its lock, and its ``rollout`` the new
+rules that still wait for their answers.
 """
 
 from __future__ import annotations
@@ -35,6 +36,7 @@ from dragoman_policy._settings import PolicySettings
 _BATCH_SECONDS: Final = 0.02
 """How long an update is delayed, so that a burst of changes causes only one."""
 _HOUSEKEEPING_SECONDS: Final = 5.0
+_FIRST_LIST_POLL_SECONDS: Final = 0.25
 _COMPILE_SECONDS: Final = 1.0
 """How long a hook waits for the policies to be compiled. After that, the agent repeats the hook."""
 
@@ -177,10 +179,11 @@ class Enforcer:
             if attachment.id in self._detached and not entering:
                 return None  # a verification that began before the link left
             link = self._links.get(attachment.id)
-            needs_update = not link or networks_of_record(link.attachment.record) != networks_of_record(
-                attachment.record
-            )
-            link = self._links[attachment.id] = link or self._new_link(attachment, entering=entering)
+            if link is None:
+                link = self._links[attachment.id] = self._new_link(attachment, entering=entering)
+                needs_update = True
+            else:
+                needs_update = networks_of_record(link.attachment.record) != networks_of_record(attachment.record)
             link.attachment = attachment
 
         # An update is queued only for a verified link, because an entering link is reconciled by its hook.
@@ -227,8 +230,10 @@ class Enforcer:
         # The policies are live if they come from the watch, and stored if they come from the copy on disk. Read that
         # state before the list. Otherwise a list from disk could count as live, if the watch answers in between.
         state = ListState.LIVE if self.policies.is_live else ListState.STORED
-        if (policies := self.policies.of(link.attachment.pod.namespace)) is None:
-            policies, state = [], ListState.MISSING
+        policies = self.policies.of(link.attachment.pod.namespace)
+        if policies is None:
+            policies = []
+            state = ListState.MISSING
         elif lacks_class(link.attachment.record, policies):
             state = ListState.CLASS_UNKNOWN
 
@@ -241,12 +246,15 @@ class Enforcer:
         if self._is_first(self._pods):
             self._pods.start()
 
-        is_synced, known = self._pods.synced, link.attachment.pod
+        is_synced = self._pods.synced
+        known = link.attachment.pod
         watched = self._pods.get(f"{known.namespace}/{known.name}")
         pod = watched if watched and watched.uid == known.uid else link.note.pod
         if is_synced and pod:
             return pod, PodState.LIVE
-        return pod, PodState.UNAVAILABLE if is_synced or self._pods.refusal else PodState.STORED
+        if is_synced or self._pods.refusal:
+            return pod, PodState.UNAVAILABLE
+        return pod, PodState.STORED
 
     def _is_first(self, what: object) -> bool:
         """Return True the first time that it is called with ``what``, unless the enforcer has stopped."""
@@ -264,6 +272,7 @@ class Enforcer:
             self._updates.add(link.attachment.id, after=_BATCH_SECONDS)
 
     def _policies_changed(self, namespace: str | None) -> None:
+        """Update the links of a namespace, or all links for None, and store the list of policies."""
         self._enqueue(lambda link: namespace in (None, link.attachment.pod.namespace))
         self._chores.add(self.policies.save, after=_BATCH_SECONDS)
 
@@ -277,10 +286,12 @@ class Enforcer:
     def _keep_house(self) -> None:
         """Do the periodic work: notice the first list of policies, probe the kernel once, and report problems."""
         # Repeat more often until the first list of policies has arrived.
-        self._chores.add(self._keep_house, after=_HOUSEKEEPING_SECONDS if self.policies.is_current else 0.25)
+        interval = _HOUSEKEEPING_SECONDS if self.policies.is_current else _FIRST_LIST_POLL_SECONDS
+        self._chores.add(self._keep_house, after=interval)
 
         # The watch's first list causes no event for a stored policy that is gone, and none at all if the list is empty.
-        # So update every link once after that list.
+        # So update every link once after the API server's first answer. If that was a refusal, the list is not live
+        # yet, and the key makes this happen once more when it is.
         if self.policies.is_current and self._is_first(("list", self.policies.is_live)):
             self._policies_changed(None)
 

@@ -105,7 +105,8 @@ class KernelSupport:
             raise DeviceError(f"it cannot load the rules that running pods have: {error}") from error
 
         # Refuse only for a missing option that the settings do not accept, and that a running pod's rules really use.
-        if not (at_risk := (self.missing & _USED_BY_RULES) - self._accepted):
+        at_risk = (self.missing & _USED_BY_RULES) - self._accepted
+        if not at_risk:
             return
         for options in _tables_in_force(pods):
             if option := min(options & at_risk, default=None):
@@ -123,7 +124,8 @@ class KernelSupport:
             return
         for option in sorted(missing - self.missing):
             self._logger.info("%s", _describe(option))
-        self.missing, self._unusable = missing, ""
+        self.missing = missing
+        self._unusable = ""
 
     def _missing_for_rules(self) -> Iterator[KernelOption]:
         """Yield the options that rules cannot use. Raises ``Unsupported`` if not even the essential rules load."""
@@ -193,7 +195,7 @@ def _tables_in_force(pods: Collection[Netns]) -> Iterator[set[KernelOption]]:
     for pod in pods:
         with contextlib.suppress(FileNotFoundError):  # the pod has ended
             for name in filter(TABLE_NAME.fullmatch, _netlink.table_names(pod, "inet")):
-                if rules := _netlink.ask(pod, "inet", name, Table.rules, list[Rule]()):
+                if rules := _netlink.ask(pod, "inet", name, Table.rules, without_nftables=list[Rule]()):
                     yield set(_options_in_use(pod, name, rules))
 
 
@@ -203,7 +205,7 @@ def _options_in_use(pod: Netns, table: str, rules: Collection[Rule]) -> Iterator
         yield "NFT_FIB_INET"
     if any(rule.comment.startswith(UNKNOWN_DIRECTION_RULE) for rule in rules):
         yield "NF_CONNTRACK_LABELS"
-    if _netlink.ask(pod, "arp", table, Table.rules, list[Rule]()):
+    if _netlink.ask(pod, "arp", table, Table.rules, without_nftables=list[Rule]()):
         yield "NF_TABLES_ARP"
-    if _netlink.ask(pod, "inet", table, Table.counters, dict[str, int]()):
+    if _netlink.ask(pod, "inet", table, Table.counters, without_nftables=dict[str, int]()):
         yield "NFT_OBJREF"

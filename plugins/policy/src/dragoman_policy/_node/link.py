@@ -8,6 +8,9 @@ objects: the addresses of those pods, called its *members*. New rules wait a whi
 
 Three sets of rules occur here. The *installed* rules are those in the kernel. The *wanted* rules follow from the
 present policies. The *applied* rules are the newest that have stopped waiting, and are the ones that get loaded.
+
+A link's ``Note`` is a small file that tells a restarted agent the link's pod, and whether the link has rules. Its
+``LinkFilter`` reads and writes its nftables tables, and records *damage*: a change that somebody else has made.
 """
 
 from __future__ import annotations
@@ -79,7 +82,7 @@ class Failure(NamedTuple):
     """Why the last update of a link's rules failed."""
 
     message: str
-    link: LinkState
+    link_state: LinkState
     is_open: bool
     """Whether the link had no earlier rules. If it is in use, nothing filters its traffic."""
 
@@ -97,7 +100,7 @@ class Link:
         self.rollout = Rollout()
         self.queries: frozenset[str] = frozenset()
         """The ids of the queries whose PeerSets the node watches for this link."""
-        self.unknown: Mapping[str, float] = {}
+        self.unanswered: Mapping[str, float] = {}
         """The queries of the wanted rules that have no answer yet, each with the monotonic time since when."""
         self.failure: Failure | None = None
         self._node = node
@@ -118,8 +121,10 @@ class Link:
         try:
             installed = self.filter.read(self.attachment.netns)
             self._compile(facts)
-            state = State(link=where, policies=facts.policies_state, pod=facts.pod_state, table=self._table(installed))
-            if (action := decide(state)) is Action.KEEP:
+            table = self._table_state(installed)
+            state = State(link=where, policies=facts.policies_state, pod=facts.pod_state, table=table)
+            action = decide(state)
+            if action is Action.KEEP:
                 self.failure = None
                 return None
             delay = self._roll_out(facts, installed, state, action)
@@ -150,9 +155,9 @@ class Link:
             self._wanted = compile_ruleset(grants_of(selected, pod))
             self._compiled_for = inputs
 
-    def _table(self, installed: Content) -> TableState:
+    def _table_state(self, installed: Content) -> TableState:
         """Compare the installed rules with the wanted ones by their comments. If they differ, return whose they are."""
-        can_count = "NFT_OBJREF" not in self._node.kernel.missing
+        can_count = "NFT_OBJREF" not in self._node.kernel.missing  # the kernel option for named counters
         wanted = (self._wanted if can_count else self._wanted.without_counters()).comments
         if all(installed.rules.get(chain) == wanted.get(chain) for chain in POLICY_CHAINS):
             return TableState.WANTED
@@ -167,7 +172,8 @@ class Link:
 
         Returns the seconds until newer rules stop waiting for their peers, or None if no rules are waiting.
         """
-        now, networks = time.monotonic(), networks_of_record(self.attachment.record)
+        now = time.monotonic()
+        networks = networks_of_record(self.attachment.record)
         self.rollout.propose(self._wanted, now, has_pod=state.pod is PodState.LIVE)
 
         # Read each answer only once, because the controller deletes it as soon as an edit has replaced its query.
@@ -176,7 +182,9 @@ class Link:
             answer = self._node.peers.get(query, networks)
             if answer is not None:
                 answers[query] = answer
-        self.unknown = {query: self.unknown.get(query, now) for query in self._wanted.peers if query not in answers}
+        self.unanswered = {
+            query: self.unanswered.get(query, now) for query in self._wanted.peers if query not in answers
+        }
         # A query without an answer keeps the members that the installed rules have for it.
         known = {**installed.members, **answers}
         delay = self.rollout.advance(known, now, at_once=action is Action.APPLY)
@@ -197,7 +205,8 @@ class Link:
 
     def _write(self, ruleset: Ruleset, members: Mapping[str, Set[Member]], old: Content, where: LinkState) -> None:
         """Load a ruleset in place of the ``old`` content, and correct the tracked connections."""
-        link, in_use = self.attachment, where is LinkState.IN_USE
+        link = self.attachment
+        in_use = where is LinkState.IN_USE
         # ``addresses`` is None if the link gets no rules, and each step that only rules need is then skipped.
         addresses = read_addresses(link) if ruleset.chains else None
         tables = link_tables(
@@ -207,12 +216,14 @@ class Link:
         connections = Connections(link, self._node.logger)
 
         # The first rules stop the pod's links from answering ARP for each other, so correct what neighbours know.
+        # ``old.links`` is empty as long as no rules apply to this link.
         if addresses and in_use and not old.links:
             interfaces = self._node.interfaces(link)
             if len(interfaces) > 1:
                 announce_addresses(link.netns, interfaces)
 
         if addresses and not old.rules:
+            # The first rules start connection tracking, so the connections that are already open need entries.
             with connections.loading_first_rules() as ports:
                 write(earlier_ports=ports)
         else:
@@ -224,9 +235,12 @@ class Link:
 
         # If the new rules may be stricter, delete the conntrack entries of UDP exchanges that they forbid.
         new = self.filter.read(link.netns)
-        if addresses and in_use and (self._judged is None or new.may_forbid_more_than(self._judged)):
-            connections.forget_forbidden_exchanges(_forbids(ruleset, members, addresses))
-        self._addresses, self._judged = addresses, new
+        if addresses and in_use:
+            may_be_stricter = self._judged is None or new.may_forbid_more_than(self._judged)
+            if may_be_stricter:
+                connections.forget_forbidden_exchanges(_forbids(ruleset, members, addresses))
+        self._addresses = addresses
+        self._judged = new
 
     def _store(self, note: Note) -> None:
         if note != self.note:
@@ -239,9 +253,13 @@ def _forbids(ruleset: Ruleset, members: Mapping[str, Set[Member]], addresses: Ad
 
     def is_forbidden(flow: Flow) -> bool:
         is_outgoing = flow.source in addresses.own
+        is_incoming = flow.destination in addresses.own
+        if is_outgoing == is_incoming:
+            return False  # only a flow with exactly one end on this link is judged
+
         direction, far = (Direction.EGRESS, flow.destination) if is_outgoing else (Direction.INGRESS, flow.source)
-        # Nothing is forbidden in a direction that is not isolated, or unless exactly one end is this link.
-        if direction not in ruleset.grants or is_outgoing == (flow.destination in addresses.own):
+        # ``grants`` has what the policies allow, with a key only for the directions that they restrict.
+        if direction not in ruleset.grants:
             return False
 
         connection = canonical(str(far)), "UDP", flow.destination_port

@@ -1,7 +1,10 @@
 """Loads, reads and removes the nftables tables of one link in its pod, and notices when others change them.
 
-A link has a table of the family ``inet`` and one of ``arp``. Their content is cached. The namespace's nftables
-*generation*, which each transaction increases, shows cheaply whether they must be listed again.
+The tables enforce the link's network policies. A link has one of the family ``inet`` and one of ``arp``. A ``Ruleset``
+is what a table should have, and a ``Content`` is a summary of a table that can be compared.
+
+The summaries are cached. The namespace's nftables *generation*, which each transaction increases, shows cheaply whether
+the tables must be listed again.
 """
 
 from __future__ import annotations
@@ -75,7 +78,8 @@ class LinkFilter:
         if new == old:
             return
 
-        # One transaction creates the sets, and a second switches the rules. ``Table.change`` says why.
+        # One transaction creates the sets, and a second switches the rules. In a single one, the kernel would activate
+        # a set of ranges a moment after its rules, and drop allowed packets meanwhile.
         prepare: Transaction = []
         switch: Transaction = []
         for family in _FAMILIES:
@@ -85,37 +89,45 @@ class LinkFilter:
             switch += rule_commands
         # A link that carries no traffic yet needs only one.
         if not in_use:
-            prepare, switch = prepare + switch, []
+            prepare += switch
+            switch = []
         # The link's name goes into a table through netlink, in a transaction of its own.
         needs_name = [family for family in _FAMILIES if new[family].rules and old[family].links != new[family].links]
 
+        # The generation is not followed while the link has no tables.
         old_generation = self._read_generation(namespace) if old == _NO_TABLES else self._generation
         # If a step below fails, the tables must be read again, and a half-done change must not count as damage.
-        self._content, self._had_rules = None, False
+        self._content = None
+        self._had_rules = False
+
+        transactions = 0
         if prepare:
             self._nftables.run(namespace, prepare)
+            transactions += 1
         for family in needs_name:
             self._name_link(namespace, family, interface)
+            transactions += 1
         if switch:
             self._nftables.run(namespace, switch)
+            transactions += 1
 
         self._content = new
         # Each transaction has added one to the generation. If somebody else has committed meanwhile, the namespace's
         # generation is higher than this sum, so the tables are read again.
-        self._generation = (
-            None if old_generation is None else old_generation + bool(prepare) + len(needs_name) + bool(switch)
-        )
+        self._generation = None if old_generation is None else old_generation + transactions
 
     def remove(self, namespace: Netns) -> None:
         """Remove the tables. That needs no ``nft``."""
         if self._content != _NO_TABLES:
             for family in _FAMILIES:
-                ask(namespace, family, self._name, TableSocket.delete, None)
+                ask(namespace, family, self._name, TableSocket.delete, without_nftables=None)
         self._content = _NO_TABLES
 
     def dropped(self, namespace: Netns) -> dict[str, int]:
         """Return the dropped packets by direction. This needs no lock."""
-        return ask(namespace, "inet", self._name, TableSocket.counters, {}) if self.has_rules else {}
+        if not self.has_rules:
+            return {}
+        return ask(namespace, "inet", self._name, TableSocket.counters, without_nftables={})
 
     def _read_all(self, namespace: Netns) -> Mapping[str, Content]:
         """Return the tables by family, and record any damage. They are listed only if the generation has changed."""
@@ -133,7 +145,7 @@ class LinkFilter:
         return self._content
 
     def _read_generation(self, namespace: Netns) -> int:
-        return ask(namespace, "inet", self._name, TableSocket.generation, 0)
+        return ask(namespace, "inet", self._name, TableSocket.generation, without_nftables=0)
 
     def _list(self, namespace: Netns, family: str) -> Content:
         if not ask(namespace, family, self._name, TableSocket.is_active, without_nftables=False):

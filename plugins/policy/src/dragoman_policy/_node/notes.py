@@ -1,6 +1,6 @@
 """Stores a small file for each link, its *note*, with the link's pod and whether it has rules.
 
-A restarted agent needs these facts while the API server is unreachable.
+A restarted agent needs these facts to enforce network policies while the API server is unreachable.
 """
 
 from __future__ import annotations

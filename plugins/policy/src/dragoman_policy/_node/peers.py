@@ -26,6 +26,7 @@ class _Known(NamedTuple):
     shards: list[Shard]
     answer: Answer
     by_networks: dict[frozenset[str], frozenset[Member]]
+    """The members that count for a link, by the link's networks."""
 
 
 class _Watch(NamedTuple):
@@ -104,6 +105,6 @@ class Peers:
         )
 
         informer.start()
-        while not informer.wait(0.25) and not self._stopped.is_set():
+        while not informer.wait(0.25) and not self._stopped.is_set():  # seconds; short, so that a stop is noticed
             pass
         return _Watch(queries, informer, shards, {})

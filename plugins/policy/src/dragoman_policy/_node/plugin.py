@@ -72,10 +72,13 @@ class PolicyPlugin:
     def admit_device(self, request: AdmitDevice) -> None:
         """Refuse a device whose traffic no rule can filter, if the settings say so."""
         self._enforcer.activate()
-        if self._settings.unenforceable == "refuse" and _bypass.of_record(request.record):
-            policies, allocation = self._policies(request.record), request.record.allocation
-            pods = self._read_pods(allocation.claim_namespace) if policies else ()
-            _refuse(request.record, policies, (pod for pod in pods if allocation.claim_name in pod.claims))
+        if self._settings.unenforceable != "refuse" or not _bypass.of_record(request.record):
+            return
+
+        allocation = request.record.allocation
+        policies = self._policies(request.record)
+        pods = self._read_pods(allocation.claim_namespace) if policies else ()
+        _refuse(request.record, policies, (pod for pod in pods if allocation.claim_name in pod.claims))
 
     @hookimpl
     def plan_link(self, request: AttachLink) -> JsonObject:

@@ -127,7 +127,8 @@ class Policies:
         entries = self._entries()
         if entries is None:
             refusal = self._informer.refusal
-            return [] if refusal and refusal.status == HTTPStatus.FORBIDDEN and not self._required else None
+            is_forbidden = refusal is not None and refusal.status == HTTPStatus.FORBIDDEN
+            return [] if is_forbidden and not self._required else None
         return [entry.policy() for entry in entries.values() if entry.namespace == namespace]
 
     def is_compiled(self, namespace: str) -> bool:
@@ -147,13 +148,18 @@ class Policies:
     def problem(self) -> Problem | None:
         """Return why the list is not kept up to date, unless that is an outage of the API server."""
         # A refusal is no problem if the cluster simply lacks the CRD.
-        error = self._informer.error or (self._is_served and self._informer.refusal)
+        refusal = self._informer.refusal if self._is_served else None
+        error = self._informer.error or refusal
         if not error:
             return None
 
-        result = "it keeps its last list" if self._entries() is not None else "it enforces none"
         # No namespace has the empty name, so this only asks whether ``of`` has a list to answer from.
-        result = "pods with extra links wait" if self.of("") is None else result
+        if self.of("") is None:
+            result = "pods with extra links wait"
+        elif self._entries() is not None:
+            result = "it keeps its last list"
+        else:
+            result = "it enforces none"
         return Problem(
             reason="PoliciesUnreadable",
             message=f"the agent cannot watch {KIND} objects, so {result}: {error}",
@@ -168,7 +174,8 @@ class Policies:
 
     def _entry(self, body: JsonObject) -> _Entry:
         """Return the entry for an object. An unchanged policy keeps its compiled form when the list is read again."""
-        entry, key = _Entry.of(body), _key(body)
+        entry = _Entry.of(body)
+        key = _key(body)
         known = self._informer.get(key) or (self._stored or {}).get(key)
         return known if known and known == entry else entry
 

@@ -1,6 +1,7 @@
 """Reports problems with the node's filtered links, for ``dragoman status``.
 
-These are peers that stay unknown, rules that cannot be loaded, and full tables of tracked connections.
+These are peers that stay unknown, rules that cannot be loaded, and full tables of tracked connections. A link is *open*
+if no rules filter its traffic.
 """
 
 from __future__ import annotations
@@ -22,10 +23,11 @@ _FULL: Final = 0.99
 
 
 def of_links(links: Sequence[Link]) -> Iterator[Problem]:
-    """Yield one problem for each reason. This needs no link's lock."""
+    """Yield one problem for each reason. It only reads the links, so the caller need not hold their locks."""
     links = sorted(links, key=_pod)
+    # ``unanswered`` has the time since when the link waits for each set of peers that the controller should publish.
     overdue = time.monotonic() - GRACE_SECONDS
-    if waiting := [link for link in links if any(since < overdue for since in link.unknown.values())]:
+    if waiting := [link for link in links if any(since < overdue for since in link.unanswered.values())]:
         yield Problem(
             reason="PolicyPeersUnknown",
             message=f"the peers in the policies of {_pods(waiting)} are not known, so new ones are not let in",
@@ -49,9 +51,11 @@ def of_links(links: Sequence[Link]) -> Iterator[Problem]:
 def _not_loaded(links: Sequence[Link]) -> Iterator[Problem]:
     """Yield a problem if the rules of links in use cannot be loaded. It names an open link, if there is one."""
     failures = {link: link.failure for link in links}
-    failed = {link: failure for link, failure in failures.items() if failure and failure.link is LinkState.IN_USE}
+    failed = {link: failure for link, failure in failures.items() if failure and failure.link_state is LinkState.IN_USE}
     if failed:
-        link, failure = min(failed.items(), key=lambda item: not item[1].is_open)
+        open_links = [link for link, failure in failed.items() if failure.is_open]
+        link = open_links[0] if open_links else next(iter(failed))
+        failure = failed[link]
         result = "is open" if failure.is_open else "keeps its earlier rules"
         more = f" ({len(failed)} links are affected)" if len(failed) > 1 else ""
         yield Problem(

@@ -42,18 +42,30 @@ class Rollout:
         return frozenset(query for ruleset in rulesets for query in ruleset.peers)
 
     def propose(self, ruleset: Ruleset, now: float, *, has_pod: bool) -> None:
-        """Add a revision unless it is the newest. ``has_pod``: it was compiled for the pod as the API server has it."""
-        if self._newest is None or self._newest.ruleset is not ruleset or self._newest.has_pod != has_pod:
-            self._newest = _Revision(ruleset, has_pod, now + GRACE_SECONDS)
-            self._waiting.append(self._newest)
+        """Add a revision, unless it is the same as the newest one.
+
+        ``has_pod`` says whether the rules were compiled for the pod as the API server has it.
+        """
+        newest = self._newest
+        if newest is not None and newest.ruleset is ruleset and newest.has_pod == has_pod:
+            return
+        self._newest = _Revision(ruleset, has_pod, deadline=now + GRACE_SECONDS)
+        self._waiting.append(self._newest)
 
     def advance(self, known: Container[str], now: float, *, at_once: bool = False) -> float | None:
-        """Update ``applied``, given the queries whose members are known. Return the seconds until the next deadline."""
+        """Update ``applied``, given the queries whose members are known. Return the seconds until the next deadline.
+
+        With ``at_once``, the newest revision applies even if it is not complete.
+        """
+        # The newest complete revision applies, and the older ones are dropped.
         for index, revision in reversed(list(enumerate(self._waiting))):
             if revision.has_pod and all(query in known for query in revision.ruleset.peers):
-                self.applied, self._waiting = revision.ruleset, self._waiting[index + 1 :]
+                self.applied = revision.ruleset
+                self._waiting = self._waiting[index + 1 :]
                 break
 
+        # Once the oldest revision has waited long enough, the very newest applies.
         if self._waiting and (at_once or self._waiting[0].deadline <= now):
-            self.applied, self._waiting = self._waiting[-1].ruleset, []
+            self.applied = self._waiting[-1].ruleset
+            self._waiting = []
         return self._waiting[0].deadline - now if self._waiting else None

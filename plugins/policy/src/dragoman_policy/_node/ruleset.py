@@ -1,7 +1,9 @@
 """Compiles what the policies allow on a link, its grants, to nftables chains in JSON. Does no I/O.
 
-A *grant* is one combination of a policy rule's peers and ports. ``base_chains`` adds the chains that send the link's
-packets to the chains from here.
+A *grant* is one combination of a policy rule's peers and ports. Its peers are ``blocks`` of addresses, or the pods that
+a *query* selects by labels. ``base_chains`` adds the chains that send the link's packets to the chains from here.
+
+A direction is *isolated* if a policy selects the link for it; only then does ``grants`` have that key.
 
 Every packet is judged by its connection: a reply that arrives is matched against the egress rules, and one that
 leaves against the ingress rules. So a connection is cut as soon as a rule or a peer goes, and no packet mark is needed.
@@ -100,6 +102,7 @@ def isolated(direction: Direction, *conditions: JsonObject) -> NftRule:
 def _rules(ruleset: Ruleset, direction: Direction, side: str, verdict: JsonObject) -> Iterator[NftRule]:
     """Yield the nftables rules for a direction's grants, each labelled with the policy and the rule that it is from."""
     for grant in ruleset.grants[direction]:
+        # If the label is too long, cut the policy's name, so that the rule's index at the end remains.
         label = f"{grant.policy[:_MAX_COMMENT]} {direction}[{grant.rule}]"[-_MAX_COMMENT:]
         yield from (rule(label, *matches, verdict) for matches in _conditions(ruleset, grant, direction, side))
 
@@ -120,7 +123,8 @@ def _conditions(ruleset: Ruleset, grant: Grant, direction: Direction, side: str)
         yield common
         return
 
-    for version in ADDRESS_TYPES if grant.blocks is None else grant.blocks:
+    versions = ADDRESS_TYPES.keys() if grant.blocks is None else grant.blocks.keys()
+    for version in versions:
         address = {"ct": {"key": "ip saddr" if version == 4 else "ip6 saddr", "dir": side}}
         # Otherwise an IPv4 rule would compare the first four bytes of an IPv6 address.
         matches = [match(meta("nfproto"), f"ipv{version}"), *common]
@@ -128,6 +132,7 @@ def _conditions(ruleset: Ruleset, grant: Grant, direction: Direction, side: str)
             matches.append(match(address, _constant(ruleset, grant.blocks[version])))
         if query := grant.peers:
             ruleset.peers[query.id] = query
+            # If the query names a container port, each peer has its own number for it, so the set holds pairs.
             key = {"concat": [address, port]} if query.port else address
             matches.append(match(key, f"@{peer_set(query.id, version)}"))
         yield matches

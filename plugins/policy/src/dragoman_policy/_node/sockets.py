@@ -1,7 +1,8 @@
 """Lists a pod's sockets with sock_diag(7), and infers which end has opened each connection.
 
-``connections`` needs that for connections that are older than the pod's first rules. The evidence is the pod's
-listening ports, TCP's byte counters, and whether a port is in the range that clients use.
+Network policy needs that for connections that are older than the pod's first rules, because conntrack has not seen them
+begin. The evidence is the pod's listening ports, TCP's byte counters, and whether a port is in the range that clients
+use.
 """
 
 from __future__ import annotations
@@ -59,8 +60,9 @@ def read_sockets(namespace: Netns, protocol: int) -> list[Socket]:
     sockets: list[Socket] = []
     with _netlink.connected(namespace, _netlink.SOCK_DIAG) as netlink:
         for family in (socket.AF_INET, socket.AF_INET6):
-            # The bitmap of attributes counts from 1, so attribute N is bit N - 1.
-            request = _REQUEST.pack(family, protocol, 1 << _INFO - 1, sum(1 << state for state in _STATES))
+            attributes = 1 << (_INFO - 1)  # the bitmap counts from 1, so attribute N is bit N - 1
+            states = sum(1 << state for state in _STATES)
+            request = _REQUEST.pack(family, protocol, attributes, states)
             sockets += (_socket(protocol, reply) for reply in netlink.exchange((_BY_FAMILY, NLM_F_DUMP, request)))
     return sockets
 
@@ -73,7 +75,8 @@ def open_connections(sockets: Sequence[Socket]) -> Iterator[Connection]:
         if not flow.destination_port or flow.destination.is_loopback:
             continue
         if flow.protocol == socket.IPPROTO_TCP:
-            yield from filter(None, [_tcp_connection(sock, has_listener=flow.source_port in listening)])
+            if connection := _tcp_connection(sock, has_listener=flow.source_port in listening):
+                yield connection
         # A UDP socket that sends from an ephemeral port to a fixed one is probably the client. The reverse proves no
         # server, because RTP sends from a fixed port.
         elif is_like_a_reply(flow.reply):
@@ -82,22 +85,28 @@ def open_connections(sockets: Sequence[Socket]) -> Iterator[Connection]:
 
 def _tcp_connection(own: Socket, *, has_listener: bool) -> Connection | None:
     """Infer the direction of a TCP socket's connection. Returns None if the evidence is not enough."""
-    # A result with ``flow`` makes the pod the client, and one with ``flow.reply`` the server.
-    flow = own.flow
-    # The counters are certain only while the socket is not sending. Otherwise a listener on its port outweighs them.
-    if own.sent_first_syn and not (own.is_sending and has_listener):
-        return Connection(flow, is_certain=not own.is_sending)
+    as_client = own.flow
+    as_server = own.flow.reply
+    # The byte counters may show which end the pod is. They are certain only while the socket is not sending.
+    counters_show_client = own.sent_first_syn is True
+    counters_show_server = own.sent_first_syn is False
+
+    # A listener on the socket's port outweighs counters that are not certain.
+    if counters_show_client and not (own.is_sending and has_listener):
+        return Connection(as_client, is_certain=not own.is_sending)
     if has_listener:
-        return Connection(flow.reply, is_certain=True)
+        return Connection(as_server, is_certain=True)
 
     # Without a listener or counters that show a client, go by the port numbers.
-    if own.sent_first_syn is None and flow.source_port >= FIRST_EPHEMERAL_PORT:
-        return Connection(flow, is_certain=False)
-    if is_like_a_reply(flow):
-        return Connection(flow.reply, is_certain=own.sent_first_syn is False and not own.is_sending)
+    if own.sent_first_syn is None and own.flow.source_port >= FIRST_EPHEMERAL_PORT:
+        return Connection(as_client, is_certain=False)
+    if is_like_a_reply(own.flow):
+        return Connection(as_server, is_certain=counters_show_server and not own.is_sending)
+
     # A client's counters look like a server's once a filter has refused one byte, so the ports must not disagree.
-    if own.sent_first_syn is False and not is_like_a_reply(flow.reply):
-        return Connection(flow.reply, is_certain=False)
+    ports_show_client = is_like_a_reply(own.flow.reply)
+    if counters_show_server and not ports_show_client:
+        return Connection(as_server, is_certain=False)
     return None
 
 
@@ -109,7 +118,8 @@ def is_like_a_reply(flow: Flow) -> bool:
 def _socket(protocol: int, message: bytes) -> Socket:
     body = message[_netlink.MESSAGE_HEADER_BYTES :]
     family, state, port, far_port, address, far_address, queue = _REPLY.unpack_from(body)
-    info, queued = dict(nlattr.split(body, _REPLY.size)).get(_INFO, b""), int.from_bytes(queue, sys.byteorder)
+    info = dict(nlattr.split(body, _REPLY.size)).get(_INFO, b"")
+    queued = int.from_bytes(queue, sys.byteorder)
     return Socket(
         Flow(protocol, _address(family, address), port, _address(family, far_address), far_port),
         listens=state == _LISTEN,
@@ -135,4 +145,6 @@ def _sent_first_syn(info: bytes, queued: int) -> bool | None:
     acknowledged, not_sent, sent, retransmitted = _TCP_INFO.unpack_from(info)
     # What is acknowledged or in flight, minus the data that was sent once, leaves only the SYN.
     surplus: int = acknowledged + (queued - not_sent) - (sent - retransmitted)
-    return surplus == 1 if surplus in (0, 1) else None
+    if surplus not in (0, 1):
+        return None
+    return surplus == 1

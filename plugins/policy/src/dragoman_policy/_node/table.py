@@ -57,10 +57,13 @@ class Content:
 
         peer_sets = {peer_set(query, version) for query in ruleset.peers for version in ADDRESS_TYPES}
         constants = {name: len(ranges.spans) for name, ranges in ruleset.constants.items()}
+        sets = peer_sets | constants.keys() | {LINK_SET}
+        # Only the table with the policies has ``grants``, which say what they allow. The ARP table has none.
+        if ruleset.grants:
+            sets.add(EARLIER_PORTS_SET)
         return cls(
             rules=rules,
-            # Only the table with the policies has ``grants``, which say what they allow. The ARP table has none.
-            sets=peer_sets | constants.keys() | {LINK_SET} | ({EARLIER_PORTS_SET} if ruleset.grants else set()),
+            sets=sets,
             constants=constants,
             members={query: members[query] for query in ruleset.peers},
             links=frozenset([link]),
@@ -97,7 +100,7 @@ class Content:
             return True
         for query, old_members in old.members.items():
             new_members = self.members.get(query, set())
-            if not (old_members is new_members or old_members <= new_members):
+            if not (old_members is new_members or old_members <= new_members):  # "is" spares a large comparison
                 return True
         return False
 
@@ -136,11 +139,12 @@ class Table:
         """
         if not new.rules:
             # Nothing to prepare. The second transaction removes the table, if there is one.
-            return [], [] if old == ABSENT else self.removal()
+            switch: Transaction = [] if old == ABSENT else self.removal()
+            return [], switch
 
         # A table that counts as absent may still exist without rules, so remove it and start afresh.
         prepare = [*self.removal(), {"add": self._table}] if old == ABSENT else []
-        switch: Transaction = []
+        switch = []
         prepare += self._fixed_sets(old, new, earlier_ports)
         for name, ranges in ruleset.constants.items():
             # The name is a hash of the ranges, so a set with this name and size is taken to be intact.
@@ -164,7 +168,8 @@ class Table:
 
     def _fixed_sets(self, old: Content, new: Content, earlier_ports: Sequence[int]) -> Iterator[JsonObject]:
         """Yield the commands that create the fixed sets which only ``new`` has, and that add the earlier ports."""
-        for name in sorted(_FIXED_SETS.keys() & new.sets - old.sets):
+        added = new.sets - old.sets
+        for name in sorted(_FIXED_SETS.keys() & added):
             yield {"add": self._object("set", name, **_FIXED_SETS[name])}
         if earlier_ports and EARLIER_PORTS_SET in new.sets:
             yield {"add": self._object("element", EARLIER_PORTS_SET, elem=earlier_ports)}
@@ -203,5 +208,6 @@ class Table:
 
 def _elements(members: Iterable[Member], version: int) -> list[Any]:
     """Return the members of one IP version as the elements of an nftables set."""
-    of_version = (member for member in members if (":" in member.address) == (version == 6))
+    wants_ipv6 = version == 6
+    of_version = (member for member in members if (":" in member.address) == wants_ipv6)
     return [{"concat": list(member)} if member.port else member.address for member in of_version]

@@ -58,8 +58,9 @@ class LinkCheck:
         self._nftables = nftables
 
         name = f"{prefix}{link.id[:16]}"
-        self._inside, self._loopback = Table(link.netns, "netdev", name), Table(link.netns, "inet", name)
-        self._outside = Table(None, "netdev", name)
+        self._inside = Table(link.netns, "netdev", name)
+        self._loopback = Table(link.netns, "inet", name)
+        self._outside = Table(pod=None, family="netdev", name=name)
 
         self._devices = {link.interface}
         """The names to hook. A bond's member stays here while it is lost, so that it is checked when it returns."""
@@ -84,7 +85,8 @@ class LinkCheck:
         With ``repair``, the tables are always compared and rewritten. Without it, that happens only if the link has
         changed, so that damage to the rules is reported before it is undone.
         """
-        observed, before = self._observe(), self._written
+        observed = self._observe()
+        before = self._written
         state = self._state(observed)
         if before and not follow:
             state = state._replace(own=before.own)
@@ -106,13 +108,17 @@ class LinkCheck:
         if circumstances == self._verified:
             return ""
 
-        for table, wanted in self._wanted(self._written or self._state(self._observe()), outside):
-            installed, place = table.read(), "in the pod" if table.pod else "on the node"
+        state = self._written or self._state(self._observe())
+        for table, wanted in self._wanted(state, outside):
+            installed = table.read()
+            place = "in the pod" if table.pod else "on the node"
             if not installed.comments:
                 return f"its source check {place} was removed"
             # Rules are compared, by their comments, only if this agent has written them. The previous agent's rules
             # may be for other addresses, or of another release.
-            if not wanted.hooks <= installed.hooks or (self._written and installed.comments != wanted.comments):
+            lacks_hook = not wanted.hooks <= installed.hooks
+            has_other_rules = self.is_written and installed.comments != wanted.comments
+            if lacks_hook or has_other_rules:
                 return f"its source check {place} was changed"
         self._verified = circumstances
         return ""
@@ -146,13 +152,14 @@ class LinkCheck:
     def _state(self, observed: ObservedLink | None) -> _State:
         """Return the link's state, from what Dragoman has assigned to it and what the kernel shows."""
         # What Dragoman assigns counts before it is on the link, or the kernel's first announcements would be lost.
+        # The MAC that the link had on the host counts only while the kernel does not show its present one.
         assigned = links.assigned(self.link, None if observed else self.plan.mac)
         if self.plan.outside_only:
-            return _State(
-                SourceAddresses(assigned.macs, assigned.addresses.union(map(links.link_local, assigned.macs))), {}, None
-            )
+            # The pod's addresses are not read, so derive its IPv6 link-local address from its MAC.
+            addresses = assigned.addresses.union(map(links.link_local, assigned.macs))
+            return _State(SourceAddresses(assigned.macs, addresses), present={}, link_index=None)
         if observed is None:
-            return _State(assigned, {}, None)
+            return _State(assigned, present={}, link_index=None)
 
         self._devices |= {link.name for link in (observed.link, *observed.members)}
         present = {name: index for name, index in observed.indexes.items() if name in self._devices}
@@ -190,13 +197,16 @@ class LinkCheck:
     def _announce(self, observed: ObservedLink, own: SourceAddresses, before: SourceAddresses) -> None:
         """Repeat the announcements that were dropped because the rules learnt of an address or MAC after the link."""
         parameters = self.link.record.allocation.parameters
-        notify_by_is_ipv6 = {
-            False: parameters.interface_sysctl_ipv4.get("arp_notify"),
-            True: parameters.interface_sysctl_ipv6.get("ndisc_notify"),
-        }
-        # After a change of the MAC, all addresses are announced again. The sysctl value "0" turns announcements off.
+        is_ipv4_off = parameters.interface_sysctl_ipv4.get("arp_notify") == "0"
+        is_ipv6_off = parameters.interface_sysctl_ipv6.get("ndisc_notify") == "0"
+
+        # After a change of the MAC, all addresses are announced again.
         known = before.addresses if observed.link.mac in before.macs else frozenset()
-        fresh = [ip for ip in sorted(observed.usable & (own.addresses - known)) if notify_by_is_ipv6[":" in ip] != "0"]
+        fresh = []
+        for ip in sorted(observed.usable & (own.addresses - known)):
+            is_turned_off = is_ipv6_off if ":" in ip else is_ipv4_off
+            if not is_turned_off:
+                fresh.append(ip)
         if fresh and observed.link.up:
             with contextlib.suppress(OSError):  # the link may go down or leave meanwhile
                 announce(self.link.netns, observed.link, fresh, router=bool(parameters.forwarding))

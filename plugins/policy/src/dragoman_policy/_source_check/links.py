@@ -80,10 +80,11 @@ def link_local(mac: str) -> str:
 
 def _find(attachment: Attachment, links: Sequence[LinkInfo]) -> LinkInfo | None:
     """Find the attached link. Its name comes first, because a bond can change the MAC that identifies a member."""
-    named = next((link for link in links if link.name == attachment.interface), None)
-    target = attachment.record.prepared.target if attachment.record.prepared else None
-    if named or not (attachment.record.attached and isinstance(target, Link)):
+    if named := next((link for link in links if link.name == attachment.interface), None):
         return named
+    target = attachment.record.prepared.target if attachment.record.prepared else None
+    if not attachment.record.attached or not isinstance(target, Link):
+        return None
     # The link is attached, but has another name now. Search by identity, and skip bonds unless the link is itself
     # created in the pod, because a bond takes the MAC of a member.
     return identity.find((link for link in links if link.kind != "bond" or target.created_in_pod), target.identity)

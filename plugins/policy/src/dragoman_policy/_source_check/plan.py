@@ -1,7 +1,7 @@
 """Chooses where the source check filters a link's frames, and finds pods whose privileges would defeat it.
 
-Frames are checked inside the pod, and also on the node if a link there sees all of them. Only ``plan_of`` asks the
-kernel.
+The *source check* drops the frames that a pod sends with another MAC or address than its own. Frames are checked inside
+the pod, and also on the node if a link there sees all of them. Only ``plan_of`` asks the kernel.
 """
 
 from __future__ import annotations
@@ -61,24 +61,28 @@ def plan_of(link: Attachment, privileges: PodPrivileges) -> Plan:
     with step(f"read link {link.interface}"), open_link(link) as (_, info):
         if info is None:
             return Plan()  # its manager creates it in the pod
-    if (info.mac or "").count(":") != 5:
+    is_ethernet = (info.mac or "").count(":") == 5  # a MAC of six bytes
+    if not is_ethernet:
         raise DeviceError(f"link {link.interface} is not Ethernet, so its frames cannot be checked; use another class")
 
-    outside = info.lower if info.kind == "veth" or info.vlan_id else None
+    outside = info.lower if info.kind == "veth" or info.vlan_id else None  # ``lower`` is the peer or the parent
     # A pod with NET_ADMIN can remove the rules inside it, so only a check on the node can bind it. That needs a user
     # namespace, or the capability also holds for the node's links. It also needs a veth link, because the pod can make
     # a VLAN link skip its tag.
     is_confined = bool(outside) and info.kind == "veth" and privileges.has_user_namespace
+    # Nothing in such a pod is believed, so an address from DHCP could not be learnt.
     outside_only = bool(privileges.net_admin) and is_confined and not link.record.allocation.parameters.dhcp
     return Plan(mac=info.mac, outside=outside, vlan=info.vlan_id, outside_only=outside_only)
 
 
 def obstacle(link: Attachment, plan: Plan, privileges: PodPrivileges) -> str:
     """Return why the check cannot be enforced on the pod, or refuses it. Returns "" if the pod may run."""
-    if bypass := privileges.bypass or ("" if plan.outside_only else privileges.net_admin):
-        on_bridge = "" if privileges.bypass else "; a bridge port without dhcp also accepts it with hostUsers: false"
-        advice = f"recreate the pod without that, or use another class{on_bridge}"
-        return f"the source check cannot be enforced: {bypass}; {advice}"
+    advice = "recreate the pod without that, or use another class"
+    if privileges.bypass:
+        return f"the source check cannot be enforced: {privileges.bypass}; {advice}"
+    if privileges.net_admin and not plan.outside_only:
+        on_bridge = "a bridge port without dhcp also accepts it with hostUsers: false"
+        return f"the source check cannot be enforced: {privileges.net_admin}; {advice}; {on_bridge}"
     if link.parameters.net_raw == "refuse" and privileges.net_raw:
         return (
             f"the source check refuses the pod: {privileges.net_raw}; recreate the pod with NET_RAW under "

@@ -3,8 +3,8 @@
 The hooks refuse pods that could defeat the check, and load the rules when a link is attached. Afterwards a ``Watcher``
 reports changes of the pod's links and addresses, and a work queue updates the rules.
 
-A link's ``Plan`` says where its rules go: on the link's egress hook in the pod, on an ingress hook *outside* the pod in
-the node's namespace, or both. An *obstacle* is a reason why the pod could get past those rules, such as a capability.
+A link's ``Plan`` says where its rules go: on the link's egress hook in the pod, on a link *outside* the pod in the
+node's namespace, or both. An *obstacle* is a reason why the pod could get past those rules, such as a capability.
 """
 
 from __future__ import annotations
@@ -86,7 +86,7 @@ class SourceCheck:
         """Refuse to take over from the running agent if pods have rules that this agent could not load."""
         if any(map(self._has_rules, request.namespaces)):
             self._kernel.require(EGRESS)
-        elif self._has_node_tables.exists() and self._has_rules(None):
+        elif self._has_node_tables.exists() and self._has_rules(pod=None):
             self._kernel.require(INGRESS)
 
     @hookimpl
@@ -155,7 +155,8 @@ class SourceCheck:
             self._detached.add(link.id)
             check = self._checks.pop(link.id, None)
 
-        with check.lock if check else contextlib.nullcontext(), contextlib.suppress(FileNotFoundError):
+        lock = check.lock if check else contextlib.nullcontext()
+        with lock, contextlib.suppress(FileNotFoundError):
             self._watcher.remove([link.id])
             # A new object, because the namespace may now have another path.
             LinkCheck(link, self._nftables, self._prefix).remove(has_pod=request.netns is not None)
@@ -179,7 +180,7 @@ class SourceCheck:
         if self._has_node_tables.exists():
             # A table's name ends with the first 16 characters of its link's ID.
             needed = {f"{self._prefix}{link_id[:16]}" for link_id in keep}
-            for table in self._tables(None):
+            for table in self._tables(pod=None):
                 if table.name not in needed:
                     table.remove()
 
@@ -265,7 +266,8 @@ class SourceCheck:
 
     def _activate(self) -> None:
         with self._lock:
-            is_first, self._is_active = not self._is_active, True
+            is_first = not self._is_active
+            self._is_active = True
         if is_first:
             self._pods.start()
             self._updates.start(self._stopped)

@@ -10,7 +10,8 @@ A frame passes unless a rule drops it, and a comparison past the end of a frame 
 a field is the pod's own returns on a match, and ends with a drop.
 
 The rules run in the pod, or on the node at the *parent* of a VLAN link. ``_Compiler._is(offset, size, value)`` builds
-each comparison. The second argument of ``_add`` is only the rule's label.
+each comparison. ``_add(chain, label, ...)`` appends a rule, whose label only becomes its comment. The ``_require``
+methods add a chain that asks for the pod's own value, and return the jump to it.
 """
 
 from __future__ import annotations
@@ -180,10 +181,11 @@ class _Compiler:
     def _ipv4(self) -> None:
         """Check the source of an IPv4 packet, and drop the messages of DHCP servers and routers."""
         # The header has the fragment offset at 6, the protocol at 9, and the source address at 12.
-        chain, unspecified = "ipv4", self._is(12, 4, 0)
-        is_first = self._is(6, 2, 0, mask=0x1FFF)
+        chain = "ipv4"
+        unspecified = self._is(12, 4, 0)
+        is_first = self._is(6, 2, 0, mask=0x1FFF)  # the first or only fragment
         # A DHCP client's packet: a header without options (0x45), and UDP from port 68 to port 67.
-        client = [*self._is(0, 1, 0x45), *is_first, *self._is(9, 1, _UDP), *self._is(20, 4, 68 << 16 | 67)]
+        client = [*self._is(0, 1, 0x45), *is_first, *self._is(9, 1, _UDP), *self._is(20, 4, (68 << 16) | 67)]
         if not self._allowed.dhcp_server:
             # DHCP's field chaddr, at 56. A server would release or decline the lease of the client that it names.
             self._add(chain, "DHCP client", *client, self._require_mac("client_mac", 56, Reason.DHCP))
@@ -198,7 +200,8 @@ class _Compiler:
         # The offset of the UDP or ICMP header depends on the IP header's length, so there are rules for each length.
         # That length is in the low four bits of the first byte, and counts words of four bytes.
         for words in range(5, 16):
-            length, start = self._is(0, 1, words, mask=0x0F), 4 * words
+            length = self._is(0, 1, words, mask=0x0F)
+            start = 4 * words
             if not self._allowed.dhcp_server:
                 for offset, port in ((0, 67), (2, 68)):  # from the server's port, or to the client's
                     self._add("udp4", "DHCP server", *length, *self._is(start + offset, 2, port), *_drop(Reason.DHCP))
@@ -213,7 +216,8 @@ class _Compiler:
     def _ipv6(self) -> None:
         """Check the source of an IPv6 packet, and pass ICMPv6 and extension headers on to their chains."""
         # The header has the next header's type at 6 and the source address at 8. The next header begins at 40.
-        chain, unspecified = "ipv6", self._within(8, ip_network("::/128"))
+        chain = "ipv6"
+        unspecified = self._within(8, ip_network("::/128"))
         solicits = [*self._is(6, 1, _ICMPV6), *self._is(40, 1, _SOLICIT)]
         self._add(chain, "duplicate address detection", *unspecified, *solicits, _goto("solicitation"))
         # An MLD report follows a hop-by-hop header of eight bytes, which names ICMPv6 and has the length field 0.
@@ -312,7 +316,9 @@ class _Compiler:
 
     def _within(self, offset: int, network: IPv4Network | IPv6Network) -> _Matches:
         """Match an address in a network, with one comparison for each four bytes: JSON has no larger numbers."""
-        matches, address, netmask = [], network.network_address.packed, network.netmask.packed
+        address = network.network_address.packed
+        netmask = network.netmask.packed
+        matches = []
         for start in range(0, len(address), 4):
             if mask := int.from_bytes(netmask[start : start + 4]):
                 value = int.from_bytes(address[start : start + 4])

@@ -83,19 +83,19 @@ class Table:
 
     def read(self) -> Content:
         """Return what is in force."""
-        return self._ask(_read, Content())
+        return self._ask(_read, without_nftables=Content())
 
     def generation(self) -> int:
         """Return a number that changes with every transaction in the table's namespace."""
-        return self._ask(TableSocket.generation, 0)
+        return self._ask(TableSocket.generation, without_nftables=0)
 
     def counters(self) -> Mapping[str, int]:
         """Return the dropped frames by reason."""
-        return self._ask(TableSocket.counters, {})
+        return self._ask(TableSocket.counters, without_nftables={})
 
     def remove(self) -> None:
         """Remove the table if it exists. That needs no ``nft``."""
-        self._ask(TableSocket.delete, None)
+        self._ask(TableSocket.delete, without_nftables=None)
 
     def siblings(self) -> Sequence[Table]:
         """Return all tables of this namespace and family."""
@@ -105,7 +105,8 @@ class Table:
         """Change what differs. The rules change in one transaction, and a hook that works is never taken off."""
         installed = self.read()
         # If the rules are loaded, add the hooks first: a link that has just arrived should not wait for ``nft`` to run.
-        if is_loaded := ENTRY in installed.comments:
+        is_loaded = ENTRY in installed.comments  # ENTRY is the chain to which the hooks lead
+        if is_loaded:
             self._add_hooks(wanted, installed)
         if installed.comments != wanted.comments:
             nftables.run(self._namespace, list(self._commands(wanted.chains, installed)))
