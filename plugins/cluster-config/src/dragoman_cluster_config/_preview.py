@@ -1,4 +1,8 @@
-"""Tells ``dragoman config diff`` which NodeConfigs proposed ClusterConfigs would yield, by the controller's plan."""
+"""Shows ``dragoman config diff`` which NodeConfigs the controller would write if proposed ClusterConfigs were applied.
+
+It runs the controller's own planning on the objects before and after the change. A ClusterConfig *governs* the nodes
+whose NodeConfigs are written from it. A node is *contested* if an older config governs it already.
+"""
 
 from __future__ import annotations
 
@@ -24,24 +28,33 @@ def preview(request: PreviewChange) -> Iterator[PlannedNodeConfig | Consequence]
         return
 
     labels = {node["metadata"]["name"]: labels_of(node) for node in request.objects_before.list(NODES) or ()}
-    before, after = (_state(request, objects, labels) for objects in (request.objects_before, request.objects_after))
-    plan, overwritten = after.plan(), []
+    before = _state(request, request.objects_before, labels)
+    after = _state(request, request.objects_after, labels)
+    plan = after.plan()
     for node, owner in plan.owners.items():
         if not owner.faults:
             yield PlannedNodeConfig(node=node, spec=owner.settings, origin=f"ClusterConfig {owner.name}")
 
+    overwritten = []
     for node, config in after.changes(plan):
-        stored, proposed = before.node_configs.get(node), after.node_configs.get(node)
         if config is None:
             yield PlannedNodeConfig(node=node, spec=None)
-        elif (proposed and proposed.source is None) or (proposed and proposed.spec) != (stored and stored.spec):
-            # The NodeConfig is hand-written, or the proposal edits it. The controller would replace it either way.
+        elif _is_users_work(stored=before.node_configs.get(node), proposed=after.node_configs.get(node)):
             overwritten.append(node)
     if overwritten:
         yield Consequence(text=f"a ClusterConfig overwrites the NodeConfig of {some(sorted(overwritten))}")
 
     known = set(_without_effect(before))
     yield from (Consequence(text=text) for text in _without_effect(after) if text not in known)
+
+
+def _is_users_work(stored: NodeConfig | None, proposed: NodeConfig | None) -> bool:
+    """Return whether a node's NodeConfig is hand-written, or is edited by the proposed change."""
+    if proposed and proposed.source is None:
+        return True
+    stored_spec = stored.spec if stored else None
+    proposed_spec = proposed.spec if proposed else None
+    return proposed_spec != stored_spec
 
 
 def _state(request: PreviewChange, objects: ObjectReader, labels: Mapping[str, Mapping[str, str]]) -> ClusterState:

@@ -138,9 +138,11 @@ class Reconciler:
             self._plan_queue.add(key, after=_RECHECK_SECONDS)
             return
 
-        state, now = self._state, format_time(time.time())
+        state = self._state
+        now = format_time(time.time())
         state.update(self._nodes.snapshot(), self._configs.snapshot(), self._node_configs.snapshot())
-        plan, previous = state.plan(), self._writes
+        plan = state.plan()
+        previous = self._writes
         writes = {}
         for node, config in state.changes(plan):
             current = state.node_configs.get(node)
@@ -165,8 +167,8 @@ class Reconciler:
 
     def _count(self, statuses: Sequence[JsonObject]) -> None:
         """Update the gauges."""
-        counts = Counter(status["conditions"][0]["reason"] for status in statuses)
         # The first condition of each status is Applied, whose reason is one of STATES.
+        counts = Counter(status["conditions"][0]["reason"] for status in statuses)
         for state in STATES:
             self._gauge.labels(state.lower()).set(counts[state])
 
@@ -179,7 +181,8 @@ class Reconciler:
 
     def _queue_statuses(self, statuses: Sequence[JsonObject]) -> None:
         """Queue the statuses that differ from the stored ones. They come in the order of ``_state.configs``."""
-        previous, pairs = self._statuses, zip(self._state.configs.values(), statuses, strict=True)
+        previous = self._statuses
+        pairs = zip(self._state.configs.values(), statuses, strict=True)
         self._statuses = {
             config.name: (config, status) for config, status in pairs if status != config.raw.get("status")
         }
@@ -221,7 +224,8 @@ class Reconciler:
             return
         config, status = pending
 
-        kind, applied = {"apiVersion": API_VERSION, "kind": "ClusterConfig"}, status["conditions"][0]
+        kind = {"apiVersion": API_VERSION, "kind": "ClusterConfig"}
+        applied = status["conditions"][0]
         # A failure is announced once for each reason and generation. The stored status shows what was announced.
         old_conditions = (config.raw.get("status") or {}).get("conditions", ())
         announced = {(condition["reason"], condition.get("observedGeneration")) for condition in old_conditions}

@@ -52,12 +52,15 @@ class ClusterState:
         relabelled = {
             node for node in labels.keys() | self._labels.keys() if labels.get(node) != self._labels.get(node)
         }
-        previous, self.configs = self.configs, {}
-        self._labels, self.node_configs = labels, node_configs
+        previous = self.configs
+        self.configs = {}
+        self._labels = labels
+        self.node_configs = node_configs
 
         for name, raw in configs.items():
             old = previous.get(name)
             if old and old.raw.get("spec") == raw.get("spec"):
+                # The selector is unchanged, so only the nodes whose labels have changed are matched again.
                 config = ClusterConfig(raw, old.faults, old.matched - relabelled)
                 candidates = relabelled & labels.keys()
             else:
@@ -83,7 +86,8 @@ class ClusterState:
                 nodes = {node for node in held[config.name] if node not in plan.owners}
             else:
                 nodes = set() if contested else config.matched
-            plan.nodes[config.name], plan.contested[config.name] = nodes, contested
+            plan.nodes[config.name] = nodes
+            plan.contested[config.name] = contested
             plan.owners.update(dict.fromkeys(nodes, config))
         return plan
 
@@ -95,5 +99,6 @@ class ClusterState:
                 yield node, config
 
         for node, current in self.node_configs.items():
-            if current.source is not None and node not in plan.owners and "deletionTimestamp" not in current.metadata:
+            is_managed = current.source is not None
+            if is_managed and node not in plan.owners and "deletionTimestamp" not in current.metadata:
                 yield node, None

@@ -1,10 +1,14 @@
-"""Computes the status of a ClusterConfig from its own errors, and from what the agents of its nodes report."""
+"""Computes the status of a ClusterConfig from its own errors, and from what the agents of its nodes report.
+
+The ``Plan`` says which nodes get their NodeConfig from each config, and which are *contested* because an older config
+has them. Each agent *answers* in the status of its NodeConfig: it has applied the settings, or has rejected them.
+"""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
-from typing import Final
+from typing import Final, NamedTuple
 
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
 from dragoman_cluster_config.planning import Plan
@@ -15,6 +19,13 @@ CONFLICT: Final = "dragoman.dev/ConflictingClusterConfiguration"
 STATES: Final = ("Applied", "Progressing", "Conflicting", "Invalid", "Rejected")
 """Reasons of the condition ``Applied``, which always comes first."""
 _MAX_MESSAGE: Final = 2048
+
+
+class _Condition(NamedTuple):
+    type: str
+    holds: bool
+    reason: str
+    message: str
 
 
 def status_of(
@@ -31,37 +42,39 @@ def status_of(
     problems = {node: answer.problem for node, answer in answers.items() if answer.problem}
     state, message = _state(config, plan, rejections, waiting=nodes.difference(answers))
 
-    conditions = [("Applied", state == "Applied", state, message)]
+    conditions = [_Condition("Applied", holds=state == "Applied", reason=state, message=message)]
     if answers:
-        conditions.append(("Healthy", not problems, "NodeProblems" if problems else "Healthy", _summary(problems)))
+        reason = "NodeProblems" if problems else "Healthy"
+        conditions.append(_Condition("Healthy", holds=not problems, reason=reason, message=_summary(problems)))
     if state == "Conflicting":
-        conditions.append((CONFLICT, True, "configurationConflict", message))
+        conditions.append(_Condition(CONFLICT, holds=True, reason="configurationConflict", message=message))
 
     # The condition Stalled makes Helm and Flux fail their wait. So a config must not have that condition if it is
     # valid, and only waits for a restart of the agents.
     restarting = {node for node, answer in answers.items() if answer.needs_restart}
-    refusals = {node: rejection for node, rejection in rejections.items() if node not in restarting}
+    lasting_rejections = {node: rejection for node, rejection in rejections.items() if node not in restarting}
     if state in {"Invalid", "Conflicting"}:
-        conditions.append(("Stalled", True, state, message))
-    elif refusals:
-        conditions.append(("Stalled", True, state, _summary(refusals)))
+        conditions.append(_Condition("Stalled", holds=True, reason=state, message=message))
+    elif lasting_rejections:
+        conditions.append(_Condition("Stalled", holds=True, reason=state, message=_summary(lasting_rejections)))
 
-    generation, old_status = config.raw["metadata"]["generation"], config.raw.get("status") or {}
+    generation = config.raw["metadata"]["generation"]
+    old_status = config.raw.get("status") or {}
     since = {(old["type"], old["status"]): old["lastTransitionTime"] for old in old_status.get("conditions", ())}
     return {
         "observedGeneration": generation,
         "nodes": len(nodes),
-        "appliedNodes": sum(not answer.rejection for answer in answers.values()),
+        "appliedNodes": len([answer for answer in answers.values() if not answer.rejection]),
         "conditions": [
             {
-                "type": type_,
-                "status": str(holds),
-                "reason": reason,
-                "message": text[:_MAX_MESSAGE],
+                "type": condition.type,
+                "status": str(condition.holds),
+                "reason": condition.reason,
+                "message": condition.message[:_MAX_MESSAGE],
                 "observedGeneration": generation,
-                "lastTransitionTime": since.get((type_, str(holds)), now),
+                "lastTransitionTime": since.get((condition.type, str(condition.holds)), now),
             }
-            for type_, holds, reason, text in conditions
+            for condition in conditions
         ],
     }
 
@@ -71,6 +84,7 @@ def problem_counts(statuses: Iterable[JsonObject], node_configs: Iterable[NodeCo
     counts = Counter[str]()
     for status in statuses:
         applied = status["conditions"][0]
+        # A config that is applied has a message only if it selects no node.
         if applied["message"]:
             counts[applied["reason"] if applied["status"] == "False" else "NoNodes"] += 1
     counts.update("NotObserved" for node_config in node_configs if not node_config.observed)

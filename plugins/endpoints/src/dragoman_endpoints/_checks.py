@@ -1,6 +1,10 @@
 """Checks the Services that ask for endpoints on an extra network, for ``dragoman config check``.
 
-They ask through the annotations ``dragoman.dev/network`` and ``dragoman.dev/selector``. The rules are the controller's.
+Such a Service names the network in the annotation ``dragoman.dev/network``, and selects its pods with
+``dragoman.dev/selector``. ``check_services`` applies the same rules as the controller that writes the EndpointSlices.
+
+``references`` serves the command's search for misspelt names. Each ``Reference`` is a name that an object uses. The
+command looks for that name among the other manifests, and warns if it finds only a similar one.
 """
 
 from __future__ import annotations
@@ -22,27 +26,35 @@ def check_services(objects: Sequence[JsonObject]) -> list[list[Fault]]:
 
 
 def references(body: JsonObject) -> Iterator[Reference]:
-    """Yield the names by which an object refers to others, so that ``config check`` can find a misspelt one.
-
-    An annotated Service names a network, and values of pod labels. A StatefulSet with claims names its Service.
-    """
+    """Yield the names that a Service or a StatefulSet uses. The command ignores a reference whose name is empty."""
     namespace = text_at(body, "metadata", "namespace")
-    if body.get("kind") == "StatefulSet" and list_at(body, "spec", "template", "spec", "resourceClaims"):
+    if body.get("kind") == "Service":
+        yield _network_reference(body, namespace)
+        yield from _label_references(body, namespace)
+    elif body.get("kind") == "StatefulSet" and list_at(body, "spec", "template", "spec", "resourceClaims"):
+        # Its pods get their DNS names under this Service.
         service = text_at(body, "spec", "serviceName")
         yield Reference(path="spec.serviceName", name=service, kinds=("Service",), namespace=namespace)
-    if body.get("kind") != "Service":
-        return
 
-    network_namespace, _, name = text_at(body, "metadata", "annotations", NETWORK).strip().rpartition("/")
-    yield Reference(
+
+def _network_reference(service: JsonObject, namespace: str) -> Reference:
+    """Return the network that a Service names. Its name is empty if the Service lacks the annotation."""
+    network_namespace, _, name = text_at(service, "metadata", "annotations", NETWORK).strip().rpartition("/")
+    return Reference(
         path=dotted(("metadata", "annotations", NETWORK)),
         name=name,
         kinds=("NetworkAttachmentDefinition",) if network_namespace else ("DeviceClass", "NetworkAttachmentDefinition"),
         namespace=network_namespace or namespace,
     )
 
+
+def _label_references(service: JsonObject, namespace: str) -> Iterator[Reference]:
+    """Yield the label values that a Service selects.
+
+    For ``app=db``, that is the name ``db`` of the kind ``app label``, which is the command's term for that pod label.
+    """
     try:
-        selector = _selector.parse(text_at(body, "metadata", "annotations", SELECTOR))
+        selector = _selector.parse(text_at(service, "metadata", "annotations", SELECTOR))
     except ValueError:
         return  # ``check_services`` reports it
     path = dotted(("metadata", "annotations", SELECTOR))

@@ -117,5 +117,5 @@ def _hosts(addresses: Iterable[str] | None) -> list[Address]:
 def _is_routable(address: Address) -> bool:
     """Return whether an endpoint may have the address. The API server refuses a whole slice for one that may not."""
     mapped = isinstance(address, ipaddress.IPv6Address) and address.ipv4_mapped
-    # `not int(address)` is true for the unspecified addresses 0.0.0.0 and ::.
-    return not (mapped or address.is_loopback or address.is_link_local or address.is_multicast or not int(address))
+    is_unspecified = int(address) == 0  # 0.0.0.0 or ::
+    return not (mapped or is_unspecified or address.is_loopback or address.is_link_local or address.is_multicast)

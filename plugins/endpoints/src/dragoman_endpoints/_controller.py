@@ -40,7 +40,8 @@ class _Reconciler:
 
     def __init__(self, cluster: Cluster, context: Context) -> None:
         self._cluster = controllers.RepairLimiter(cluster)
-        self._logger = logger = context.logger
+        logger = context.logger
+        self._logger = logger
         self._queue = WorkQueue(self._reconcile, logger, workers=4)
         self._notices = controllers.Notices[str](self._cluster)
 
@@ -133,6 +134,7 @@ class _Reconciler:
                     raise
             else:
                 return
+        # The slice exists, even if the cache did not show it yet.
         self._cluster.update(api_path(collection, body["metadata"]["name"]), body)
 
     def _warn(self, key: str, service: Service | None, notices: list[ServiceNotice]) -> None:

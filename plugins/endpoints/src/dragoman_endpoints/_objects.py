@@ -1,4 +1,7 @@
-"""Reduces Services and pods to the fields that the endpoints controller needs, and checks a Service's annotations."""
+"""Reduces Services and pods to the fields that the endpoints controller needs, and checks a Service's annotations.
+
+That controller writes EndpointSlices with the pods' addresses on an extra network, for Services that ask for them.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +67,8 @@ def read_service(body: JsonObject) -> Service | None:
     """Read a Service. Return None for one that does not ask for endpoints, or that is being deleted."""
     metadata, spec = body["metadata"], body.get("spec") or {}
     annotations = metadata.get("annotations") or {}
-    if (NETWORK not in annotations and SELECTOR not in annotations) or "deletionTimestamp" in metadata:
+    is_annotated = NETWORK in annotations or SELECTOR in annotations
+    if not is_annotated or "deletionTimestamp" in metadata:
         return None
 
     try:
@@ -112,7 +116,8 @@ def read_pod(body: JsonObject) -> Pod | None:
     """Read a pod. Return None for one that cannot be an endpoint."""
     metadata, spec, status = body["metadata"], body.get("spec") or {}, body.get("status") or {}
     has_claims = spec.get("resourceClaims") or status.get("extendedResourceClaimStatus")
-    if not (has_claims and spec.get("nodeName")) or status.get("phase") in ("Succeeded", "Failed"):
+    has_ended = status.get("phase") in ("Succeeded", "Failed")
+    if not has_claims or not spec.get("nodeName") or has_ended:
         return None
 
     conditions = status.get("conditions") or ()

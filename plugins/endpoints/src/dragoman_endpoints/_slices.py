@@ -61,10 +61,12 @@ def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing:
         return Plan({}, (ServiceNotice("InvalidService", f"no endpoints are published: {service.error}"),))
 
     selected = {pod.uid: pod for pod in pods if service.selector.matches(pod.labels)}
+    # All links of the selected pods, and then those of them that are on the Service's network.
     present = [(selected[link.pod_uid], link) for link in links if link.pod_uid in selected]
     members = [(pod, link) for pod, link in present if link.is_on(service.network, service.namespace)]
 
     # A slice has one IP family and one set of ports, and a named port can differ between pods.
+    # So group the endpoints by family and by ports (as JSON text, to be a key), and within a group by address.
     groups: defaultdict[tuple[str, str], dict[str, JsonObject]] = defaultdict(dict)
     # Terminating pods come first, so that a pod which has taken over an address overwrites their endpoint.
     for pod, link in sorted(members, key=lambda member: (not member[0].terminating, member[0].name)):

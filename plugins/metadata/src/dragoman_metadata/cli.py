@@ -136,6 +136,7 @@ def _values(device: Device, what: str) -> list[str]:
         return known[what]
 
     texts: list[str] = []
+    # An attribute is an object with one member, such as {"int": 100} or {"strings": ["a", "b"]}.
     for value in device.attributes.get(what, {}).values():
         items = value if isinstance(value, list) else [value]
         texts.extend(map(_shell, items))

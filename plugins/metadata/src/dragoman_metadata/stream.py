@@ -1,8 +1,8 @@
 """Encodes and decodes a metadata file: concatenated JSON documents with the same content, one for each API version.
 
-As the protocol requires, the first document of a known version is used and the rest is not read. Unknown versions are
-skipped whatever their shape, and a malformed document of a known version is an error. Values are checked separately, in
-``validation``.
+The file tells a container about its devices. As KEP-5304 requires, the first document of a known version is used and
+the rest is not read. Unknown versions are skipped whatever their shape, and a malformed document of a known version is
+an error. Values are checked separately, in ``validation``.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ def encode(metadata: DeviceMetadata, versions: Sequence[str]) -> bytes:
     """Write the document once for each version (``v1beta1`` and the like), in that order."""
     # Encode only once, because json indents in pure Python, which is slow. Then add each version to the first
     # occurrence of the group. That is the one in apiVersion, which comes before any text from a user.
-    text = json.dumps(_document(metadata), indent=2, ensure_ascii=False) + "\n"
+    text = json.dumps(_encode_document(metadata), indent=2, ensure_ascii=False) + "\n"
     return "".join(text.replace(GROUP, f"{GROUP}/{version}", 1) for version in versions).encode()
 
 
@@ -51,7 +51,7 @@ def decode(content: bytes, where: str = "metadata", known: Sequence[str] = VERSI
             continue
         if kind != KIND:
             raise MalformedMetadata(f"{where}: a document of {version} is a {kind!r}, expected {KIND}")
-        return _metadata(document, where)
+        return _decode_document(document, where)
 
     if skipped:
         raise UnknownVersions(f"{where} has only versions that are not known here: {', '.join(skipped)}")
@@ -96,7 +96,7 @@ def _text(document: Mapping[str, Any], key: str, where: str) -> str:
     return value
 
 
-def _document(metadata: DeviceMetadata) -> dict[str, Any]:
+def _encode_document(metadata: DeviceMetadata) -> dict[str, Any]:
     """Return the JSON object. Its ``apiVersion`` has only the group, to which ``encode`` adds each version."""
     identity = {
         "name": metadata.name,
@@ -109,22 +109,22 @@ def _document(metadata: DeviceMetadata) -> dict[str, Any]:
             "metadata": _present(identity),
             "podClaimName": metadata.pod_claim_name,
             "requests": [
-                {"name": request.name} | _present({"devices": [_device(device) for device in request.devices]})
+                {"name": request.name} | _present({"devices": [_encode_device(device) for device in request.devices]})
                 for request in metadata.requests
             ],
         }
     )
 
 
-def _device(device: Device) -> dict[str, Any]:
+def _encode_device(device: Device) -> dict[str, Any]:
     optional = {
         "attributes": {name: dict(device.attributes[name]) for name in sorted(device.attributes)},
-        "networkData": _network(device.network_data) if device.network_data else None,
+        "networkData": _encode_network(device.network_data) if device.network_data else None,
     }
     return {"driver": device.driver, "pool": device.pool, "name": device.name} | _present(optional)
 
 
-def _network(network: NetworkData) -> dict[str, Any]:
+def _encode_network(network: NetworkData) -> dict[str, Any]:
     return _present(
         {"interfaceName": network.interface_name, "ips": list(network.ips), "hardwareAddress": network.hardware_address}
     )
@@ -135,7 +135,7 @@ def _present(values: Mapping[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in values.items() if value}
 
 
-def _metadata(document: Mapping[str, Any], where: str) -> DeviceMetadata:
+def _decode_document(document: Mapping[str, Any], where: str) -> DeviceMetadata:
     read = _Reader(where)
     identity = read.get(document, "metadata", dict, {})
     return DeviceMetadata(

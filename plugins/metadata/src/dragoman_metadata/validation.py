@@ -52,7 +52,8 @@ def _attribute(path: str, attribute: Attribute) -> Iterator[str]:
         return
 
     ((kind, value),) = attribute.items()
-    type_, is_list = _KINDS.get(kind.removesuffix("s")), kind.endswith("s")
+    type_ = _KINDS.get(kind.removesuffix("s"))
+    is_list = kind.endswith("s")
     values = value if is_list else [value]
     if type_ is None:
         yield f"{path}: {kind} is not an attribute type"

@@ -97,7 +97,8 @@ class MetadataWriter:
 
         If the agent accepts edits, return the mounts instead: the agent adds them to its own CDI spec.
         """
-        claim, devices_by_request = request.claim, _by_request(request.devices)
+        claim = request.claim
+        devices_by_request = _by_request(request.devices)
         edits: dict[str, ContainerEdits] = {}
         for name, devices in devices_by_request.items():
             container_path = f"{BASE}/{_folder(claim, name)}/{self._context.driver_name}{SUFFIX}"
@@ -116,9 +117,9 @@ class MetadataWriter:
         """Remove the spec, then the files."""
         files.remove(self._spec(request.claim_uid), durable=False)
         folder = self._claims / request.claim_uid
-        for path in folder.glob("*") if folder.is_dir() else ():
-            files.remove(path, durable=False)
         if folder.is_dir():
+            for path in folder.glob("*"):
+                files.remove(path, durable=False)
             folder.rmdir()
 
     @hookimpl

@@ -2,6 +2,7 @@
 
 The node reaches all its pods on that parent through the node link, which has no address but a route to each pod. Each
 route's metric identifies the pod link that needs the route, so all state is in the kernel, and none in the plugin.
+The node cannot use the parent for that, because the kernel passes no traffic between a parent and the links on it.
 Methods raise ``OSError`` or ``DeviceError``.
 
 An *exemption* is a set of nftables rules that keeps the node from masquerading its connections over a node link. A
@@ -102,7 +103,7 @@ class NodeLinks:
         """Remove the routes that are not needed with their neighbours, and the node link with its last route."""
         link = self.find(netlink, parent)
         routes = _routes.over(netlink, link.index) if link else []
-        kept = {route.destination[0] for route in routes if is_needed(route)}
+        kept = {route.destination.network_address for route in routes if is_needed(route)}  # each route is to one pod
         if link is None or not kept:
             created_links.remove(self._tag(parent))
             self.remove_unused_exemptions(netlink)

@@ -1,7 +1,8 @@
 """Decides which routes a node needs to reach a pod, from the addresses and routes that it has on the pod's parent.
 
-The routes lead over the node link, the node's own macvlan or ipvlan link on that parent. Where the administrator has
-set up such a link already, and it serves the pod, the plugin adds nothing.
+The kernel passes no traffic between a parent and the macvlan or ipvlan links on it. So the routes lead over the *node
+link*, the node's own link of that kind on the parent. Where the administrator has set up such a link already, and it
+serves the pod, the plugin adds nothing.
 """
 
 from __future__ import annotations
@@ -69,10 +70,12 @@ class Parent:
         if not addresses:
             return Access(problem="the pod's link has no address")
 
-        wanted, is_served = set[NodeRoute](), False
+        foreign_routes = routes if over is None else [route for route in routes if route.link != over]
+        wanted: set[NodeRoute] = set()
+        is_served = False
         for address in addresses:
             # The route that the node would use for the address in each table, were it not for the node link.
-            best = _routes.best((route for route in routes if route.link != over or over is None), address)
+            best = _routes.best(foreign_routes, address)
             # If the administrator's own link leads to the pod, add no route. A second way to the pod would make
             # rp_filter drop what arrives on that link.
             other_links = {route.link for route in best if route.link} - {self.link.index}
@@ -131,5 +134,6 @@ class Parent:
 def _is_usable(address: Entry) -> bool:
     """Return whether an address can be the source of the node's packets: a lasting one, with global or site scope."""
     # Only IPv6 addresses can be temporary or tentative. For IPv4, the bit of "temporary" means "secondary".
-    unusable = _TEMPORARY | _TENTATIVE if ":" in address["address"] else 0
+    is_ipv6 = ":" in address["address"]
+    unusable = (_TEMPORARY | _TENTATIVE) if is_ipv6 else 0
     return bool(address["scope"] < _SCOPE_LINK and not address["flags"] & unusable)

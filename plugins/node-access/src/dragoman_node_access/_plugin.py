@@ -75,14 +75,12 @@ class _Host:
 
         If several pod links have the same address, the one whose route has the lowest metric gets the packets.
         """
-        return {
-            route.destination[0]
-            for route in access.routes
-            if not any(
-                other.metric < route.metric and other.destination == route.destination
-                for other in self.node_link_routes
-            )
-        }
+        receivers = set()
+        for route in access.routes:
+            rivals = (other for other in self.node_link_routes if other.destination == route.destination)
+            if not any(rival.metric < route.metric for rival in rivals):
+                receivers.add(route.destination.network_address)
+        return receivers
 
 
 class NodeAccess:
@@ -98,7 +96,8 @@ class NodeAccess:
         if not request.parameters.enabled:
             return None
 
-        mode, common = request.allocation.device.attributes.get("mode"), request.allocation.parameters
+        mode = request.allocation.device.attributes.get("mode")
+        common = request.allocation.parameters
         if request.manager not in _MODES:
             problem = f"serves macvlan and ipvlan links, not those of manager {request.manager}"
         elif mode != _MODES[request.manager]:
@@ -120,8 +119,7 @@ class NodeAccess:
             return {}
 
         with step(f"find the parent of link {link.interface}"), Netlink() as netlink, open_link(link) as (_, pod_link):
-            # lower_elsewhere is (namespace, index) of a parent that is in another network namespace than the link.
-            index = pod_link and (pod_link.lower_elsewhere[1] if pod_link.lower_elsewhere else pod_link.lower)
+            index = _parent_index(pod_link) if pod_link else None
             lower = netlink.link_at(index) if index else None
             if not index or lower is None:
                 raise DeviceError(f"link {link.interface} or its parent is missing")
@@ -213,7 +211,8 @@ class NodeAccess:
 
     def _release(self, netlink: Netlink, link: Attachment, *, keep: Access) -> None:
         """Remove the node's routes to a link, except those in ``keep``."""
-        metric, kept = _metric(link), {(route.destination, route.table) for route in keep.routes}
+        metric = _metric(link)
+        kept = {(route.destination, route.table) for route in keep.routes}
         # The function says which routes stay: those to other links, which have another metric, and the kept ones.
         self._node_links.prune(
             netlink,
@@ -244,7 +243,8 @@ class NodeAccess:
         self, link: Attachment, host: _Host, pod_link: LinkInfo, in_pod: Mapping[Ip, str]
     ) -> Iterator[str]:
         """Yield how the node and the pod differ from what the link needs. ``in_pod`` has the pod's neighbours."""
-        access, metric, parent = host.access(link), _metric(link), host.parent.link
+        access = host.access(link)
+        parent = host.parent.link
         mac = self._node_links.mac(parent, link.manager)
         if access.problem:
             yield access.problem
@@ -253,8 +253,10 @@ class NodeAccess:
             yield f"the node's link to the pods on {parent.name} is missing or was changed"
         if access.routes and host.lacks_exemption:
             yield f"the node's link to the pods on {parent.name} is not exempt from the node's masquerade"
-        for route in access.routes ^ {route for route in host.node_link_routes if route.metric == metric}:
-            yield f"the node's route to {route.destination[0]} is missing or outdated"
+        metric = _metric(link)
+        installed = {route for route in host.node_link_routes if route.metric == metric}
+        for route in access.routes.symmetric_difference(installed):
+            yield f"the node's route to {route.destination.network_address} is missing or outdated"
         for address in host.receivers(access):
             if host.neighbours.get(address) != pod_link.mac:
                 yield f"the node's neighbour entry for {address} is missing or outdated"
@@ -264,11 +266,19 @@ class NodeAccess:
             yield f"the pod's neighbour entry for {address} is missing or outdated"
 
 
+def _parent_index(link: LinkInfo) -> int | None:
+    """Return the index of a link's parent, also if that is in another network namespace than the link."""
+    if link.lower_elsewhere:
+        _namespace, index = link.lower_elsewhere
+        return index
+    return link.lower
+
+
 def _guarded(access: Access) -> Access:
     """Return ``access``, or one with a problem and no routes if a route to the pod would cut the node off."""
     vital = set(map(ip_address, host_addresses()))
     vital.update(ip_address(server) for server, _ in node_endpoints().api_servers)
-    if taken := vital.intersection(route.destination[0] for route in access.routes):
+    if taken := vital.intersection(route.destination.network_address for route in access.routes):
         return Access(problem=f"{taken.pop()} belongs to the node, its router or the API server; use another address")
     return access
 

@@ -28,13 +28,14 @@ def usable_shares(objects: Objects, statuses: Sequence[PoolStatus]) -> dict[Pool
     if not shared:
         return {}
 
-    pools = gather(objects.slices, None, None)
+    pools = gather(objects.slices, driver=None, pool=None)
     selectors = effective_selectors(objects.rules) if objects.features.on("DRADeviceTaintRules") else []
+    # The devices that their slice or a DeviceTaintRule taints, as (pool, device name).
     tainted = {(key, name) for key in shared for name in unavailable_names(pools[key], selectors)}
     affected = {key for key, _ in tainted}
 
     used = usage(objects.claims, affected, without=tainted)
-    either_spelling = objects.features.since("1.38")
+    either_spelling = objects.features.since("1.38")  # a capacity's name may then be with or without its domain
     return {
         key: shareable_summary(_without(pools[key], tainted), used[key], either_spelling=either_spelling)
         for key in affected
@@ -43,7 +44,8 @@ def usable_shares(objects: Objects, statuses: Sequence[PoolStatus]) -> dict[Pool
 
 def _without(pool: PoolSlices, devices: Container[tuple[PoolKey, str]]) -> PoolSlices:
     """Return a copy of a pool without these devices."""
-    key, slices = (pool.driver, pool.name), []
+    key = (pool.driver, pool.name)
+    slices = []
     for part in pool.slices:
         kept = [device for device in part.spec.devices or () if (key, device.name) not in devices]
         slices.append(msgspec.structs.replace(part, spec=msgspec.structs.replace(part.spec, devices=kept)))

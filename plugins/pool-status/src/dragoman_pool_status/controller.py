@@ -169,14 +169,16 @@ class PoolStatusController:
 
     def _reconcile(self, key: _Key) -> None:
         """Delete a request that has expired, or answer one that has no status yet."""
-        requests, now = self._requests[key.kind], self._clock()
+        requests = self._requests[key.kind]
+        now = self._clock()
         self._waiting.pop(key, None)
         body = requests.get(key.name)
         if body is None or requests.refusal:
             self._first_seen.pop(key, None)
             return
 
-        uid, expires = body["metadata"].get("uid", ""), expiry(key.kind, body, self._grace)
+        uid = body["metadata"].get("uid", "")
+        expires = expiry(key.kind, body, self._grace)
         if now >= expires:
             self._cluster.delete(key.kind.of(key.name), uid=uid)
             return
@@ -197,7 +199,8 @@ class PoolStatusController:
     def _answer(self, key: _Key, body: JsonObject, now: float) -> None:
         # Mark the request as waiting before the snapshot is taken. Otherwise the slice that completes the pool could
         # arrive in between, and would not queue the request again.
-        driver = self._waiting[key] = str((body.get("spec") or {}).get("driver", ""))
+        driver = str((body.get("spec") or {}).get("driver", ""))
+        self._waiting[key] = driver
         try:
             status = self._snapshot().answer(body, now)
         except PoolIncomplete:

@@ -50,7 +50,8 @@ class Snapshot:
 
     def pools(self) -> Sequence[PoolStatus]:
         """Describe the pools of all drivers."""
-        return describe(self.slices, self.claims, self.rules, self.features, Selection())[1]
+        _, pools = describe(self.slices, self.claims, self.rules, self.features, Selection())
+        return pools
 
     def answer(self, body: JsonObject, now: float) -> JsonObject:
         """Return a request's status. Raises ``PoolIncomplete``."""

@@ -75,10 +75,11 @@ class Report:
     def json(self) -> str:
         """Return the pools in the form of a request's ``status.pools``, with ``holders`` if requested."""
         pools = [msgspec.to_builtins(pool) for pool in self.pools]
-        for pool, pool_holders in zip(pools, self.holders or (), strict=bool(self.holders)):
-            pool["holders"] = [
-                _holder(held) | self._eviction(pool, held) | self._pod_states(held) for held in pool_holders
-            ]
+        if self.holders:
+            for pool, pool_holders in zip(pools, self.holders, strict=True):
+                pool["holders"] = [
+                    _holder(held) | self._eviction(pool, held) | self._pod_states(held) for held in pool_holders
+                ]
         return msgspec.json.format(msgspec.json.encode(pools)).decode()
 
     def yaml(self) -> str:
@@ -124,14 +125,14 @@ def report(question: Question, connect: Connect) -> Report:
         pool_name=question.pool,
         default_partition_type_attribute=question.partition_attribute,
     )
-    pools = describe(objects.slices, objects.claims, objects.rules, objects.features, selection)[1]
+    _, pools = describe(objects.slices, objects.claims, objects.rules, objects.features, selection)
     if not pools:
         drivers = {part.spec.driver for part in objects.slices}
-        return Report((), () if question.holders else None, note=_note(question, drivers))
+        return Report(pools=(), holders=() if question.holders else None, note=_note(question, drivers))
 
     usable = usable_shares(objects, pools)
     if not question.holders:
-        return Report(pools, None, usable=usable)
+        return Report(pools, holders=None, usable=usable)
 
     holders_by_pool = holders(objects.whole_claims)
     try:
@@ -158,11 +159,16 @@ def _evictions(objects: Objects) -> Evictions:
     for claim in objects.whole_claims:
         for cause in causes(claim, taints):
             key = (f"{claim.metadata.namespace}/{cause.claim}", cause.driver, cause.pool, cause.device)
-            known = first.get(key)
-            # A time of None means at once, which is the earliest.
-            if known is None or (known.at is not None and (cause.at is None or cause.at < known.at)):
+            if key not in first or _evicts_earlier(cause, first[key]):
                 first[key] = cause
     return first
+
+
+def _evicts_earlier(cause: Cause, other: Cause) -> bool:
+    """Compare the times of two evictions. A time of None means at once."""
+    if other.at is None:
+        return False
+    return cause.at is None or cause.at < other.at
 
 
 def _when(cause: Cause) -> str:
