@@ -1,9 +1,8 @@
 """Creates and removes node links. A node link is the node's own macvlan or ipvlan link on a parent.
 
-The node reaches all its pods on that parent through the node link, which has no address but a route to each pod. Each
-route's metric identifies the pod link that needs the route, so all state is in the kernel, and none in the plugin.
-The node cannot use the parent for that, because the kernel passes no traffic between a parent and the links on it.
-Methods raise ``OSError`` or ``DeviceError``.
+The kernel passes no traffic between a parent and the links on it. So the node reaches all its pods on that parent
+through the node link, which has no address but a route to each pod. Each route's metric identifies the pod link that
+needs the route, so all state is in the kernel, and none in the plugin. Methods raise ``OSError`` or ``DeviceError``.
 
 An *exemption* is a set of nftables rules that keeps the node from masquerading its connections over a node link. A
 *tag* is the text that marks a link as this plugin's, and names its parent.

@@ -96,5 +96,5 @@ def _has_inherited_backoff(container: ContainerStatus, refusal: Event) -> bool:
 
     # The back-off doubles with each restart.
     doublings = min(max(container.restart_count, 0), _MAX_DOUBLINGS)
-    own_backoff = _FIRST_BACKOFF * (1 << doublings)
+    own_backoff: int = _FIRST_BACKOFF * 2**doublings
     return backoff_seconds(waiting) > own_backoff

@@ -26,7 +26,7 @@ def obstacles(cluster: ClusterState, pod: PodDetails, node: str, claim: Resource
         scheduled = any(event.reason == "Scheduled" for event in cluster.events_of(pod))
         lost = "it lost its allocation after the pod was scheduled; recreate the pod"
         # If the cluster's events cannot be read, the pod may have been scheduled after all, so name both causes.
-        # Files without events get no such doubt, because a pod with nodeName in a manifest is the usual mistake there.
+        # Files are taken as they are: no events are hidden there.
         events_are_hidden = cluster.store.lacks_events and not cluster.store.from_files
         doubt = "it has lost its allocation, or " if events_are_hidden else ""
         yield Reason(lost if scheduled else f"it is not allocated: {doubt}{BYPASSED}", name)

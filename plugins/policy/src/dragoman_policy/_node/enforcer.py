@@ -180,7 +180,8 @@ class Enforcer:
                 return None  # a verification that began before the link left
             link = self._links.get(attachment.id)
             if link is None:
-                link = self._links[attachment.id] = self._new_link(attachment, entering=entering)
+                link = self._new_link(attachment, entering=entering)
+                self._links[attachment.id] = link
                 needs_update = True
             else:
                 needs_update = networks_of_record(link.attachment.record) != networks_of_record(attachment.record)

@@ -70,7 +70,7 @@ def plan_of(link: Attachment, privileges: PodPrivileges) -> Plan:
     # namespace, or the capability also holds for the node's links. It also needs a veth link, because the pod can make
     # a VLAN link skip its tag.
     is_confined = bool(outside) and info.kind == "veth" and privileges.has_user_namespace
-    # Nothing in such a pod is believed, so an address from DHCP could not be learnt.
+    # A check on the node alone reads nothing in the pod, so it could not learn an address from DHCP.
     outside_only = bool(privileges.net_admin) and is_confined and not link.record.allocation.parameters.dhcp
     return Plan(mac=info.mac, outside=outside, vlan=info.vlan_id, outside_only=outside_only)
 
