@@ -218,6 +218,16 @@ def test_an_allowed_connection_without_a_route_has_a_warning():
     assert "route" not in run("web 198.51.100.9 80", *routed).stdout
 
 
+@pytest.mark.parametrize(("source_routing", "warns"), [(True, False), ("true", False), (False, True), ("false", True)])
+def test_only_source_routing_that_is_on_stands_in_for_a_route_back(source_routing, warns):
+    db = claim(DB, "192.0.2.1/24")
+    db["status"]["allocation"]["devices"]["config"][0]["opaque"]["parameters"]["sourceRouting"] = source_routing
+
+    result = run("198.51.100.9 db 80", db, policies=[policy(podSelector={"matchLabels": {"app": "other"}})])
+
+    assert ("pod shop/db has no route back to 198.51.100.9 on net1" in result.stdout) == warns
+
+
 def definition(name, namespace="shop"):
     metadata = {"name": name, "namespace": namespace}
     return {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition", "metadata": metadata}

@@ -17,6 +17,7 @@ from dataclasses import dataclass
 from ipaddress import ip_address
 from typing import Final, NamedTuple
 
+from dragoman_hookspecs import values
 from dragoman_kit.redaction import REDACTED
 from dragoman_policy import _findings
 from dragoman_policy._commands import reasons, unreported
@@ -160,7 +161,7 @@ def _missing_route(objects: Objects, near: End, far: End, *, is_reply: bool) -> 
     if hears_routers or unreported.is_link_local(far.address):
         return
     # Source routing sends replies to the link's gateway, without a route of the pod's.
-    if is_reply and link.parameters.get("sourceRouting"):
+    if is_reply and values.BOOLEAN.normalise(link.parameters.get("sourceRouting")) is True:
         return
 
     if not any(ip_address(far.address) in route.network for route in link.routes):
