@@ -14,10 +14,11 @@ plugin = DeviceManager(
     settings_key="bond",
     settings=BondSettings,
     create=Bonds,
-    applies=LINK_PARAMETERS - {"inherit"},
+    applies=LINK_PARAMETERS - {"inherit"},  # The common parameters that a claim may set for a bond.
     parameters=BondParameters,
     check_parameters=check_with_warnings,
-    request_lists=("members",),
+    request_lists=("members",),  # This parameter names other requests of the claim.
+    # An address provider may choose the bond's MAC, unless the bond takes that of its active member.
     own_mac=lambda allocation: own(allocation.parameters).sets_macs,
     concurrent=16,  # An attach may wait for DHCP.
     attributes=frozenset({"ifName", "entry"}),

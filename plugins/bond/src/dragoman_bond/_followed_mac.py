@@ -19,7 +19,9 @@ def restore(record: Record) -> None:
     """Give a bond without members its MAC again. Only such a bond can leave ``follow``. Raises ``DeviceError``."""
     mac = _wanted(record.allocation.parameters)
     target = record.prepared.target if record.prepared else None
-    if not (mac and record.attached and record.netns and isinstance(target, Link)):
+    if not mac or not isinstance(target, Link):
+        return
+    if not record.attached or not record.netns:  # The bond is in no pod yet.
         return
 
     with (

@@ -41,7 +41,7 @@ class Bonds(InPodManager[BondSettings]):
     """Offers bonds. The devices are fixed by the settings, and each claim of one gets a new bond in its pod."""
 
     type = "bond"
-    redundant = True
+    redundant = True  # The bond keeps working if some of its members are lost.
 
     def __init__(self, context: Context, settings: BondSettings) -> None:
         super().__init__(context, settings)
@@ -52,8 +52,12 @@ class Bonds(InPodManager[BondSettings]):
     def inventory(self) -> Inventory:
         """Return the devices, which are unhealthy if the kernel cannot create bonds."""
         offered = [entry for entry in self.settings.bonds if entry.count]
-        problem = self._probe() if offered and not self._kernel_has_bonds else ""
-        return Inventory(devices=tuple(device for entry in offered for device in _devices(entry, problem)))
+        needs_probe = bool(offered) and not self._kernel_has_bonds
+        problem = self._probe() if needs_probe else ""
+        devices: list[Device] = []
+        for entry in offered:
+            devices += _devices(entry, problem)
+        return Inventory(devices=tuple(devices))
 
     def port_requests(self, allocation: Allocation) -> Sequence[str]:
         """Return the requests that the parameter ``members`` names."""
@@ -84,7 +88,7 @@ class Bonds(InPodManager[BondSettings]):
         netlink.set_link(port.index, master=link.index)
 
     def waits_for(self, link: LinkInfo) -> str:
-        """Hold the containers until the bond can carry traffic."""
+        """Return what the pod's containers have to wait for, or "" once the bond can carry traffic."""
         return "" if link.carrier else f"no member of {link.name} has carrier yet"
 
     def problems(self, record: Record, link: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
@@ -103,7 +107,7 @@ class Bonds(InPodManager[BondSettings]):
 
     @hookimpl
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
-        """Restore the MACs that cannot be set once a member has rejoined."""
+        """First restore the MACs of bonds with ``failOverMac: follow``, which is impossible once a member rejoins."""
         for record in request.records:
             try:
                 _followed_mac.restore(record)

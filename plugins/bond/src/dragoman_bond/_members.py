@@ -29,7 +29,8 @@ def faults(bond: Allocation, members: Sequence[Allocation]) -> Iterator[Fault]:
             yield Fault("members", f"{_label(member)} {reason}")
 
     if own(bond.parameters).sets_macs:
-        for uplink, names in _sharing([member for member in members if _is_kind(member, "macvlan")]):
+        macvlans = [member for member in members if _is_kind(member, "macvlan")]
+        for uplink, names in _sharing(macvlans):
             reason = f"{names} would get the same MAC, which {uplink} allows only once"
             yield Fault("members", f"{reason}; use two parents, or {_KEEP_MACS}")
 
@@ -48,11 +49,12 @@ def _why_unfit(bond: Parameters, member: Allocation) -> str:
 
 def _why_mac_is_fixed(member: Allocation) -> str:
     """Return why the bond could not change a member's MAC, or ""."""
-    attributes, vf = member.device.attributes, member.parameters.own
+    attributes, own_parameters = member.device.attributes, member.parameters.own
     if attributes.get("linkLayer") == "InfiniBand":
         return f"is an InfiniBand link, whose address this mode would have to change; {_KEEP_MACS}"
     # Only a VF of the SR-IOV manager has this attribute, and the parameter trust.
-    if "pfPciBusID" in attributes and hasattr(vf, "trust") and not (vf.trust or vf.spoof_check is False):
+    is_vf = "pfPciBusID" in attributes and hasattr(own_parameters, "trust")
+    if is_vf and not own_parameters.trust and own_parameters.spoof_check is not False:
         return f"is a VF without trust, whose MAC this mode changes; set trust: true in its class, or {_KEEP_MACS}"
     return ""
 
@@ -61,7 +63,8 @@ def _shares_subnet(bond: Parameters, member: Parameters) -> bool:
     """Return whether the two have static addresses in one subnet, or take addresses from the same source."""
     bond_subnets = {ip_interface(address).network for address in bond.addresses}
     member_subnets = {ip_interface(address).network for address in member.addresses}
-    return bool(bond_subnets & member_subnets or (bond.address_from and bond.address_from == member.address_from))
+    has_same_source = bool(bond.address_from) and bond.address_from == member.address_from
+    return bool(bond_subnets & member_subnets) or has_same_source
 
 
 def shared_uplinks(members: Sequence[Allocation]) -> Iterator[Problem]:
@@ -122,7 +125,7 @@ def _why_unusable(bond: LinkInfo, link: LinkInfo | None) -> str:
 
 
 def _sharing(members: Sequence[Allocation]) -> Iterator[tuple[str, str]]:
-    """Yield each PF or parent of more than one member, with those members."""
+    """Yield each PF or parent of more than one member, with a text that names those members."""
     users: dict[str, list[str]] = {}
     for member in members:
         for uplink in member.device.depends_on:

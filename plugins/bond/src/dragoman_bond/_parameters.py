@@ -15,6 +15,7 @@ HashPolicy = Literal["layer2", "layer3+4", "layer2+3", "encap2+3", "encap3+4", "
 LacpRate = Literal["slow", "fast"]
 
 NOT_IN_FORCE = "BondParameterNotInForce"
+"""The reason of a warning about a parameter that the kernel does not follow."""
 
 _MAX_MILLISECONDS = 2**31 - 1
 _MODES_OF: dict[str, tuple[Mode, ...]] = {
@@ -131,5 +132,5 @@ def check_with_warnings(common: Parameters) -> Iterator[Fault]:
 
 
 def kernel_number(choices: object, value: str | None) -> int | None:
-    """Return the kernel's number for one of the values of a ``Literal``."""
+    """Return the kernel's number for ``value``, which is its position in the ``Literal`` type ``choices``."""
     return None if value is None else get_args(choices).index(value)

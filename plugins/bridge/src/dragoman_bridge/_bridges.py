@@ -16,6 +16,7 @@ import threading
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from dragoman_bridge import _gateways, _kernel, _ports
 from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
@@ -45,6 +46,15 @@ class Connection:
         return self.port.vlan if self.gateways else 0
 
 
+class _CreatedLink(NamedTuple):
+    """A bridge or a gateway link that this manager created."""
+
+    bridge: str
+    vlan: int
+    """The VLAN of a gateway link, or 0 for the bridge itself."""
+    link: LinkInfo
+
+
 class Reading:
     """A cache of the host's state, for comparing many connections at once. Each part is read when first needed."""
 
@@ -64,6 +74,7 @@ class Bridges:
     """The bridges of one manager. Thread-safe; methods raise ``DeviceError``."""
 
     def __init__(self, owner: str, proc: Path, of_the_node: NodeBridges, exemptions: NatExemptions) -> None:
+        """``owner`` begins the tags of our links. ``of_the_node`` remembers the node's bridges, also missing ones."""
         self._owner = f"{owner}-bridges"
         self._proc = proc
         self._of_the_node = of_the_node
@@ -77,13 +88,16 @@ class Bridges:
     def find(self, netlink: Netlink, wanted: Connection) -> LinkInfo | None:
         """Return the bridge, or None if it is still to be created. Raises an error if it cannot serve ``wanted``."""
         bridge = netlink.link(wanted.bridge)
-        if bridge is None and not wanted.create:
-            raise DeviceError(f"bridge {wanted.bridge} does not exist; add it to the node")
-        if bridge is None and self._of_the_node.get(wanted.bridge):
-            raise DeviceError(self._of_the_node.missing(wanted.bridge))
-        if bridge and bridge.kind != "bridge":
+        if bridge is None:
+            if not wanted.create:
+                raise DeviceError(f"bridge {wanted.bridge} does not exist; add it to the node")
+            if self._of_the_node.get(wanted.bridge):  # The node had this bridge, so an empty one must not replace it.
+                raise DeviceError(self._of_the_node.missing(wanted.bridge))
+            return None
+
+        if bridge.kind != "bridge":
             raise DeviceError(f"link {wanted.bridge} is not a bridge; name another link in the bridge settings")
-        if bridge and wanted.port.has_vlans and (problem := self.vlan_problem(netlink, bridge)):
+        if wanted.port.has_vlans and (problem := self.vlan_problem(netlink, bridge)):
             raise DeviceError(problem)
         return bridge
 
@@ -103,7 +117,7 @@ class Bridges:
             yield f"bridge {wanted.bridge} does not exist"
             return
 
-        filtering = host.filtering(bridge.index) if wanted.port.has_vlans else Filtering(False, 0)
+        filtering = host.filtering(bridge.index) if wanted.port.has_vlans else Filtering(enabled=False, default_vlan=0)
         if self.is_ours(bridge) and not bridge.up:
             yield f"bridge {bridge.name} is down"
         gateway = host.link(_gateway_name(wanted))
@@ -134,12 +148,13 @@ class Bridges:
             # The bridge. Both checks come before it is created, so that a refusal leaves nothing behind.
             existing = self.find(netlink, wanted)
             _gateways.refuse_takeover(netlink, netlink.link(_gateway_name(wanted)), wanted.gateways)
-            bridge = existing or self._create(netlink, wanted.bridge, max(port.mtu, rules.MTU_MIN_IPV6))
+            bridge = existing or self._create(netlink, wanted.bridge, mtu=max(port.mtu, rules.MTU_MIN_IPV6))
             if self.is_ours(bridge):
                 if wanted.port.has_vlans:
                     _kernel.enable_filtering(netlink, bridge.index)
                 bring_up_facing_pods(netlink, self._proc, bridge)
-            elif self._exemptions.is_in_force(between_ports(bridge.name)):  # The node's bridge has replaced ours.
+            elif self._exemptions.is_in_force(between_ports(bridge.name)):
+                # The node has replaced our bridge with its own, which must not inherit our exemption.
                 self._remove_unused_exemptions(netlink)
             if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
                 netlink.set_link(bridge.index, flags=PROMISCUOUS, change=PROMISCUOUS)
@@ -166,18 +181,18 @@ class Bridges:
     def remove_unused(self, names: Iterable[str]) -> None:
         """Delete what no port needs, on these bridges and on all that have something of ours."""
         with self._lock, step("clean up bridges"), Netlink() as netlink:
-            for name in {*names, *(bridge for bridge, _, _ in self._created(netlink))}:
+            with_our_links = (created.bridge for created in self._created(netlink))
+            for name in {*names, *with_our_links}:
                 self._remove_unused(netlink, name)
             self._remove_unused_exemptions(netlink)
 
     def _tag(self, bridge: str, vlan: int = 0) -> str:
         return f"{self._owner}/{bridge}/{vlan}"
 
-    def _created(self, netlink: Netlink) -> Iterator[tuple[str, int, LinkInfo]]:
-        """Yield the bridge's name, the VLAN and the link for each link that we created. A bridge itself has VLAN 0."""
+    def _created(self, netlink: Netlink) -> Iterator[_CreatedLink]:
         for link in filter(self.is_ours, host_links(netlink)):
-            _, bridge, vlan = (identity.tag_of(link) or "").split("/")
-            yield bridge, int(vlan), link
+            _owner, bridge, vlan = (identity.tag_of(link) or "").split("/")
+            yield _CreatedLink(bridge, int(vlan), link)
 
     def _gateway_port(self, bridge: str, vlan: int) -> PortSpec:
         return PortSpec(tag=self._tag(bridge, vlan), vlan=vlan)
@@ -188,7 +203,10 @@ class Bridges:
         return identity.require(netlink, identity.of_tag(tag), name)
 
     def _vlan_gateway(self, netlink: Netlink, wanted: Connection, bridge: LinkInfo) -> LinkInfo:
-        """Return the node's link in a VLAN. That of an administrator or of the CNI bridge plugin is used as it is."""
+        """Return the node's link in a VLAN, and create it if needed.
+
+        A link of that name that an administrator or the CNI bridge plugin has created is used as it is.
+        """
         name, spec = _gateway_name(wanted), self._gateway_port(wanted.bridge, wanted.gateway_vlan)
         if (link := netlink.link(name)) is None:
             mac = _ports.stable_mac(f"{spec.tag}/{bridge.mac}")
@@ -203,14 +221,16 @@ class Bridges:
         """Yield a bridge's exemptions from the node's NAT. ``gateway`` is the bridge, or the node's link in a VLAN."""
         if self.is_ours(bridge):
             yield between_ports(bridge.name)
-            if gateway and gateway.kind == "veth" and gateway.mac and self.is_ours(gateway):
+            if gateway is None or gateway.kind != "veth":  # Only the gateway of a VLAN is a veth.
+                return
+            if gateway.mac and self.is_ours(gateway):
                 yield through_gateway_port(bridge.name, gateway.mac)
 
     def _remove_unused_exemptions(self, netlink: Netlink) -> None:
         needed: list[Exemption] = []
-        for name, _, link in self._created(netlink):
-            if bridge := netlink.link(name):
-                needed += self._needed_exemptions(bridge, link)
+        for created in self._created(netlink):
+            if bridge := netlink.link(created.bridge):
+                needed += self._needed_exemptions(bridge, created.link)
         self._exemptions.keep_only(needed)
 
     def _remove_unused(self, netlink: Netlink, name: str) -> None:
@@ -229,7 +249,9 @@ class Bridges:
 
     def _vlan_gateways(self, netlink: Netlink, name: str) -> dict[int, LinkInfo]:
         """Return our gateway links on a bridge, by VLAN."""
-        return {vlan: link for bridge, vlan, link in self._created(netlink) if bridge == name and vlan}
+        return {
+            created.vlan: created.link for created in self._created(netlink) if created.bridge == name and created.vlan
+        }
 
     def _release_bridge(self, netlink: Netlink, name: str, bridge: LinkInfo, *, has_other_ports: bool) -> None:
         """Delete our bridge if nobody else uses it. From any other, remove only our gateway addresses."""

@@ -25,6 +25,7 @@ _NO_CONDITION = _ONWARD | {"counter", "log", "xt_comment"}
 """The expressions that do not restrict which packets a rule matches."""
 
 _Steps = Sequence[Expression]
+"""The expressions of one rule: its conditions, and at the end its verdict."""
 _RulesByChain = Mapping[str, Sequence[Rule]]
 
 
@@ -53,15 +54,17 @@ def _accepts_all_bridges(rules: _RulesByChain, start: str) -> bool:
 
 
 def _may_accept_by_name(rules: _RulesByChain, start: str, bridge: str) -> bool:
+    """Return whether a rule compares something with the bridge's name, and then does not drop the packet."""
     name = os.fsencode(bridge)
-    for steps in _walk(rules, start, lambda _: True):
-        if steps[-1].name in _ONWARD and any(step.name == "cmp" and step.data.rstrip(b"\0") == name for step in steps):
+    for steps in _walk(rules, start, applies=lambda _: True):
+        names_bridge = any(step.name == "cmp" and step.data.rstrip(b"\0") == name for step in steps)
+        if names_bridge and steps[-1].name in _ONWARD:
             return True
     return False
 
 
 def _walk(rules: _RulesByChain, start: str, applies: Callable[[_Steps], bool]) -> Iterator[_Steps]:
-    """Yield the rules of a chain that apply, and those of the chains to which they lead."""
+    """Yield the rules of the chain ``start`` for which ``applies`` is true, and follow their jumps to other chains."""
     waiting, visited = {start}, set()
     while waiting:
         chain = waiting.pop()
@@ -80,7 +83,9 @@ def _matches_all_bridged_packets(steps: _Steps) -> bool:
 
 
 def _is_any_port(step: Expression) -> bool:
+    """Return whether an expression is a ``physdev`` match that names no port, and so suits any bridge."""
     if step.name != "xt_physdev":
         return False
     negated, options = _PHYSDEV.unpack_from(step.data)
-    return not negated and not options & ~_ANY_PORT
+    has_other_options = options & ~_ANY_PORT
+    return not negated and not has_other_options

@@ -40,8 +40,9 @@ def refuse_takeover(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[st
     for address in map(ip_interface, missing(netlink, link, wanted)):
         use = subnet_use(netlink, address)
         overlaps = _overlaps(netlink, index, address, use.addresses)
-        # The first reason, if there is any, is raised.
-        for reason in chain(overlaps, _node_routes.conflicts(netlink, index, address, use.routes)):
+        route_conflicts = _node_routes.conflicts(netlink, index, address, use.routes)
+        reason = next(chain(overlaps, route_conflicts), None)
+        if reason is not None:
             advice = "use another subnet, or remove gatewayAddresses (isGateway) if that network has a router"
             raise DeviceError(f"gateway address {address} {reason}; {advice}")
 
@@ -49,16 +50,24 @@ def refuse_takeover(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[st
 def _overlaps(
     netlink: Netlink, index: int | None, address: IPv4Interface | IPv6Interface, entries: Sequence[Entry]
 ) -> Iterator[str]:
-    """Yield how the address overlaps those of the node, each as the end of a sentence about it."""
+    """Yield how the address overlaps the node's addresses, ``entries``, each as the end of a sentence about it.
+
+    ``index`` is the link that is to get the address, if that link exists yet.
+    """
     node_ips = set(map(ip_address, node_endpoints().addresses))
     for entry in entries:
         other = _interface(entry)
         # Two kinds of address claim no subnet: a single address, like kube-proxy's for each Service, which brings no
-        # route, and an IPv6 link-local address, which every link has. They matter only as the node's primary IP.
-        no_subnet = other.network.num_addresses == 1 or (other.version == 6 and other.is_link_local)
-        is_harmless = (no_subnet and other.ip not in node_ips) or (entry["index"] == index and _is_ours(entry))
-        if not is_harmless and _overlap(address, other):
-            where = f" on {holder.name}" if (holder := netlink.link_at(entry["index"])) else ""
+        # route, and an IPv6 link-local address, which every link has. They matter only if they are the Node's own IP.
+        is_single = other.network.num_addresses == 1
+        is_link_local = other.version == 6 and other.is_link_local
+        if (is_single or is_link_local) and other.ip not in node_ips:
+            continue
+        if entry["index"] == index and _is_ours(entry):  # another gateway address of the same link
+            continue
+        if _overlap(address, other):
+            holder = netlink.link_at(entry["index"])
+            where = f" on {holder.name}" if holder else ""
             yield f"overlaps the node's address {other}{where}"
 
 
@@ -75,9 +84,9 @@ def add(netlink: Netlink, proc: Path, link: LinkInfo, wanted: Sequence[str]) -> 
         family, leaf = ("ipv6", "force_forwarding") if is_ipv6 else ("ipv4", "forwarding")
         sysctl.write_existing(proc, family, link.name, {leaf: "1"})
 
-        # The multiplication sets the flag for IPv6, and no flag for IPv4.
+        flags = _IFA_F_NODAD if is_ipv6 else 0
         with contextlib.suppress(FileExistsError):
-            netlink.add_address(entry | {"index": link.index, "proto": _PROTOCOL, "flags": _IFA_F_NODAD * is_ipv6})
+            netlink.add_address(entry | {"index": link.index, "proto": _PROTOCOL, "flags": flags})
 
 
 def remove(netlink: Netlink, link: LinkInfo) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import errno
 import functools
-import itertools
 import os
 import socket
 import struct
@@ -70,7 +69,8 @@ def ports(netlink: Netlink) -> dict[str, Port]:
     """
     by_name = {}
     for message in netlink.dump(wire.LINK, _RTM_GETLINK, {"family": socket.AF_BRIDGE, "ext_mask": _VLANS_AS_RANGES}):
-        (index, flags), attributes = _HEADER.unpack_from(message), dict(nlattr.split(message, _HEADER.size))
+        index, flags = _HEADER.unpack_from(message)
+        attributes = dict(nlattr.split(message, _HEADER.size))
         # The dump also lists bridges and NICs with a switch. Only a port has both of these attributes.
         if _PROTINFO in attributes and _MASTER in attributes:
             options = dict(nlattr.split(attributes[_PROTINFO]))
@@ -78,7 +78,7 @@ def ports(netlink: Netlink) -> dict[str, Port]:
                 index=index,
                 bridge=struct.unpack("=I", attributes[_MASTER])[0],
                 up=bool(flags & _IFF_UP),
-                hairpin=any(options.get(_BRPORT_MODE, b"")),
+                hairpin=any(options.get(_BRPORT_MODE, b"")),  # true if the option's byte is not zero
                 isolated=any(options.get(_BRPORT_ISOLATED, b"")),
                 vlans=_decode_vlans(attributes.get(_AF_SPEC, b"")),
             )
@@ -87,9 +87,12 @@ def ports(netlink: Netlink) -> dict[str, Port]:
 
 @functools.lru_cache(maxsize=256)
 def _decode_vlans(data: bytes) -> frozenset[Vlan]:
-    vlans: list[Vlan] = []
     spec = wire.decode_attribute(wire.LINK, _AF_SPEC, data, family=socket.AF_BRIDGE) if data else None
-    for info in spec.get_attrs("IFLA_BRIDGE_VLAN_INFO") if spec else ():
+    if not spec:
+        return frozenset()
+
+    vlans: list[Vlan] = []
+    for info in spec.get_attrs("IFLA_BRIDGE_VLAN_INFO"):
         id_, flags = info["vid"], info["flags"]
         # The end of a range stands for all VLANs after the range's beginning, which was the previous item.
         first = vlans[-1].id + 1 if flags & _RANGE_END else id_
@@ -117,20 +120,32 @@ def set_vlans(netlink: Netlink, port: Port, wanted: frozenset[Vlan]) -> None:
 
 def _ranges(vlans: Collection[Vlan]) -> Iterator[Vlan]:
     """Yield the VLANs in the kernel's compact form: a run of consecutive IDs with equal flags is only its two ends."""
-    # Within a run of consecutive IDs, the ID minus its position in the sorted list stays the same.
-    for _, run in itertools.groupby(enumerate(sorted(vlans)), lambda item: (item[1].id - item[0], item[1].flags)):
-        first, *rest = (vlan for _, vlan in run)
-        if rest:
-            yield from (Vlan(first.id, first.flags | _RANGE_BEGIN), Vlan(rest[-1].id, first.flags | _RANGE_END))
+    runs: list[list[Vlan]] = []
+    for vlan in sorted(vlans):
+        follows_previous = bool(runs) and runs[-1][-1] == Vlan(vlan.id - 1, vlan.flags)
+        if follows_previous:
+            runs[-1].append(vlan)
         else:
+            runs.append([vlan])
+
+    for run in runs:
+        first, last = run[0], run[-1]
+        if len(run) == 1:
             yield first
+        else:
+            yield Vlan(first.id, first.flags | _RANGE_BEGIN)
+            yield Vlan(last.id, last.flags | _RANGE_END)
 
 
 def filtering(netlink: Netlink, index: int) -> Filtering:
     """Return how a bridge treats VLANs."""
     (message,) = netlink.request(wire.LINK, _RTM_GETLINK, {"index": index})
-    info = wire.decode_attribute(wire.LINK, _LINKINFO, dict(nlattr.split(message, _HEADER.size))[_LINKINFO])
-    return Filtering(bool(info.get(("data", "br_vlan_filtering"))), info.get(("data", "br_vlan_default_pvid")) or 0)
+    attributes = dict(nlattr.split(message, _HEADER.size))
+    info = wire.decode_attribute(wire.LINK, _LINKINFO, attributes[_LINKINFO])
+    return Filtering(
+        enabled=bool(info.get(("data", "br_vlan_filtering"))),
+        default_vlan=info.get(("data", "br_vlan_default_pvid")) or 0,
+    )
 
 
 def enable_filtering(netlink: Netlink, index: int) -> None:

@@ -77,15 +77,17 @@ class Bridge(NetdevManager[BridgeSettings]):
         self._firewall = NodeFirewall(context.host.proc, self._exemptions)
         self._in_use: dict[str, str] = {}
         """The bridge of each allocation, by its tag."""
-        self._kernel_has_bridges = self._kernel_can_filter = False
-        """What ``_kernel_problem`` has found to work: creating bridges, and filtering VLANs on them."""
+        # What `_kernel_problem` has found to work: creating bridges, and filtering VLANs on them.
+        self._kernel_has_bridges = False
+        self._kernel_can_filter = False
 
     def inventory(self) -> Inventory:
         """Return a device for each entry whose bridge exists, may be created, or is awaited by claims."""
         devices, causes = [], []
         with step("look for bridges"), Netlink() as netlink:
             links = host_links(netlink) if self.settings.bridges else []
-            links_by_name, in_use = created_links.by_name(links), set(self._in_use.values())
+            links_by_name = created_links.by_name(links)
+            in_use = set(self._in_use.values())
 
             for entry in (candidate for candidate in self.settings.bridges if candidate.count):
                 link = links_by_name.get(entry.bridge)
@@ -112,13 +114,14 @@ class Bridge(NetdevManager[BridgeSettings]):
 
     def _on_the_nodes_bridge(self, entry: BridgeEntry, bridge: LinkInfo, links: Sequence[LinkInfo]) -> Device:
         """Return the device for a bridge that Dragoman did not create, with the health of its uplinks."""
-        name, uplinks = entry.bridge, [link.name for link in _uplinks.of(bridge, links)]
-        known = self._of_the_node.remember(name, uplinks)
+        name = entry.bridge
+        uplinks = [link.name for link in _uplinks.of(bridge, links)]
+        known = self._of_the_node.remember(name, uplinks)  # Without uplinks, this returns the last that it had.
         problem = _uplinks.outage(bridge, links) if bridge.up else link_outage(f"bridge {name} is down", down=[name])
 
         if uplinks:
-            # With depends_on, the agent also counts the outages between two scans. Several uplinks are not listed,
-            # because the bridge still works if one of them fails.
+            # The agent follows the links in `depends_on` itself, and so also counts the outages between two scans.
+            # An uplink is listed only if it is the only one, because the bridge still works if one of several fails.
             needed = (name, *uplinks) if len(uplinks) == 1 else (name,)
             device = _device(entry, has_uplink=True)
             attributes = {**device.attributes, "defaultMtu": bridge.mtu}
@@ -129,7 +132,7 @@ class Bridge(NetdevManager[BridgeSettings]):
             advice = f"restore it, or delete {self._of_the_node.path(name)} if the bridge needs none"
             lost = f"bridge {name} has lost its uplink {', '.join(known.uplinks)}; {advice}"
             return replace(_device(entry, has_uplink=False), unhealthy=lost)
-        # Without depends_on: this bridge loses its carrier with its last pod, and only the next pod brings it back.
+        # Leave out `depends_on`, because this bridge loses its carrier with its last pod, and that is no outage.
         return _device(entry, has_uplink=False).with_cause(problem)
 
     def _kernel_problem(self, entry: BridgeEntry) -> str:
@@ -152,14 +155,13 @@ class Bridge(NetdevManager[BridgeSettings]):
         wanted = self._connection(Record(allocation=allocation))
         bridge = self._bridges.find(netlink, wanted)
         # The MTU of a bridge that Dragoman created is no default, because some other claim chose it.
-        mtu = allocation.parameters.mtu or (
-            bridge.mtu if bridge and not self._bridges.is_ours(bridge) else _DEFAULT_MTU
-        )
+        default_mtu = bridge.mtu if bridge and not self._bridges.is_ours(bridge) else _DEFAULT_MTU
+        mtu = allocation.parameters.mtu or default_mtu
         _ports.add_pair(netlink, name, wanted.port.tag, mac=_mac(allocation, wanted.port.tag), mtu=mtu)
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
-        """Watch links, and the files that an administrator may delete, only if a bridge is configured."""
+        """Ask for a scan when links change, or when an administrator deletes the file of a remembered bridge."""
         if paths := {self._of_the_node.path(entry.bridge) for entry in self.settings.bridges}:
             watch_links(request.changed, request.stopped, poll=lambda: set(filter(os.path.exists, paths)) or None)
         request.stopped.wait()
@@ -171,7 +173,8 @@ class Bridge(NetdevManager[BridgeSettings]):
         if error := super().check_config(request):
             return error
 
-        faults, offered = list(check_parameters(parameters)), device.private.get("vlans", ())
+        faults = list(check_parameters(parameters))
+        offered = device.private.get("vlans", ())
         # A refusal names only the lowest of the VLANs that are not offered. VLAN 0 stands for none.
         for key, wanted in (("vlan", [parameters.vlan or 0]), ("vlanTrunk", own(parameters).vlan_trunk)):
             if refused := set(vlan_ids(wanted)).difference(vlan_ids(offered)):
@@ -191,7 +194,7 @@ class Bridge(NetdevManager[BridgeSettings]):
 
     @hookimpl
     def attach_device(self, request: AttachDevice) -> Attached:
-        """Attach the link, but never with a port that is not as the parameters say."""
+        """Repair the port if it differs from the parameters, and then move the link into the pod."""
         wanted = self._connection(request.record)
         if any(self._drift([request.record])):
             self._bridges.connect(wanted)
@@ -237,7 +240,8 @@ class Bridge(NetdevManager[BridgeSettings]):
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
         """Also compare each port, its bridge and its gateway with the parameters, and check the node's firewall."""
-        results, drifts = super().verify_devices(request), self._drift(request.records)
+        results = super().verify_devices(request)
+        drifts = self._drift(request.records)
         of_firewall = self._firewall.problems([self._pod_link(record) for record in request.records])
         return [
             replace(result, drift=(*result.drift, *drift), problems=(*result.problems, *problems))

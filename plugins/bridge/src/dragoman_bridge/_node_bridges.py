@@ -48,9 +48,11 @@ class NodeBridges:
     def get(self, name: str) -> NodeBridge | None:
         """Return what is known of a bridge, or None if it is not the node's. Raises ``OSError``."""
         known = self._unsaved.get(name) or self._read(name)
+        if known is None or known.uplinks:
+            return known
         # A bridge without uplinks counts only within one boot. It may be the CNI bridge plugin's, which nothing else
         # brings back after a reboot, so Dragoman may create it then.
-        return known if known and (known.uplinks or known.boot_id == self._this_boot()) else None
+        return known if known.boot_id == self._this_boot() else None
 
     def remember(self, name: str, uplinks: Sequence[str]) -> NodeBridge:
         """Record a bridge that Dragoman did not create. Raises ``OSError`` only for reading."""

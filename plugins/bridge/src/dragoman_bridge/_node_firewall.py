@@ -35,7 +35,10 @@ class PodLink(NamedTuple):
 
 
 class NodeFirewall:
-    """The check of the firewall, with its last findings. A kernel without nftables or connection tracking has none."""
+    """Checks the node's firewall, and caches the findings, because a *reading* of its rules and connections is costly.
+
+    A kernel without nftables or connection tracking causes no findings.
+    """
 
     def __init__(self, proc: Path, exemptions: NatExemptions) -> None:
         self._proc = proc
@@ -85,14 +88,19 @@ class NodeFirewall:
                 for bridge in bridges
                 if not self._exemptions.is_in_force(between_ports(bridge.name))
             }
-            of_node = {address.ip for bridge in exposed.values() for address in _gateways.of_the_node(netlink, bridge)}
+            node_ips: set[_conntrack.Address] = set()
+            for bridge in exposed.values():
+                node_ips.update(address.ip for address in _gateways.of_the_node(netlink, bridge))
 
         links = [link for link in links if link.bridge in exposed]
-        watched = [address.ip for link in links for address in link.addresses if address.version in versions]
-        if not watched:
+        pod_ips: list[_conntrack.Address] = []
+        for link in links:
+            pod_ips += [address.ip for address in link.addresses if address.version in versions]
+        if not pod_ips:
             return
 
-        flows = {flow for flow in _conntrack.masqueraded(netfilter, watched) if flow.source not in of_node}
+        # A connection that the node itself has opened is not bridged, so it does not count.
+        flows = {flow for flow in _conntrack.masqueraded(netfilter, pod_ips) if flow.source not in node_ips}
         for link in links:
             for address in link.addresses:
                 if any(_is_with_neighbour(flow, address) for flow in flows):

@@ -19,8 +19,11 @@ _PRIVATE_RANGES = (ip_network("172.16.0.0/12"), ip_network("192.168.0.0/16"))
 
 
 def conflicts(netlink: Netlink, index: int | None, address: Interface, routes: Iterable[Entry]) -> Iterator[str]:
-    """Yield why the link with that index must not get the address, each as the end of a sentence about it."""
-    hops = [(route, hop) for route in routes for hop in route.get("multipath") or [route]]
+    """Yield why a link must not get the address, each as the end of a sentence about the address.
+
+    ``index`` is that link's, or None if it does not exist yet. ``routes`` are the node's routes to check.
+    """
+    hops = list(_hops(routes))
     routers = [(ip_address(via), route, hop) for route, hop in hops if (via := gateway_of(hop))]
     for router, route, hop in routers:
         if router == address.ip:
@@ -28,7 +31,7 @@ def conflicts(netlink: Netlink, index: int | None, address: Interface, routes: I
     if address.version == 6 and address.is_link_local:  # Its subnet is on every link.
         return
 
-    # What the node sends over this same link still gets there.
+    # A hop whose outgoing link ("oif") is this same link is no conflict: its packets still get there.
     for router, route, hop in routers:
         if router in address.network and hop.get("oif") != index:
             yield f"has the node's router {router} in its subnet, for {_described(netlink, route, hop)}"
@@ -40,14 +43,24 @@ def conflicts(netlink: Netlink, index: int | None, address: Interface, routes: I
             yield f"has the API server {server} in its subnet"
 
 
-def _takes_from(address: Interface, destination: IPv4Network | IPv6Network) -> bool:
-    """Return whether the address takes traffic from a route.
+def _hops(routes: Iterable[Entry]) -> Iterator[tuple[Entry, Entry]]:
+    """Yield each route with each of its next hops. A route that is not multipath is its own hop."""
+    for route in routes:
+        for hop in route.get("multipath") or [route]:
+            yield route, hop
 
-    A summary route does not count, because any subnet lies in one: a default route, another of at most /8, or a route
-    to a whole private range.
+
+def _takes_from(address: Interface, destination: IPv4Network | IPv6Network) -> bool:
+    """Return whether the address takes traffic from the route to ``destination``.
+
+    A wider summary route does not count, because almost any subnet lies in one. Summary routes are the default route,
+    any other of /8 or wider, and a route to a whole private range.
     """
     is_summary = destination.prefixlen <= 8 or destination in _PRIVATE_RANGES
-    return address.ip in destination and not (is_summary and destination.prefixlen < address.network.prefixlen)
+    is_wider = destination.prefixlen < address.network.prefixlen
+    if is_summary and is_wider:
+        return False
+    return address.ip in destination
 
 
 def _destination(route: Entry) -> IPv4Network | IPv6Network:
@@ -58,4 +71,5 @@ def _destination(route: Entry) -> IPv4Network | IPv6Network:
 def _described(netlink: Netlink, route: Entry, hop: Entry) -> str:
     link = netlink.link_at(hop["oif"]) if hop.get("oif") else None
     table = "" if route["table"] == _MAIN_TABLE else f" in table {route['table']}"
-    return f"{_destination(route)}{f' on {link.name}' if link else ''}{table}"
+    on_link = f" on {link.name}" if link else ""
+    return f"{_destination(route)}{on_link}{table}"

@@ -16,7 +16,8 @@ from dragoman_hookspecs.values import InterfaceAddress
 class BridgeParameters:
     """The parameters beside the common ones."""
 
-    # A trunk and the default VLAN would lead past a class's rule for the parameter vlan.
+    # `class_only` lists the values that only a class may set, and no claim; "*" is any. A trunk and the default VLAN
+    # are among them, because with those a claim could get round its class's rule for the parameter vlan.
     vlan_trunk: tuple[int | str, ...] = field(default=(), metadata={"class_only": ("*",)})
     """VLAN ids, or ranges such as "200-299", that the pod sends and receives with a tag."""
     preserve_default_vlan: bool = field(default=False, metadata={"class_only": (True,)})
@@ -57,9 +58,10 @@ def own(common: Parameters) -> BridgeParameters:
 def check_parameters(common: Parameters) -> Iterator[Fault]:
     """Yield the errors in combinations with the common parameters."""
     ours = own(common)
-    for name in ("addresses", "address_from", "dhcp", "routes") if ours.leave_down else ():
-        if getattr(common, name):
-            yield Fault("leaveDown", f"cannot be combined with {json_key(name)}, which needs the link up")
+    if ours.leave_down:
+        for name in ("addresses", "address_from", "dhcp", "routes"):
+            if getattr(common, name):
+                yield Fault("leaveDown", f"cannot be combined with {json_key(name)}, which needs the link up")
     gateways = {ip_interface(address).ip for address in ours.gateway_addresses}
     for index, address in enumerate(common.addresses):
         if ip_interface(address).ip in gateways:

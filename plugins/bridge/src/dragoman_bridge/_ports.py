@@ -1,7 +1,8 @@
-"""Creates and configures veth pairs with one end, the port, in a bridge. The other serves a pod, or is a gateway.
+"""Creates and configures veth pairs of which one end, the *port*, is in a bridge.
 
-The other end has a *tag*, which marks it as Dragoman's and says what it was created for. A port is found by its name,
-which is a hash of that tag. The kernel deletes the two ends together.
+The other end goes into a pod, or stays on the node as the gateway of a VLAN. That end has a *tag*, which marks it as
+Dragoman's and says what it was created for. A port is found by its name, which is a hash of that tag. The
+kernel deletes the two ends together.
 """
 
 from __future__ import annotations
@@ -48,13 +49,17 @@ class PortSpec:
 
     def vlans(self, default: int) -> frozenset[Vlan]:
         """Return the port's VLANs on a bridge with this default VLAN."""
-        return _vlans(self.vlan or default, self.trunk, default if self.keep_default_vlan else 0)
+        native = self.vlan or default
+        also_untagged = default if self.keep_default_vlan else 0
+        return _vlans(native, self.trunk, also_untagged)
 
 
 @functools.lru_cache(maxsize=256)
 def _vlans(native: int, trunk: tuple[int | str, ...], also_untagged: int) -> frozenset[Vlan]:
     # Where a VLAN has several roles, the later one wins. VLAN 0 stands for none.
-    flags_by_id = {also_untagged: UNTAGGED} | dict.fromkeys(vlan_ids(trunk), 0) | {native: PVID | UNTAGGED}
+    flags_by_id = {also_untagged: UNTAGGED}
+    flags_by_id |= dict.fromkeys(vlan_ids(trunk), 0)  # tagged
+    flags_by_id[native] = PVID | UNTAGGED
     return frozenset(Vlan(vlan, flags) for vlan, flags in flags_by_id.items() if vlan)
 
 
@@ -78,7 +83,7 @@ def add_pair(netlink: Netlink, name: str, tag: str, *, mac: str, mtu: int) -> No
     """Create the link ``name`` and its port, both down. Raises ``OSError``."""
     # The port gets a very high MAC. A bridge without a fixed MAC takes the lowest of its ports, so a low one could
     # change the node's MAC.
-    port = {"ifname": port_name(tag), "address": stable_mac(tag, "feff"), "mtu": mtu}
+    port = {"ifname": port_name(tag), "address": stable_mac(tag, prefix="feff"), "mtu": mtu}
     netlink.add_link(name, "veth", address=mac, mtu=mtu, peer=port)
 
 

@@ -20,7 +20,7 @@ _OPS_LEN, _OPS, _FLAGS, _DIRECT_ACTION = 4, 5, 8, 1
 _LOAD_WORD, _LOAD_HALF, _JUMP_IF_EQUAL, _RETURN = 0x20, 0x28, 0x15, 0x06
 _CONTINUE, _DROP = 0xFFFFFFFF, 2
 _INSTRUCTION = struct.Struct("=HBBI")
-_SOURCE_MAC = 6
+_SOURCE_MAC = 6  # the offset of the source MAC in an Ethernet frame
 
 
 def install(netlink: Netlink, index: int, mac: str) -> None:

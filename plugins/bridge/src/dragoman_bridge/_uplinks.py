@@ -41,7 +41,7 @@ def _leads_out(port: LinkInfo) -> bool:
 
 
 def _dead_below_all(ways: Sequence[LinkInfo], links: Sequence[LinkInfo]) -> list[LinkInfo]:
-    """Return the links that interrupt these alternative ways, or nothing if one way works."""
+    """Return the dead links that interrupt all of ``ways``, which are alternatives. If one works, return nothing."""
     dead = []
     for way in ways:
         if not (below := _dead_below(way, links)):
@@ -58,4 +58,6 @@ def _dead_below(link: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:
     if not (link.up and link.carrier):
         return [link]
     others = [other for other in links if other is not link]  # The two ends of a veth pair name each other as lower.
-    return _dead_below_all([other for other in others if other.index == link.lower] or of(link, others), others)
+    lower = [other for other in others if other.index == link.lower]
+    ways_down = lower or of(link, others)  # A link has either one lower link, or members.
+    return _dead_below_all(ways_down, others)

@@ -35,14 +35,18 @@ class DummySettings:
 
 
 class Dummy(NetdevManager[DummySettings]):
-    """The dummy manager. Its devices are fixed by the settings; only their links come and go."""
+    """The dummy manager. Its devices are fixed by the settings; only their links come and go.
+
+    The base class implements the hooks. It calls ``inventory`` for each scan, and ``make_link`` for each claim.
+    """
 
     type = "dummy"
     _kind_works = False
 
     def inventory(self) -> Inventory:
         """Return ``count`` devices, which are unhealthy if the kernel cannot create their links."""
-        problem = self._probe() if self.settings.count and not self._kind_works else ""
+        needs_probe = self.settings.count > 0 and not self._kind_works
+        problem = self._probe() if needs_probe else ""
         return Inventory(devices=tuple(_device(name, problem) for name in _names(self.settings)))
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
@@ -64,7 +68,7 @@ class Dummy(NetdevManager[DummySettings]):
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
-        """Watch links only if there are devices whose names they could take."""
+        """Watch the host's links, because one could take a device's name. Without devices there is nothing to watch."""
         if self.settings.count:
             super().watch_devices(request)
         request.stopped.wait()
@@ -89,9 +93,9 @@ plugin = DeviceManager(
     settings_key="dummy",
     settings=DummySettings,
     create=Dummy,
-    applies=LINK_PARAMETERS,
-    own_mac=lambda _: True,
+    applies=LINK_PARAMETERS,  # The common parameters that a claim may set for these devices.
+    own_mac=lambda _: True,  # Every link has a MAC of its own, which an address provider may therefore choose.
     attributes=frozenset({"ifName", "kernelIfName"}),
-    reach="pod",
+    reach="pod",  # A dummy link has no wire, so its traffic never leaves the pod.
     device_names=_names,
 )

@@ -68,12 +68,15 @@ class IpvlanSettings:
 
 
 class Ipvlan(StackedManager[Iface]):
-    """Offers ipvlan links, which all share the parent's MAC. The kernel delivers their packets by IP address."""
+    """Offers ipvlan links, which all share the parent's MAC. The kernel delivers their packets by IP address.
+
+    The kit's ``StackedManager`` creates, moves and deletes the links. This class adds their devices and mode.
+    """
 
     type = "ipvlan"
 
     def devices(self, iface: Iface, parent: LinkInfo, links: Sequence[LinkInfo]) -> Iterator[Device]:
-        """Yield the devices of a parent."""
+        """Yield the devices of a parent, with names such as ``eth1-iv0``."""
         return self.numbered_devices(iface, "-iv", mode=iface.mode)
 
     def link_options(self, allocation: Allocation) -> Mapping[str, object]:
@@ -92,15 +95,14 @@ class Ipvlan(StackedManager[Iface]):
     def plan_device(self, request: PlanDevice) -> JsonObject:
         """Refuse a link that would change the mode of other claims' links, as the kernel does without an error."""
         new = request.allocation
-        for other in (record.allocation for record in request.others):
-            if (
-                _lower_link(other) == _lower_link(new)
-                and other.device.attributes["mode"] != new.device.attributes["mode"]
-            ):
+        new_mode = new.device.attributes["mode"]
+        for record in request.others:
+            other = record.allocation
+            other_mode = other.device.attributes["mode"]
+            if _lower_link(other) == _lower_link(new) and other_mode != new_mode:
                 raise DeviceError(
-                    f"device {new.device.name} cannot have mode {new.device.attributes['mode']} while device "
-                    f"{other.device.name} uses its parent in mode {other.device.attributes['mode']}; all ipvlan links "
-                    "of a parent share one mode"
+                    f"device {new.device.name} cannot have mode {new_mode} while device {other.device.name} uses its "
+                    f"parent in mode {other_mode}; all ipvlan links of a parent share one mode"
                 )
         return super().plan_device(request)
 
@@ -108,7 +110,8 @@ class Ipvlan(StackedManager[Iface]):
 def _lower_link(allocation: Allocation) -> tuple[object, int]:
     """Return what the allocation's link is created on: the parent, and the VLAN on it or 0."""
     device = allocation.device
-    return device.depends_on or device.attributes["parentIfName"], allocation.parameters.vlan or 0
+    parent = device.depends_on or device.attributes["parentIfName"]
+    return parent, allocation.parameters.vlan or 0
 
 
 plugin = DeviceManager(
@@ -116,7 +119,7 @@ plugin = DeviceManager(
     settings_key="ipvlan",
     settings=IpvlanSettings,
     create=Ipvlan,
-    applies=(LINK_PARAMETERS | {"vlan"}) - {"mac"},
+    applies=(LINK_PARAMETERS | {"vlan"}) - {"mac"},  # The common parameters that a claim may set for these devices.
     parameters=StackedParameters,
     concurrent=16,  # An attach may wait for DHCP.
     attributes=STACKED_ATTRIBUTES | {"mode"},

@@ -12,9 +12,10 @@ plugin = DeviceManager(
     settings_key="macvlan",
     settings=MacvlanSettings,
     create=Macvlan,
-    applies=LINK_PARAMETERS | {"vlan"},
+    applies=LINK_PARAMETERS | {"vlan"},  # The common parameters that a claim may set for these devices.
     parameters=StackedParameters,
     concurrent=16,  # An attach may wait for DHCP.
+    # An address provider may choose a link's MAC, except in mode passthru, where the link shares its parent's.
     own_mac=lambda allocation: allocation.device.attributes.get("mode") != "passthru",
     attributes=STACKED_ATTRIBUTES | {"mode"},
     device_nodes=StackedParameters.device_nodes,

@@ -11,6 +11,7 @@ from dragoman_kit.netlink import LinkInfo
 from dragoman_macvlan.settings import Iface
 
 CAPACITY = LINKS
+"""The name of the capacity that counts the links of a shared device."""
 
 
 class Macvlan(StackedManager[Iface]):
@@ -19,7 +20,10 @@ class Macvlan(StackedManager[Iface]):
     type = "macvlan"
 
     def devices(self, iface: Iface, parent: LinkInfo, links: Sequence[LinkInfo]) -> Iterator[Device]:
-        """Yield the devices of a parent. A passthru link receives all of the parent's traffic and sets its MAC."""
+        """Yield the devices of a parent, with names such as ``eth1-mv0``.
+
+        A passthru link receives all of the parent's traffic and sets its MAC, so its device *takes over* the parent.
+        """
         for device in self.numbered_devices(iface, "-mv", mode=iface.mode):
             yield replace(device, takes_over=(parent.name,)) if iface.mode == "passthru" else device
 

@@ -15,12 +15,12 @@ plugin = DeviceManager(
     type=Netdev.type,
     settings_key="netdev",
     settings=NetdevSettings,
-    create=_WatchedNetdev,
-    health_from_scans=True,
-    applies=LINK_PARAMETERS,
+    create=_WatchedNetdev,  # `Netdev` with a hook that watches the health of claimed devices.
+    health_from_scans=True,  # The health of the devices on the host comes from scans, and not from that hook.
+    applies=LINK_PARAMETERS,  # The common parameters that a claim may set for these devices.
     parameters=NetdevParameters,
     check_parameters=check,
-    concurrent=16,
+    concurrent=16,  # Hooks for this many devices may run at once.
     attributes=_ATTRIBUTES | _RDMA_ATTRIBUTES,
     device_nodes=device_nodes.expected,
 )

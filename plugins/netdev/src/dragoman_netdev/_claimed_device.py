@@ -47,7 +47,10 @@ class ClaimedDevice:
         self.has_link = self._target is not None
         # A link's companions are the RDMA devices that move with it. A device that has no link and is not used through
         # vfio can only be an RDMA device, because this manager knows no fourth kind.
-        self.has_rdma = bool(self._target.companions) if self._target else not uses_vfio(record.allocation)
+        if self._target:
+            self.has_rdma = bool(self._target.companions)
+        else:
+            self.has_rdma = not uses_vfio(record.allocation)
 
         self._link: LinkInfo | None = None
         self._started_at = attached_at
@@ -71,25 +74,31 @@ class ClaimedDevice:
                 self._losses += max(link.carrier_losses - before.carrier_losses, 0)
 
     def next_report(self, now: float, *, renew: bool) -> HealthReport | None:
-        """Return a report if there is news, or in order to ``renew`` the last one."""
-        before, report = self._last, self._health(now)
+        """Return a report if there is news. With ``renew``, return one in any case, because reports expire."""
+        before, report = self._last, self._present_health(now)
         if report.health is Health.HEALTHY:
             self._started_at = -math.inf
 
-        # Count the outages that no report has shown. If this report turns unhealthy, it shows one of the losses itself,
-        # so subtract one (`shows_loss` counts as 1 or 0).
-        shows_loss = _is_unhealthy(report) and not _is_unhealthy(before)
-        missed = max(self._losses - shows_loss, 0)
+        # Count the outages that no report has shown. A report that turns unhealthy shows one of the losses itself.
+        missed = self._losses
+        turns_unhealthy = _is_unhealthy(report) and not _is_unhealthy(before)
+        if turns_unhealthy and missed:
+            missed -= 1
+
         self._last, self._losses = report, 0
-        return replace(report, missed_outages=missed) if renew or missed or report != before else None
+        has_news = missed > 0 or report != before
+        return replace(report, missed_outages=missed) if renew or has_news else None
 
     def final_report(self) -> HealthReport:
-        """Return what holds until a scan finds the device on the host. A dead link must keep its taint meanwhile."""
+        """Return the report for a device that leaves its pod. It holds until a scan finds the device on the host.
+
+        A dead link stays unhealthy meanwhile, so that the scheduler does not give it to another claim.
+        """
         if self._last and _is_unhealthy(self._last):
             return replace(self._last, timeout=_RETURN_SECONDS)
         return self._unknown("it is on its way between the node and a pod")
 
-    def _health(self, now: float) -> HealthReport:
+    def _present_health(self, now: float) -> HealthReport:
         if self.has_link:
             return self._link_health(now)
         if self.has_rdma:
@@ -136,10 +145,12 @@ class ClaimedDevice:
     def _counts_losses(self, link: LinkInfo, now: float) -> bool:
         """Return whether the link's losses of carrier count as outages.
 
-        They do not count while the link negotiates. Nor do they for a VF (a device with ``depends_on``), because the
-        agent counts them at its PF, or for a tap (kind ``tun``), which loses its carrier whenever a program closes it.
+        They do not count while the link negotiates. Nor do they for a VF, because the agent counts them at its PF, or
+        for a tap, which loses its carrier whenever a program closes it.
         """
-        return not (self._is_negotiating(now) or self._device.depends_on or link.kind == "tun")
+        is_vf = bool(self._device.depends_on)
+        is_tap = link.kind == "tun"
+        return not (self._is_negotiating(now) or is_vf or is_tap)
 
     def _is_negotiating(self, now: float) -> bool:
         # Only a virtual link has a kind.

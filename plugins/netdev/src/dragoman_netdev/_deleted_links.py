@@ -1,6 +1,7 @@
-"""Remembers the host's virtual links that did not return from a pod, until someone recreates them.
+"""Remembers the host's virtual links that did not return from a pod, so that the node can report them as missing.
 
-Nothing else shows that the node ever had such a link, so each has a file, which outlives its claim and the agent.
+The kernel deletes a virtual link together with its pod if the agent does not take it back in time. Nothing else then
+shows that the node ever had the link. So each gets a file, which stays until someone recreates the link.
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ class _DeletedLink:
 
 
 class DeletedLinks:
-    """The files of the deleted links. Any thread may call it. A failing disk costs only the explanation."""
+    """The files of the deleted links. Any thread may call it. If the disk fails, only the report is lost."""
 
     def __init__(self, context: Context, selectors: Sequence[Selector]) -> None:
         self._folder = context.state_dir / "deleted-links"
@@ -57,6 +58,8 @@ class DeletedLinks:
 
     def causes(self, links: Sequence[LinkInfo], offered: Sequence[Device]) -> list[Problem]:
         """Forget the links that are back, and return a problem for each link that is still missing.
+
+        ``links`` are the host's links, and ``offered`` the devices that the scan has made of them.
 
         A link is left out if the selectors of its entry have changed, because the settings may no longer want it.
         """

@@ -67,8 +67,8 @@ class HealthWatch:
         with self._lock:
             for record in filter(_needs_watch, records):
                 known = self._devices.get(record.allocation.device.name)
-                # Start anew only if the device is unknown, or the record shows it in another pod than is watched.
-                if known is None or record.netns not in (None, known.record.netns):
+                in_other_pod = known is not None and record.netns not in (None, known.record.netns)
+                if known is None or in_other_pod:
                     self._devices[record.allocation.device.name] = ClaimedDevice(record)
 
     def remove(self, record: Record) -> None:
@@ -107,7 +107,8 @@ class HealthWatch:
         for name, device in devices.items():
             if device.has_rdma:
                 before = device.ports
-                device.ports = self._read_ports(device, "" if name in due else before.device)
+                last_name = "" if name in due else before.device
+                device.ports = self._read_ports(device, last_name)
                 if device.ports != before:
                     changed.add(name)
         return changed
@@ -135,7 +136,9 @@ def _needs_watch(record: Record) -> bool:
     """Return whether scans cannot see the device's health. They see a link until it is in its pod."""
     if record.prepared is None:
         return False
-    return not isinstance(record.prepared.target, Link) or bool(record.attached and record.netns)
+    if not isinstance(record.prepared.target, Link):
+        return True
+    return bool(record.attached and record.netns)
 
 
 def _reports(links: LinkWatcher, devices: Mapping[str, ClaimedDevice], due: set[str], now: float) -> list[HealthReport]:
@@ -143,4 +146,9 @@ def _reports(links: LinkWatcher, devices: Mapping[str, ClaimedDevice], due: set[
     with_link = {name: device.record for name, device in devices.items() if device.has_link}
     for name, changes in links.poll(with_link, reread=due).items():
         devices[name].link_changed(changes, now)
-    return [report for name, device in devices.items() if (report := device.next_report(now, renew=name in due))]
+
+    reports = []
+    for name, device in devices.items():
+        if report := device.next_report(now, renew=name in due):
+            reports.append(report)
+    return reports

@@ -23,8 +23,9 @@ from dragoman_kit.pod import LinkSnapshot, move_back
 from dragoman_netdev import functions
 
 GROUP = "vfioGroup"
+"""The key of the prepared state under vfio that has the path of the IOMMU group's device node."""
 MAC = "permanentMac"
-"""The keys of the prepared state under vfio."""
+"""The key of the prepared state under vfio that has the NIC's permanent MAC."""
 
 Write = Callable[[Path, str], object]
 """Writes a file in sysfs."""
@@ -41,7 +42,7 @@ class Plan:
 
     binding: Binding
     link: JsonObject | None
-    """The kit's snapshot of its link, which unbinding deletes."""
+    """A snapshot of the NIC's link, if it had one. Unbinding the driver deletes the link and its configuration."""
     mac: str | None
     """The permanent MAC, which is what a driver in user space reads from the card."""
 
@@ -95,6 +96,7 @@ class Nic:
                 # After a reboot the host may have begun to use the link, and a VF may have another MAC.
                 if link := self._require_unused(netlink, only_essential=self._device.selected_by_name):
                     mac = link.permanent_mac
+                    # The kernel would delete each multipath route that has a hop on the link, so take those hops out.
                     multipath.withdraw(netlink, link.index)
             pci_drivers.bind(self._sys, self._address, Binding(VFIO_PCI, override=VFIO_PCI), write=self._write)
         return Prepared(state={GROUP: vfio.group_node(self._sys, self._address), MAC: mac})
@@ -113,7 +115,8 @@ class Nic:
 
         if self.driver() != plan.binding.driver:
             with step(f"read NIC {self._address}"), Netlink() as netlink:
-                # NetworkManager may give a link a default route as soon as it is back from the pod.
+                # The link is just back from the pod, and NetworkManager may have configured it at once. Such a use
+                # does not block the release, unless the node depends on it, as on a default route.
                 self._require_unused(netlink, only_essential=True)
         elif pci_drivers.is_open(self._sys, self._address):
             raise DeviceError(f"cannot release {self._address}: a process still has it open through vfio")
@@ -134,9 +137,9 @@ class Nic:
             node = vfio.group_node(self._sys, self._address)
         except DeviceError as error:
             return str(error)
-        return (
-            "" if node == prepared.state[GROUP] else f"NIC {self._address} is now {node}, not {prepared.state[GROUP]}"
-        )
+        if node != prepared.state[GROUP]:
+            return f"NIC {self._address} is now {node}, not {prepared.state[GROUP]}"
+        return ""
 
     def driver(self) -> str | None:
         """Return the driver that the NIC is bound to."""
@@ -158,13 +161,16 @@ class Nic:
                 function = pci.read(self._sys, self._address)
             except FileNotFoundError:
                 return f"NIC {self._address} no longer exists"
-        same = (function.vendor, function.device) == tuple(map(self._device.attributes.get, ("vendor", "product")))
-        return "" if same else f"{self._address} is now another card ({function.vendor}:{function.device})"
+        published = self._device.attributes
+        if (function.vendor, function.device) != (published.get("vendor"), published.get("product")):
+            return f"{self._address} is now another card ({function.vendor}:{function.device})"
+        return ""
 
     def _require_unused(self, netlink: Netlink, *, only_essential: bool) -> LinkInfo | None:
         """Return the NIC's link, if it has one. Raise if unbinding the driver would take it from the host or a pod.
 
-        With ``only_essential``, a use by the host counts only if the node depends on it, as on its default route.
+        With ``only_essential``, a use by the host counts only if the node depends on it, as on its default route. That
+        is the rule for a NIC that the settings select by name, because the administrator has chosen this very NIC.
         """
         what = f"cannot unbind NIC {self._address}"
         if (self._folder / "virtfn0").is_symlink():  # sysfs has this symlink to the first VF of a PF with VFs.
@@ -178,16 +184,23 @@ class Nic:
         own = self._own_links(all_links)
         if len(own) > 1:
             raise DeviceError(f"{what}: that would delete all of {', '.join(link.name for link in own)}")
-        use = host_use(netlink, all_links).get(own[0].name) if own else None
+        if not own:
+            return None
+        use = host_use(netlink, all_links).get(own[0].name)
         if use and (use.essential or not only_essential):
             raise DeviceError(f"{what}: {use.reason}")
-        return own[0] if own else None
+        return own[0]
 
     def _own_links(self, links: list[LinkInfo]) -> list[LinkInfo]:
-        """Return the NIC's links. Netlink's parent device survives a rename by udev, but needs Linux 5.14."""
+        """Return the NIC's links."""
         parents = {self._address, *(folder.name for folder in self._folder.glob("virtio*"))}
         names = pci.link_names(self._sys, self._address)
-        return [link for link in links if (link.parent_device in parents if link.parent_device else link.name in names)]
+
+        def is_own(link: LinkInfo) -> bool:
+            # The parent device survives a rename by udev, but netlink reports it only since Linux 5.14.
+            return link.parent_device in parents if link.parent_device else link.name in names
+
+        return [link for link in links if is_own(link)]
 
     def _wait_for_link(self) -> LinkInfo:
         """Return the NIC's link once it exists. Some drivers, such as iavf, register it after binding has returned."""
@@ -213,6 +226,7 @@ class Nic:
         mac = None if snapshot["mac"] == permanent_mac else snapshot["mac"]
         snapshot = snapshot | {"identity": identity.identify(link), "mac": mac}
         try:
+            # The link is on the host already, so without a pod's namespace this only applies the snapshot.
             move_back(snapshot, None, host=self._context.host)
         except ForeignLink as error:
             # Names like eth3 go to whichever device appears first. Everything else has been restored.

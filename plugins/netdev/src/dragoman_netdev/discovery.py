@@ -9,7 +9,7 @@ shows in its attribute ``entry``.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -48,8 +48,9 @@ class _Nic:
     @property
     def vf(self) -> LinkInfo | None:
         """The VF that accelerates this link and follows it into a pod, if this is Hyper-V's virtual NIC (netvsc)."""
-        vfs = (twin for twin in self.twins if twin.parent_bus == "pci" and hardware.is_netvsc(self.link))
-        return next(vfs, None)
+        if not hardware.is_netvsc(self.link):
+            return None
+        return next((twin for twin in self.twins if twin.parent_bus == "pci"), None)
 
     @property
     def identity(self) -> str:
@@ -70,7 +71,8 @@ class _Nic:
 def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]) -> tuple[list[Device], list[Problem]]:
     """Return the devices, and the reason for each selected link that cannot be offered."""
     devices, problems = [], []
-    rdma_devices, groups = rdma.devices(sys), by_entry(selectors)
+    rdma_devices = rdma.devices(sys)
+    selectors_by_entry = by_entry(selectors)
     by_mac: dict[str, list[LinkInfo]] = {}
     for link in links:
         by_mac.setdefault(_mac(link), []).append(link)
@@ -78,7 +80,7 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
     for link in links:
         matches: dict[str, Selected] = {}
         try:
-            matches = {entry: match for entry, group in groups.items() if (match := _select(sys, group, link))}
+            matches = _matches_by_entry(sys, selectors_by_entry, link)
             if matches:
                 # If several entries match the link, the first one gets it.
                 entry, selected = next(iter(matches.items()))
@@ -95,14 +97,25 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
     return devices, problems
 
 
+def _matches_by_entry(
+    sys: Path, selectors_by_entry: Mapping[str, Sequence[Selector]], link: LinkInfo
+) -> dict[str, Selected]:
+    matches = {}
+    for entry, selectors in selectors_by_entry.items():
+        if selected := _select(sys, selectors, link):
+            matches[entry] = selected
+    return matches
+
+
 def _select(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> Selected | None:
     """Match a link against selectors, including their ``standalone``, ``rdma`` and ``linkLayer``."""
     # The kit's `select` does not know those three fields. They depend on the link's PCI function, which the first match
     # finds. If they rule out some selectors, match again with the others.
     selected = select(sys, selectors, link)
-    if selected and len(narrowed := fitting(sys, selectors, selected.function)) < len(selectors):
-        return select(sys, narrowed, link)
-    return selected
+    if not selected:
+        return None
+    narrowed = fitting(sys, selectors, selected.function)
+    return select(sys, narrowed, link) if len(narrowed) < len(selectors) else selected
 
 
 def _missing_rdma(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> Problem | None:
@@ -128,25 +141,29 @@ def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:
         raise DeviceError(f"the kernel does not move a {link.kind} link between network namespaces")
 
     # On Hyper-V, a netvsc link and its VF move together, so only the netvsc link is a device.
-    if link.parent_bus == "pci" and (netvsc := next(filter(hardware.is_netvsc, nic.twins), None)):
+    netvsc = next(filter(hardware.is_netvsc, nic.twins), None) if link.parent_bus == "pci" else None
+    if netvsc:
         if select(sys, selectors, netvsc):
             return False
         raise DeviceError(f"it is the VF of {netvsc.name} and follows that link everywhere; select {netvsc.name}")
-    # A master that sysfs cannot follow is in another network namespace.
+    # Before Linux 6.12, the VF stays on the host when its netvsc link moves into a pod. Its master is then in another
+    # network namespace, so the symlink in sysfs leads nowhere.
     master = sys / "class/net" / link.name / "master"
     if link.master and master.is_symlink() and not master.exists():
-        return False  # Before Linux 6.12 a VF stays behind, as a port of the netvsc link in the pod.
+        return False
 
     if not nic.identity.startswith("mac:"):
         return True
     if not (link.mac or "").strip("0:"):  # no MAC, or one of only zeros
         raise DeviceError("it has neither a PCI address nor a MAC address to be recognised by")
-    # A link that is known by its MAC must be the only one with that MAC. There are two exceptions. Hardware is still
-    # recognised by its permanent MAC when a VLAN on top of it inherits the address. And a master takes its port's MAC,
-    # but the agent withholds such a port anyway, and reports a better reason.
-    rivals = [other for other in nic.twins if other.index != link.master]
-    if twins := [other.name for other in rivals if other.permanent_mac or not link.permanent_mac]:
-        raise DeviceError(f"it is recognised by its MAC address, which {twins[0]} also has; give it one of its own")
+
+    # A link that is known by its MAC must be the only one with that MAC.
+    for twin in nic.twins:
+        if twin.index == link.master:
+            continue  # A master takes its port's MAC. The agent withholds such a port anyway, with a better reason.
+        if link.permanent_mac and not twin.permanent_mac:
+            continue  # A VLAN link, say, has inherited the MAC. Only the hardware has it as its permanent MAC.
+        raise DeviceError(f"it is recognised by its MAC address, which {twin.name} also has; give it one of its own")
     return True
 
 

@@ -1,6 +1,8 @@
 """Describes PCI functions as devices, and finds those that have no link on the host.
 
 These are RDMA devices without a link, and NICs that *rest on vfio*: the host keeps them bound to vfio-pci.
+
+A *selector* is an item of the settings that chooses devices. Selectors with the same name form an *entry*.
 """
 
 from __future__ import annotations
@@ -19,6 +21,8 @@ from dragoman_netdev.settings import by_entry, fitting, with_entry
 
 _NETWORK_CLASS = "0x02"
 """How the PCI class code of a network controller begins."""
+
+_Describe = Callable[[Path, Sequence[Selector], pci.PciDevice], Device | None]
 
 
 def device_name(address: str) -> str:
@@ -75,30 +79,35 @@ def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> 
     ``held`` has the PCI addresses that claims have under vfio. They are left out, because the agent keeps publishing a
     claimed device as it was.
     """
-    selecting = [selector for selector in selecting if not selector.needs_link]
+    hardware_selectors = [selector for selector in selecting if not selector.needs_link]
     devices, problems = [], []
 
-    def add(address: str, describe: Callable[[Path, Sequence[Selector], pci.PciDevice], Device | None]) -> None:
+    def add(address: str, selectors: Sequence[Selector], describe: _Describe) -> None:
         """Add the device that ``describe`` makes of the function, or the reason why it cannot be offered."""
         try:
-            if device := describe(sys, selecting, function := pci.read(sys, address)):
-                # The entry is the name of the first selectors in the settings that match.
-                entry = next(name for name, group in by_entry(selecting).items() if _is_selected(sys, group, function))
+            function = pci.read(sys, address)
+            if device := describe(sys, selectors, function):
+                # The device belongs to the first entry that matches.
+                entry = next(name for name, group in by_entry(selectors).items() if _is_selected(sys, group, function))
                 devices.append(with_entry(device, entry))
         except (OSError, DeviceError) as error:
             problems.append(f"{address} is not offered: {error}")
 
-    for address in _rdma_without_link(sys) if selecting else ():
-        add(address, _rdma_device)
+    if hardware_selectors:
+        for address in _rdma_without_link(sys):
+            add(address, hardware_selectors, _rdma_device)
 
     # A NIC on vfio may belong to a virtual machine or to the host's own DPDK program. So only a selector that names its
     # PCI address or a vfio driver can select it, and vendor IDs are not enough.
-    selecting = [
-        selector for selector in selecting if selector.pci_addrs or any(map(pci_drivers.is_vfio, selector.drivers))
+    vfio_selectors = [
+        selector
+        for selector in hardware_selectors
+        if selector.pci_addrs or any(map(pci_drivers.is_vfio, selector.drivers))
     ]
-    for path in sorted(sys.glob("bus/pci/devices/*")) if selecting else ():
-        if pci_drivers.is_vfio(pci.driver(sys, path.name)) and path.name not in held:
-            add(path.name, _vfio_device)
+    if vfio_selectors:
+        for path in sorted(sys.glob("bus/pci/devices/*")):
+            if pci_drivers.is_vfio(pci.driver(sys, path.name)) and path.name not in held:
+                add(path.name, vfio_selectors, _vfio_device)
     return devices, problems
 
 
@@ -137,6 +146,7 @@ def _vfio_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevi
 
 def _is_selected(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> bool:
     matching = [selector for selector in selecting if selector.matches_hardware(function.driver, function)]
+    # `fitting` checks the selectors' further fields: standalone, rdma and linkLayer.
     return bool(fitting(sys, matching, function))
 
 

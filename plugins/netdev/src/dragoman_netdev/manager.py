@@ -111,7 +111,10 @@ class Netdev(NetdevManager[NetdevSettings]):
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
-        """Follow links, and default routes, which withdraw a NIC. RDMA ports and vfio are polled."""
+        """Ask for a scan when links change, or default routes, because a NIC that has one is withheld.
+
+        RDMA devices and the NICs on vfio send no link events, so they are polled.
+        """
         if not self.settings.selectors:
             request.stopped.wait()
             return
@@ -144,7 +147,7 @@ class Netdev(NetdevManager[NetdevSettings]):
 
     @hookimpl
     def attach_device(self, request: AttachDevice) -> Attached:
-        """Move the link, or in exclusive mode the RDMA device that has none."""
+        """Move the link into the pod. An RDMA device without a link moves if the kernel's RDMA mode is exclusive."""
         if is_rdma_only(request.record.allocation.device):
             attached = self._rdma_only.attach(request.record, request.netns)
         else:
@@ -159,10 +162,12 @@ class Netdev(NetdevManager[NetdevSettings]):
         self._health.remove(request.record)
         if is_rdma_only(request.record.allocation.device):
             return self._rdma_only.detach(request.record, request.netns)
-        state, snapshot = super().detach_device(request), request.record.snapshot
-        # A virtual link has a kind, and no hardware device behind it.
-        if state.get("gone") and snapshot and snapshot["kind"] and not snapshot.get("device"):
-            self._deleted.add(request.record.allocation.device, name=snapshot["name"], kind=snapshot["kind"])
+        state = super().detach_device(request)
+        snapshot = request.record.snapshot  # the link as it was on the host
+        if state.get("gone") and snapshot:
+            is_virtual = snapshot["kind"] and not snapshot.get("device")
+            if is_virtual:
+                self._deleted.add(request.record.allocation.device, name=snapshot["name"], kind=snapshot["kind"])
         return state
 
     @hookimpl
@@ -181,10 +186,11 @@ class Netdev(NetdevManager[NetdevSettings]):
         self._health.restore(request.records)
 
         # The base class recovers the plain links. Its outcomes are merged with the others in the order of the records.
-        nics = tuple(filter(_is_host_link, request.records))
-        of_nics = iter(super().recover_devices(replace(request, records=nics)))
+        host_link_records = tuple(filter(_is_host_link, request.records))
+        link_outcomes = iter(super().recover_devices(replace(request, records=host_link_records)))
         return [
-            next(of_nics) if _is_host_link(record) else self._recover_function(record) for record in request.records
+            next(link_outcomes) if _is_host_link(record) else self._recover_function(record)
+            for record in request.records
         ]
 
     @hookimpl
@@ -209,7 +215,9 @@ class Netdev(NetdevManager[NetdevSettings]):
         if record.prepared and uses_vfio(record.allocation):
             return _vfio_metadata(record.allocation, record.prepared.state[binding.MAC])
         metadata = super().device_metadata(request)
-        if driver := record.prepared and record.prepared.state.get("driver"):
+        # The state has a driver only for a NIC that rests on vfio, and was bound to its kernel driver for this claim.
+        driver = record.prepared.state.get("driver") if record.prepared else None
+        if driver:
             return replace(metadata, attributes={**metadata.attributes, "driver": driver})
         return metadata
 
@@ -219,7 +227,8 @@ class Netdev(NetdevManager[NetdevSettings]):
         record, ours = request.record, parameters.own(request.record.allocation.parameters)
         if function := self._function(record):
             of_claim = (held for held in self._records() if held.allocation.claim_uid == record.allocation.claim_uid)
-            return vfio.container_edits(self.context, function, filter(None, map(self._function, of_claim)))
+            claim_functions = filter(None, map(self._function, of_claim))  # The variables list all of them.
+            return vfio.container_edits(self.context, function, claim_functions)
         extra = vfio.vhost_nodes() if ours.need_vhost_net else ()
         return ContainerEdits(device_nodes=(*self._rdma.device_nodes(self._rdma.current(record)), *extra))
 
@@ -245,7 +254,8 @@ class Netdev(NetdevManager[NetdevSettings]):
             nic.require_present()
             prepared = self._rdma_only.prepare(functions.address_of(device) or "")
         elif uses_vfio(allocation):
-            prepared = nic.bind_vfio(record.prepared.state[binding.MAC] if record.prepared else record.plan["mac"])
+            permanent_mac = record.prepared.state[binding.MAC] if record.prepared else record.plan["mac"]
+            prepared = nic.bind_vfio(permanent_mac)
         elif record.plan:
             # The NIC rests on vfio, and the claim wants its link.
             link = nic.bind_kernel()
@@ -276,11 +286,14 @@ class Netdev(NetdevManager[NetdevSettings]):
     def _function(self, record: Record) -> vfio.Function | None:
         """Return the PCI function for the ``PCIDEVICE_…`` variables, or None if the device gets none.
 
-        A link gets variables only on request: they could replace those of a VF in the same request.
+        A link gets the variables only with the parameter ``resourceName``. Otherwise they could replace those of a VF
+        in the same request.
         """
         device, ours = record.allocation.device, parameters.own(record.allocation.parameters)
         address, prepared = functions.address_of(device), record.prepared
-        if not address or not prepared or (_is_host_link(record) and not ours.resource_name):
+        if not address or not prepared:
+            return None
+        if _is_host_link(record) and not ours.resource_name:
             return None
 
         if is_rdma_only(device):
@@ -298,9 +311,10 @@ class Netdev(NetdevManager[NetdevSettings]):
 
 
 class _WatchedNetdev(Netdev):
-    """The manager with ``watch_health``.
+    """The manager as the plugin creates it, with the hook ``watch_health``.
 
-    That hook needs ``health_from_scans``, which the descriptor of another subclass of ``Netdev`` may lack.
+    The hook is not in ``Netdev`` itself, which other plugins may subclass. It works only if a plugin's descriptor sets
+    ``health_from_scans``, and theirs may not.
     """
 
     @hookimpl

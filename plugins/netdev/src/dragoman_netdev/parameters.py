@@ -11,13 +11,14 @@ from dragoman_kit.hardware import vfio
 from dragoman_netdev import functions
 
 _UNDER_VFIO = frozenset({"pod_if_name", "addresses", "address_from", "requested_addresses"})
-"""These reach the application through the device metadata."""
+"""The common parameters that work under vfio. The application reads them in the device metadata, and applies them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NetdevParameters:
     """The parameters beside the common ones."""
 
+    # `class_only` lists the values that only a class may set, and no claim.
     # Under vfio an unprivileged pod controls the whole card, which a class written for links never meant to grant.
     driver: Literal["kernel", "vfio-pci"] | None = field(default=None, metadata={"class_only": ("vfio-pci",)})
     """Whether the pod gets a network interface or vfio device nodes. By default the NIC keeps its driver."""
@@ -52,9 +53,8 @@ def check_for_device(allocation: Allocation) -> Iterator[Fault]:
     """Yield the parameters that cannot be applied to the allocated device."""
     device, common = allocation.device, allocation.parameters
     if functions.is_rdma_only(device):
-        yield from vfio.parameter_faults(
-            common, (), f"needs a network interface, which RDMA device {device.name} lacks"
-        )
+        message = f"needs a network interface, which RDMA device {device.name} lacks"
+        yield from vfio.parameter_faults(common, usable=(), message=message)
         if uses_vfio(allocation):
             yield Fault("driver", f"RDMA device {device.name} works only with its kernel driver")
     elif uses_vfio(allocation):

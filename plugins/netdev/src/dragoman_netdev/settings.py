@@ -1,4 +1,7 @@
-"""Settings of the netdev manager: which of the host's devices it offers."""
+"""Settings of the netdev manager, which select the host's devices that it offers, and helpers that apply them.
+
+Selectors with the same name form an *entry*. A device shows that name in its attribute ``entry``.
+"""
 
 from __future__ import annotations
 
@@ -68,15 +71,18 @@ def _fits(sys: Path, selector: NamedSelector, function: pci.PciDevice | None) ->
         return True
     if function is None:
         return False
-    if selector.standalone and (
-        function.physical_function or (pci.device_path(sys, function.address) / "virtfn0").exists()
-    ):
-        return False
+    if selector.standalone:
+        if function.physical_function:  # It is a VF.
+            return False
+        if (pci.device_path(sys, function.address) / "virtfn0").exists():  # It has VFs.
+            return False
 
-    names = rdma.names_of(sys, function.address)
-    is_infiniband = bool(names) and Facts.read(sys, names[0]).link_layer == "InfiniBand"
+    rdma_names = rdma.names_of(sys, function.address)
+    is_infiniband = bool(rdma_names) and Facts.read(sys, rdma_names[0]).link_layer == "InfiniBand"
     link_layer = "InfiniBand" if is_infiniband else "Ethernet"
-    return (bool(names) or not selector.rdma) and selector.link_layer in (None, link_layer)
+    if selector.rdma and not rdma_names:
+        return False
+    return selector.link_layer in (None, link_layer)
 
 
 def with_entry(device: Device, name: str) -> Device:

@@ -21,11 +21,12 @@ plugin = DeviceManager(
     type=Sriov.type,
     settings_key="sriov",
     settings=SriovSettings,
-    applies=LINK_PARAMETERS | {"vlan"},
+    applies=LINK_PARAMETERS | {"vlan"},  # The common parameters that a claim may set for these devices.
+    # An address provider may choose the MAC of an Ethernet VF.
     own_mac=lambda allocation: allocation.device.attributes.get("linkLayer") != "InfiniBand",
     parameters=SriovParameters,
     check_parameters=check,
-    concurrent=16,
+    concurrent=16,  # Hooks for this many VFs may run at once.
     create=Sriov,
     attributes=_ATTRIBUTES | _GROUP_ATTRIBUTES | _RDMA_ATTRIBUTES,
     device_nodes=device_nodes.expected,

@@ -32,7 +32,9 @@ class Scrape:
         """Return the metrics, for Prometheus's client."""
         families = {counter.name: _family(counter.name) for counter in fields(VfCounters)}
         read = functools.cache(self._read)
-        for device in (held for held in self.devices if held.record.plan):
+        for device in self.devices:
+            if not device.record.plan:  # No VF has been chosen for it yet.
+                continue
             allocation, plan = device.record.allocation, Holding.of(device.record).plan
             counters = read(plan.pf).get(plan.index) if plan.vfio else None
             if counters is None or counters == VfCounters():  # zeros may mean that the driver does not count

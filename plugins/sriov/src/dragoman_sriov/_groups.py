@@ -57,15 +57,14 @@ class Group:
         return {key: value for key, value in parameters.items() if value}
 
     def has(self, index: int, function: pci.PciDevice, *, rdma: bool) -> bool:
-        """Return whether a VF of one of the group's PFs matches."""
-        return (
-            (not self.indexes or any(index in _range(item) for item in self.indexes))
-            and (
-                not self.selectors
-                or any(selector.matches_hardware(function.driver, function) for selector in self.selectors)
-            )
-            and (rdma or not self.rdma)
-        )
+        """Return whether a VF of one of the group's PFs matches. ``rdma`` says whether the VF has an RDMA device."""
+        if self.indexes and not any(index in _range(item) for item in self.indexes):
+            return False
+        if self.selectors and not any(
+            selector.matches_hardware(function.driver, function) for selector in self.selectors
+        ):
+            return False
+        return rdma or not self.rdma
 
     def _faults(self) -> Iterator[Fault]:
         if not self.name:
@@ -90,5 +89,6 @@ def defaults(allocation: Allocation) -> JsonObject:
 
 
 def _range(item: int | str) -> range:
+    """Return the numbers that 5 or "0-3" stands for. The range is empty if ``item`` is malformed."""
     match = _RANGE.fullmatch(str(item))
     return range(int(match[1]), int(match[2] or match[1]) + 1) if match else range(0)

@@ -1,7 +1,9 @@
 """Preserves the traffic classes that the node has set on a VF's RDMA device.
 
-Each rebind of the VF's driver replaces the RDMA device with a new one, which lacks them. So the *plan*, the stored
-state of the VF before its claim, records them. They are inside its ``link``, where older agents accept unknown keys.
+A traffic class is the QoS value that RDMA packets carry. Each rebind of the VF's driver replaces the RDMA device with a
+new one, which lacks the node's values. So they are recorded before a claim, and written again after each rebind.
+
+They are stored inside the snapshot of the VF's interface, because older agents accept unknown keys only there.
 """
 
 from __future__ import annotations
@@ -30,7 +32,9 @@ def recorded(link: JsonObject | None) -> JsonObject:
 
 def without(link: JsonObject | None) -> JsonObject | None:
     """Return a snapshot of the VF's interface without its classes."""
-    return link and {key: value for key, value in link.items() if key != _KEY}
+    if link is None:
+        return None
+    return {key: value for key, value in link.items() if key != _KEY}
 
 
 def restore(vf: VfAccess, classes: JsonObject) -> None:

@@ -28,7 +28,7 @@ _APPEAR_SECONDS = 10.0
 
 def list_vfs(kernel: SriovKernel, pf: Pf) -> Mapping[int, VfSettings] | None:
     """Return the settings of a PF's VFs; None if it has none to report. Raises ``OSError`` or ``DeviceError``."""
-    if pf.name is None and not pf.problem:
+    if pf.name is None and not pf.problem:  # an InfiniBand PF without IPoIB, which has no interface to ask
         return None
     listed = kernel.list_vfs(_ifindex(pf))
     # An empty list usually means that the VFs are resetting, but mlx5 lists those too. It lists none only if the card's
@@ -87,6 +87,7 @@ class VfAccess:
             raise DeviceError(f"cannot unbind VF {self.address}: its interface is in another network namespace")
         if link := self.link():
             self.require_unused()
+            # Otherwise the kernel would delete each multipath route of the host that has a next hop on this link.
             with step(f"take VF {self.address} out of the host's routes"), Netlink() as netlink:
                 multipath.withdraw(netlink, link.index)
         pci_drivers.unbind(self.kernel.sys, self.address, write=self.kernel.write)
@@ -104,7 +105,8 @@ class VfAccess:
             # udev may rename the link between sysfs and netlink, so retry until they agree or sysfs stays the same.
             while indexes := pci.link_attributes(self.kernel.sys, self.address, "ifindex"):
                 name = min(indexes)
-                if (link := netlink.link(name)) and (str(link.index),) == indexes[name]:
+                link = netlink.link(name)
+                if link and indexes[name] == (str(link.index),):
                     return link
                 if indexes == pci.link_attributes(self.kernel.sys, self.address, "ifindex"):
                     break
@@ -129,7 +131,10 @@ class VfAccess:
     def mac_origin(self) -> str:
         """Return the interface's ``addr_assign_type``, which says where its MAC came from; "" without an interface."""
         by_link = pci.link_attributes(self.kernel.sys, self.address, "addr_assign_type")
-        return by_link[min(by_link)][0] if by_link else ""
+        if not by_link:
+            return ""
+        (origin,) = by_link[min(by_link)]
+        return origin
 
     def snapshot(self, host: HostPaths) -> JsonObject | None:
         """Return the kit's snapshot of its interface, if that is on the host."""

@@ -31,7 +31,10 @@ def live(settings: VfSettings) -> VfSettings:
 
 
 def generate(allocation: Allocation, address: str, length: int) -> str:
-    """Return a locally administered unicast MAC or GUID, which stays the same for the life of a claim."""
+    """Return a locally administered unicast MAC or GUID of ``length`` bytes for the VF at a PCI ``address``.
+
+    It stays the same for the life of a claim.
+    """
     digest = hashlib.sha256(f"{allocation.claim_uid} {address}".encode()).digest()
     return bytes([_LOCALLY_ADMINISTERED, *digest[: length - 1]]).hex(":")
 
@@ -51,21 +54,32 @@ def is_own_mac(pf: Pf, shown: str | None, link_mac: str | None, origin: str) -> 
 
     ``link_mac`` is the MAC of the VF's interface, and ``origin`` is that interface's ``addr_assign_type``.
     """
-    if shown is None or shown != link_mac or pf.is_mlx5 or origin == _FROM_PF:
+    if shown is None or shown != link_mac:
         return False
-    return origin == _SET_ON_LINK or bool(int(shown[:2], 16) & _LOCALLY_ADMINISTERED)
+    if pf.is_mlx5 or origin == _FROM_PF:  # mlx5 shows only admin MACs.
+        return False
+    if origin == _SET_ON_LINK:
+        return True
+    # The driver may have made the MAC up, and random MACs are locally administered.
+    first_byte = int(shown[:2], 16)
+    return bool(first_byte & _LOCALLY_ADMINISTERED)
 
 
 def admin_mac(pf: Pf, shown: str | None, snapshot: JsonObject | None) -> str | None:
-    """Return a VF's admin MAC, given the MAC that the PF shows and the snapshot of the VF's interface.
+    """Return a VF's admin MAC, or ``NO_MAC``, given the MAC that the PF shows and the snapshot of the VF's interface.
 
     Without an interface nothing tells the two kinds of MAC apart, so the shown one is taken for the admin MAC.
     """
-    return NO_MAC if snapshot and is_own_mac(pf, shown, snapshot["mac"], snapshot.get(MAC_ORIGIN, "")) else shown
+    if snapshot and is_own_mac(pf, shown, snapshot["mac"], snapshot.get(MAC_ORIGIN, "")):
+        return NO_MAC
+    return shown
 
 
 def with_hardware_guids(vf: VfAccess, shown: VfSettings) -> VfSettings:
-    """Add the GUIDs that the PF shows as zero because they were not set through it, but in the firmware."""
+    """Return the settings that the PF has ``shown``, with the VF's real GUIDs.
+
+    The PF shows zero for GUIDs that come from the firmware. Those are read from the VF's RDMA device.
+    """
     if shown.node_guid is None or is_set(shown.node_guid):
         return shown
     if not (devices := vf.rdma_devices()):
@@ -78,4 +92,5 @@ def with_hardware_guids(vf: VfAccess, shown: VfSettings) -> VfSettings:
 
 def _guid(file: Path) -> str | None:
     """Read a GUID from a sysfs file. The file may also hold a GID, a port's address, whose lower half is the GUID."""
-    return bytes.fromhex(read_optional(file).replace(":", "")[-16:]).hex(":") or None
+    last_eight_bytes = read_optional(file).replace(":", "")[-16:]
+    return bytes.fromhex(last_eight_bytes).hex(":") or None

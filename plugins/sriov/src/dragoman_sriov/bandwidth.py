@@ -30,9 +30,10 @@ def capacities(total: str, vfs: int) -> dict[str, Capacity]:
 
 def granted(allocation: Allocation) -> int | None:
     """Return the Mbit/s that the scheduler granted; None for a dedicated VF."""
-    amounts = (amount for name, amount in allocation.consumed_capacity.items() if name.rpartition("/")[2] == _NAME)
-    # To a driver, 0 means unlimited.
-    return next((max(_megabits(amount), 1) for amount in amounts), None)
+    for name, amount in allocation.consumed_capacity.items():
+        if name.rpartition("/")[2] == _NAME:  # The name may have the driver's domain as a prefix.
+            return max(_megabits(amount), 1)  # To a network driver, 0 would mean unlimited.
+    return None
 
 
 def _megabits(text: str) -> int:

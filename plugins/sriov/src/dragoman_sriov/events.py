@@ -24,7 +24,10 @@ def changes(
     *,
     default_route: bool = False,
 ) -> Iterator[None]:
-    """Yield at first, after link or PCI events, when ``requested`` or ``is_due``, and every minute; once per tick.
+    """Yield whenever a rescan is due, until ``stopped`` is set, and at most once in each tick of half a second.
+
+    A rescan is due at the start, after link or PCI events, when ``requested`` is set, when ``is_due`` returns true, and
+    after a minute without any of these.
 
     Both kinds of event are needed: a VF without a network interface causes no link event, and a change of carrier
     causes no uevent. With ``default_route``, changes of default routes count too.
@@ -32,8 +35,9 @@ def changes(
     sources = [
         (socket.NETLINK_ROUTE, _GROUP, _is_hardware_link),
         (_NETLINK_KOBJECT_UEVENT, _GROUP, _is_on_pci),
-        *([(socket.NETLINK_ROUTE, DEFAULT_ROUTE_GROUPS, may_move_default_route)] if default_route else []),
     ]
+    if default_route:
+        sources.append((socket.NETLINK_ROUTE, DEFAULT_ROUTE_GROUPS, may_move_default_route))
 
     with contextlib.ExitStack() as stack:
         watched = []

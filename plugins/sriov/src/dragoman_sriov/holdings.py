@@ -18,6 +18,7 @@ class Holding:
 
     allocation: Allocation
     plan: Plan
+    """Which VF it is, and the state to which it returns when the claim ends."""
     prepared: Prepared | None = None
     """None while the VF is being set up or freed."""
 
@@ -29,10 +30,15 @@ class Holding:
 
         prepared = record.prepared
         # If the VF was recreated since its setup, the attach has configured it again, and has the newer state.
-        if prepared and record.attached and State.from_json(record.attached.state).instance:
-            prepared = replace(prepared, state=record.attached.state)
-        renewed = State.from_json(prepared.state).plan if prepared else None
-        return cls(record.allocation, renewed or Plan.from_json(record.plan), prepared)
+        # An attach's state without an instance comes from an older release, and is not used.
+        if prepared and record.attached:
+            attached_state = record.attached.state
+            if State.from_json(attached_state).instance:
+                prepared = replace(prepared, state=attached_state)
+
+        # The state has a plan of its own only if the VF was recreated.
+        renewed_plan = State.from_json(prepared.state).plan if prepared else None
+        return cls(record.allocation, renewed_plan or Plan.from_json(record.plan), prepared)
 
     @cached_property
     def state(self) -> State:
@@ -41,14 +47,16 @@ class Holding:
 
     @property
     def instance(self) -> str | None:
-        """The ``sysfs.instance`` of the VF that was configured, if that is known."""
+        """The ``sysfs.instance`` of the VF that was configured, if that is known. A recreated VF has another."""
         return self.state.instance or self.plan.instance
 
     @property
     def has_rdma(self) -> bool:
         """Whether the pod gets an RDMA device."""
-        target = self.prepared and self.prepared.target
-        return bool(self.state.rdma_devices or (isinstance(target, Link) and target.companions))
+        if self.state.rdma_devices:
+            return True
+        target = self.prepared.target if self.prepared else None
+        return isinstance(target, Link) and bool(target.companions)  # Companions are what moves with a link.
 
 
 class Holdings:

@@ -56,24 +56,29 @@ class Scan:
         # A VF that was set up or freed meanwhile may have been read in any state.
         self._held = held_before | held_after
         self._settled = [held for key, held in held_after.items() if held.prepared and held_before.get(key) is held]
-        """The holdings that are prepared, and did not change during the scan. Only those can be found lost."""
+        """The holdings that are prepared, and did not change during the scan. Only their VFs can be reported lost."""
 
     def devices(self) -> tuple[Device, ...]:
-        """Return the devices. Those whose claim has lost its VF are unhealthy, and listed even if they are gone."""
-        by_name = {device.name: device for pf, vfs in self._pfs.items() for device in self._devices_of(pf, vfs)}
-        present = {vf.function.address: vf for vfs in self._pfs.values() for vf in vfs}
+        """Return the devices. One whose claim has lost its VF is unhealthy, and is listed even if the VF is gone."""
+        by_name = {}
+        present = {}
+        for pf, vfs in self._pfs.items():
+            by_name.update({device.name: device for device in self._devices_of(pf, vfs)})
+            present.update({vf.function.address: vf for vf in vfs})
+
         for held in self._settled:
             if loss := _loss(held, present.get(held.plan.address)):
-                device = held.allocation.device
-                by_name[device.name] = by_name.get(device.name, device).with_cause(
-                    Problem(reason="VfLost", message=loss)
-                )
+                allocated = held.allocation.device
+                device = by_name.get(allocated.name, allocated)
+                by_name[allocated.name] = device.with_cause(Problem(reason="VfLost", message=loss))
         return tuple(by_name.values())
 
     def _devices_of(self, pf: Pf, vfs: Sequence[Vf]) -> Iterator[Device]:
         iface = self._ifaces.get(pf.address)
-        # An InfiniBand PF must be listed, because most claims that a pool of Ethernet VFs serves would fail on its VFs.
-        offers_all = iface is not None or (self._settings.offers_unlisted and not pf.has_infiniband_class)
+        # The VFs of an InfiniBand PF are offered only if the settings list the PF. Otherwise they would be mixed with
+        # Ethernet VFs, and most claims that expect Ethernet would fail on them.
+        is_listed = iface is not None
+        offers_all = is_listed or (self._settings.offers_unlisted and not pf.has_infiniband_class)
         groups = self._groups.get(pf.address, ())
         if iface is not None and iface.bandwidth is not None:
             yield from self._shared_devices(pf, vfs, groups, iface.bandwidth)
@@ -101,7 +106,7 @@ class Scan:
             self.warnings.append(not_offered("PfShared", f"PF {pf.label}", why, link=pf.name or "", entries=named))
 
         candidates = self._before_claims(vfs, shared=True)
-        if usable := [vf for vf in candidates if not vf.unavailable and vf.link not in self._used]:
+        if usable := [vf for vf in candidates if not vf.unavailable and vf.link not in self._used_by_host]:
             yield self._shared(pf, usable, total, _pf_attributes(pf))
 
     def _group_of(self, vf: Vf, groups: Sequence[Group]) -> Group | None:
@@ -111,7 +116,7 @@ class Scan:
         return None
 
     @cached_property
-    def _used(self) -> Collection[str]:
+    def _used_by_host(self) -> Collection[str]:
         """The links that the host uses.
 
         The agent withholds a dedicated VF with such a link. It cannot do that for the VFs behind a shared device.
@@ -120,7 +125,11 @@ class Scan:
             return sysfs.host_use().keys()
 
     def _pf_problem(self, pf: Pf) -> Problem | None:
-        """Return why a PF's VFs cannot work. The agent follows its link's carrier, but InfiniBand may have no link."""
+        """Return why a PF's VFs cannot work.
+
+        The agent itself follows the carrier of the PF's link. For an InfiniBand PF without a link, this checks the port
+        of its RDMA device instead.
+        """
         if pf.problem:
             advice = f"check that PF {pf.address} has its network driver, and that its interface is on the host"
             return Problem(reason="NoParent", message=pf.problem, advice=advice)
@@ -137,9 +146,12 @@ class Scan:
         was set or removed, is left out.
         """
         for vf in vfs:
-            if (held := self._held.get(vf.function.address)) is None:
+            held = self._held.get(vf.function.address)
+            if held is None:
                 yield vf
-            elif shared == ("vf" not in held.allocation.device.private):  # only a dedicated device names its VF
+                continue
+            claimed_as_share = "vf" not in held.allocation.device.private  # Only a dedicated device names its VF.
+            if claimed_as_share == shared:
                 function = replace(vf.function, driver=held.plan.binding.driver)
                 yield replace(vf, function=function, link=(held.plan.link or {}).get("name"), unavailable="")
 
@@ -193,7 +205,7 @@ def _in_group(device: Device, group: Group | None) -> Device:
 
 
 def _vf_problem(vf: Vf) -> Problem | None:
-    """Return why a VF is unavailable. The text names no VF, so that all with one cause share a place in the report."""
+    """Return why a VF is unavailable. The text names no VF, so that the node's report can merge equal problems."""
     return Problem(reason="VfUnavailable", message=vf.unavailable) if vf.unavailable else None
 
 
@@ -222,6 +234,7 @@ def _pci_attributes(function: pci.PciDevice) -> dict[str, AttributeValue]:
 
 
 def _filters(pf: Pf, function: pci.PciDevice) -> dict[str, FilterValue]:
+    """Return the values against which the filters of device pools, such as ``pfNames``, are matched."""
     return {
         "pfNames": pf.name or Match.NEVER,
         "parentIfNames": Match.ALWAYS,

@@ -2,10 +2,17 @@
 
 The hooks here choose, configure and restore the VF. The kit's base class moves its interface and RDMA device.
 
-A VF's *plan* records which VF a claim got, and its state before the claim. A *holding* is the in-memory copy of a
-claimed VF's allocation, plan and prepared state. A VF is *recreated* when its PF destroys it and creates a new one at
-the same address, as after a reboot; its *instance* then changes. *Drift* is a difference between a VF's settings and
-its claim's. A prepared VF's target is a ``Link``, ``InPlace`` for an RDMA device without a link, or None under vfio.
+Terms:
+
+- A VF's *plan* records which VF a claim got, and the VF's state before the claim.
+- A *holding* (``held``) is the in-memory copy of a claimed VF's allocation, plan and prepared state.
+- A VF is *recreated* when its PF destroys it and creates a new one at the same address, as after a reboot. Its
+  *instance* is a value that then changes.
+- A VF is *lost* if it is gone, recreated or bound to another driver. It has *drifted* if only its settings differ from
+  its claim's.
+- A prepared VF's *target* is a ``Link``, ``InPlace`` for an RDMA device without a link, or None under vfio.
+- A record's *snapshot* is the state of the link on the host, taken before the link is moved into a pod.
+- The *provisioner* gives the PFs the number of VFs that the settings ask for.
 """
 
 from __future__ import annotations
@@ -161,7 +168,9 @@ class Sriov(NetdevManager[SriovSettings]):
         except DeviceError:
             # A VF refuses its former MAC once it has been given another on the PF. If that can be the cause, try again
             # without restoring the MAC.
-            if not record.snapshot or not vf.link() or not addressing.is_set(vf.settings().mac):
+            if not record.snapshot or not vf.link():
+                raise
+            if not addressing.is_set(vf.settings().mac):
                 raise
             record = replace(record, snapshot=record.snapshot | {"mac": None})
             return self._move_back(replace(request, record=record), held)
@@ -174,7 +183,8 @@ class Sriov(NetdevManager[SriovSettings]):
         held = Holding.of(request.record)
         # Without its prepared state, a scan does not report the VF as lost while its driver changes back.
         self._holdings.put(replace(held, prepared=None))
-        if held.plan.find(held.plan.access(self._kernel).pf()):
+        vf_exists = held.plan.find(held.plan.access(self._kernel).pf()) is not None
+        if vf_exists:
             VfConfigurator(self.context, self._kernel, held).restore()
         self._holdings.remove(held.plan.address)
         self._rescan.set()
@@ -183,11 +193,13 @@ class Sriov(NetdevManager[SriovSettings]):
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
         """Apply settings and drivers again where they are lost, and look up IOMMU groups and names again."""
         if any(record.allocation.parameters.dhcp for record in request.records):
-            super().recover_devices(RecoverDevices(records=()))  # resumes the leases
+            # Called without records, the base class only resumes the DHCP leases.
+            super().recover_devices(RecoverDevices(records=()))
         inspection = self._inspect()
         outcomes = [self._recover_vf(record, inspection) for record in request.records]
         # Once all records are known, the provisioner may change VF counts, which destroys VFs.
-        self._provisioner.holdings_complete |= request.complete
+        if request.complete:
+            self._provisioner.holdings_complete = True
         self._rescan.set()
         return outcomes
 
@@ -196,10 +208,14 @@ class Sriov(NetdevManager[SriovSettings]):
         """Report VFs that are gone, recreated or rebound, and settings that differ from the claim's."""
         inspection = self._inspect()
         # The base class verifies the DHCP lease and the RDMA devices of a link.
-        links = iter(super().verify_devices(VerifyDevices(records=list(filter(_has_link, request.records)))))
-        return [
-            inspection.verify(record, next(links) if _has_link(record) else Verified()) for record in request.records
-        ]
+        with_links = [record for record in request.records if _has_link(record)]
+        link_results = iter(super().verify_devices(VerifyDevices(records=with_links)))
+
+        results = []
+        for record in request.records:
+            link_result = next(link_results) if _has_link(record) else Verified()
+            results.append(inspection.verify(record, link_result))
+        return results
 
     @hookimpl
     def device_metadata(self, request: DescribeDevice) -> Metadata:
@@ -243,15 +259,21 @@ class Sriov(NetdevManager[SriovSettings]):
             if record.attached is not None or record.snapshot is not None:  # Its link is, or may be, in a pod.
                 return self._recover_attached(record, held, inspection)
 
-            # Any number of containers may be using a device without a link, so an intact one must not be reset.
-            intact = not _has_link(record) and held.state.instance and not inspection.loss(held)
-            prepared, changed = self._apply(held, in_use=bool(intact) or held.plan.access(self._kernel).is_open())
+            # Containers may be using a device without a link at any time, so it must not be reset if it is intact.
+            # Only a recorded instance can prove that it is.
+            intact_without_link = False
+            if not _has_link(record) and held.state.instance:
+                intact_without_link = not inspection.loss(held)
+            in_use = intact_without_link or held.plan.access(self._kernel).is_open()
+            prepared, changed = self._apply(held, in_use=in_use)
         except DeviceError as error:
             return Recovered(outcome=Recovery.LOST, message=str(error))
 
-        if changed or not _only_adds(prepared, record.prepared):
+        if changed or not _only_adds_keys(prepared, record.prepared):
             return Recovered(outcome=Recovery.RESTORED, prepared=prepared)
-        return Recovered(outcome=Recovery.INTACT, prepared=None if prepared == record.prepared else prepared)
+        if prepared != record.prepared:
+            return Recovered(outcome=Recovery.INTACT, prepared=prepared)
+        return Recovered(outcome=Recovery.INTACT)
 
     def _recover_attached(self, record: Record, held: Holding, inspection: Inspection) -> Recovered:
         """Repair the settings of a VF in a pod. A lost VF is left alone: the agent detaches it, then recovers it."""
@@ -262,7 +284,7 @@ class Sriov(NetdevManager[SriovSettings]):
         return Recovered(outcome=Recovery.INTACT)
 
     def _move_back(self, request: DetachDevice, held: Holding) -> JsonObject:
-        """Move the link to the host. That another link has taken its name is no error, if the VF's link has arrived."""
+        """Move the link to the host. If it arrives there but another link has taken its name, that is no error."""
         try:
             return super().detach_device(request)
         except ForeignLink:
@@ -293,6 +315,8 @@ def _has_link(record: Record) -> bool:
     return record.prepared is not None and isinstance(record.prepared.target, Link)
 
 
-def _only_adds(new: Prepared, old: Prepared | None) -> bool:
+def _only_adds_keys(new: Prepared, old: Prepared | None) -> bool:
     """Return whether the new state only adds keys, as when an earlier release recorded less of the same VF."""
-    return old is not None and new.target == old.target and new.state == new.state | old.state
+    if old is None or new.target != old.target:
+        return False
+    return old.state.items() <= new.state.items()

@@ -49,9 +49,11 @@ class SriovParameters:
 
     def _faults(self) -> Iterator[Fault]:
         for name, highest in (("vlan_qos", 7), ("min_tx_rate", _MAX_RATE), ("max_tx_rate", _MAX_RATE)):
-            if not 0 <= (value := getattr(self, name) or 0) <= highest:
+            value = getattr(self, name) or 0
+            if not 0 <= value <= highest:
                 yield Fault(json_key(name), f"must be between 0 and {highest}, not {value}")
-        if 0 < (self.max_tx_rate or 0) < (self.min_tx_rate or 0):
+        min_rate, max_rate = self.min_tx_rate or 0, self.max_tx_rate or 0
+        if max_rate > 0 and min_rate > max_rate:
             yield Fault("minTxRate", f"must not exceed maxTxRate ({self.max_tx_rate})")
         yield from vfio.resource_name_faults(self.resource_name)
         if self.guid is not None and (GUID.error(self.guid) or GUID.parse(self.guid) in _RESERVED_GUIDS):
@@ -66,7 +68,13 @@ def own(common: Parameters) -> SriovParameters:
 def vf_settings(allocation: Allocation) -> VfSettings:
     """Return what the PF must enforce for an allocation."""
     common, ours = allocation.parameters, own(allocation.parameters)
-    tagged, granted = common.vlan is not None, bandwidth.granted(allocation)
+    tagged = common.vlan is not None
+    # A share of a PF's bandwidth is limited to what the scheduler granted, unless the claim sets a limit.
+    granted = bandwidth.granted(allocation)
+    max_tx_rate = ours.max_tx_rate
+    if granted is not None and not max_tx_rate:
+        max_tx_rate = granted
+
     return VfSettings(
         mac=common.mac and common.mac.lower(),
         vlan=common.vlan,
@@ -75,7 +83,7 @@ def vf_settings(allocation: Allocation) -> VfSettings:
         spoof_check=ours.spoof_check,
         trust=ours.trust,
         min_tx_rate=ours.min_tx_rate,
-        max_tx_rate=ours.max_tx_rate if granted is None else ours.max_tx_rate or granted,
+        max_tx_rate=max_tx_rate,
         link_state=ours.link_state,
         node_guid=ours.guid and GUID.parse(ours.guid),
         port_guid=ours.guid and GUID.parse(ours.guid),
@@ -96,11 +104,11 @@ def check(common: Parameters) -> Iterator[Fault]:
 def vfio_faults(common: Parameters) -> Iterator[Fault]:
     """Yield the parameters that cannot be applied to a VF under vfio."""
     message = "needs a network interface, which vfio-pci lacks; set driver: kernel"
+    allowed = set(vfio.VF_PARAMETERS)
     # A class that leaves the driver to the node serves VFs with an interface too, so it may have routes.
-    ignored = (
-        () if own(common).driver else ("routes", "keep_cluster_routes", "cluster_networks", "remove_default_route")
-    )
-    return vfio.parameter_faults(common, {*vfio.VF_PARAMETERS, *ignored}, message)
+    if not own(common).driver:
+        allowed |= {"routes", "keep_cluster_routes", "cluster_networks", "remove_default_route"}
+    return vfio.parameter_faults(common, allowed, message)
 
 
 def rdma_only_faults(common: Parameters) -> Iterator[Fault]:
@@ -110,15 +118,25 @@ def rdma_only_faults(common: Parameters) -> Iterator[Fault]:
 
 
 def link_layer_faults(allocation: Allocation, *, infiniband: bool, configurable: bool) -> Iterator[Fault]:
-    """Yield the parameters that a VF of this kind of PF does not have. A PF is configured through its interface."""
+    """Yield the parameters that do not exist on the PF's link layer, Ethernet or InfiniBand.
+
+    ``configurable`` says whether the PF has an interface, through which the settings of its VFs are written.
+    """
     common, ours = allocation.parameters, own(allocation.parameters)
     if not infiniband:
         if ours.guid:
             yield Fault("guid", "applies only to InfiniBand, and this is an Ethernet VF")
         return
 
-    ethernet = {"vlan": common.vlan, "mac": common.mac, "trust": ours.trust, "spoofCheck": ours.spoof_check}
-    for key, value in (ethernet | {"minTxRate": ours.min_tx_rate, "maxTxRate": ours.max_tx_rate}).items():
+    ethernet_only = {
+        "vlan": common.vlan,
+        "mac": common.mac,
+        "trust": ours.trust,
+        "spoofCheck": ours.spoof_check,
+        "minTxRate": ours.min_tx_rate,
+        "maxTxRate": ours.max_tx_rate,
+    }
+    for key, value in ethernet_only.items():
         if value is not None:
             yield Fault(key, "applies only to Ethernet, and this is an InfiniBand VF")
     for key, value in (("guid", ours.guid), ("linkState", ours.link_state)):

@@ -19,17 +19,17 @@ from dragoman_sriov.access import VfAccess
 from dragoman_sriov.sysfs import Pf, Vf
 
 _INSTANCE = "vf_instance"
-"""The key in the link's snapshot that identifies one life of the VF. Its value changes when the VF is recreated."""
+"""The key in the link's snapshot for the VF's *instance*, a value that changes when the VF is recreated."""
 _GUIDS = ("node_guid", "port_guid")
+_MAC_BYTES = 6
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """The VF, whether the claim uses it through vfio, and its previous state.
+    """Which VF a claim gets, whether the claim uses it through vfio, and the VF's state before the claim.
 
-    The ledger stores these field names. After a rollback, an older agent fails on any unknown key, except inside
-    ``link``. So ``settings`` has the GUID keys only for a claim with the parameter ``guid``, which such an agent cannot
-    read anyway.
+    The ledger stores these field names. Add new keys only inside ``link``: after a rollback, an older agent fails on an
+    unknown key anywhere else.
     """
 
     pf: str
@@ -39,19 +39,20 @@ class Plan:
     address: str
     """The PCI address of the VF."""
     model: str
-    """Its vendor and device ID, which show whether another card is in the slot after a reboot."""
+    """The VF's vendor and device ID, which show whether another card is in the slot after a reboot."""
     vfio: bool
     settings: VfSettings
     """What the PF showed for the VF before the claim, such as its VLAN and MAC."""
     binding: Binding
     """The VF's driver and ``driver_override`` before the claim."""
     link: JsonObject | None
-    """The kit's snapshot of the VF's interface, which is deleted whenever the driver is unbound."""
+    """A snapshot of the VF's interface, if it had one. Unbinding the driver deletes the interface and its settings."""
     rdma: bool
     """Whether the VF had an RDMA device."""
 
     def to_json(self) -> JsonObject:
         """Return the plan as the result of ``plan_device``."""
+        # Leave out empty GUIDs, because agents from before the parameter `guid` do not know these keys.
         settings = {key: value for key, value in asdict(self.settings).items() if value or key not in _GUIDS}
         return asdict(self) | {"settings": settings}
 
@@ -84,9 +85,10 @@ class Plan:
 
 
 def create(kernel: SriovKernel, host: HostPaths, allocation: Allocation, taken: Collection[str]) -> Plan:
-    """Plan an allocation on a VF whose address is not ``taken``. Raises ``DeviceError`` or ``InvalidConfig``."""
-    # A device that is one VF has that VF's index. A shared device has none, and its share gets any free VF.
-    pf, index = Pf.at(kernel.sys, allocation.device.private["pf"]), allocation.device.private.get("vf")
+    """Plan an allocation on a VF whose PCI address is not ``taken``. Raises ``DeviceError`` or ``InvalidConfig``."""
+    pf = Pf.at(kernel.sys, allocation.device.private["pf"])
+    # A dedicated device is one VF, and has that VF's index. A shared device has none, and its share gets any free VF.
+    index = allocation.device.private.get("vf")
     if pf.problem:
         raise DeviceError(pf.problem)
 
@@ -94,11 +96,13 @@ def create(kernel: SriovKernel, host: HostPaths, allocation: Allocation, taken: 
         vf = _any_free(pf, taken) if index is None else _dedicated(pf, index, taken)
         access = VfAccess(kernel=kernel, pf_address=pf.address, index=vf.index, address=vf.function.address)
         access.require_unused()
-        # The claim chooses the driver, or else the VF's group in the settings does. Failing that, a device that is one
-        # VF keeps its driver. A share gets the kernel's, because it can be any VF, however that happens to be bound.
+
+        # The claim chooses the driver, or else the VF's group in the settings does. If neither does, a dedicated VF
+        # keeps its present driver. A share then gets the kernel driver, so that it does not matter which VF it got.
         driver = parameters.own(allocation.parameters).driver or _groups.defaults(allocation).get("driver")
-        vfio = is_vfio(driver or (None if index is None else vf.function.driver))
-        plan = _record(access, host, allocation, model=_model(vf), vfio=vfio)
+        if not driver and index is not None:
+            driver = vf.function.driver
+        plan = _record(access, host, allocation, model=_model(vf), vfio=is_vfio(driver))
         _check(pf, plan, allocation)
     return plan
 
@@ -106,31 +110,43 @@ def create(kernel: SriovKernel, host: HostPaths, allocation: Allocation, taken: 
 def renew(plan: Plan, kernel: SriovKernel, host: HostPaths, allocation: Allocation) -> Plan:
     """Return a new plan for a VF that was recreated, as after a reboot. The new VF's state is the one to restore.
 
-    An interrupted recovery may have configured the new VF already. So wherever the VF has what the claim wants, that
-    value may be ours and not the VF's own, and the old plan's value is kept.
+    There is one exception. The agent may have begun to configure the new VF for the claim, and then crashed. So where
+    the VF already has what the claim wants, that value may be *ours* (set by the agent), and must not be recorded as
+    the VF's own. There the value from the old ``plan`` is kept.
     """
     access = plan.access(kernel)
     pf, driver = access.pf(), access.driver()
-    if driver and not is_vfio(driver) and not plan.is_rdma_only(pf):
+    has_kernel_driver = bool(driver) and not is_vfio(driver)
+    if has_kernel_driver and not plan.is_rdma_only(pf):
         with contextlib.suppress(DeviceError):
             access.wait_for_link()
     fresh = _record(access, host, allocation, model=plan.model, vfio=plan.vfio)
 
-    # Keep the old value of each setting that the claim sets, and that the new VF has already.
-    wanted, now = asdict(parameters.vf_settings(allocation)), asdict(fresh.settings)
-    kept = {key: value for key, value in asdict(plan.settings).items() if wanted[key] == now[key] is not None}
-    previous_mac, link = addressing.admin_mac(pf, plan.settings.mac, plan.link), fresh.link
+    # The settings on the PF, such as the VLAN.
+    wanted, present = asdict(parameters.vf_settings(allocation)), asdict(fresh.settings)
+    may_be_ours = [key for key, value in wanted.items() if value is not None and value == present[key]]
+    kept_settings = {key: getattr(plan.settings, key) for key in may_be_ours}
+
+    # The driver. A VF without one may be in the middle of our rebind.
     binding_may_be_ours = driver is None or is_vfio(driver) == plan.vfio
-    generated = addressing.generate(allocation, plan.address, 6)
-    # The MAC may be ours if it is the claim's, or the one generated for the claim. It may also be ours if the VF has
-    # no link that would show whose it is, and had no admin MAC (one set on the PF) before. Then keep the old admin MAC,
-    # and record no MAC for the link.
-    if "mac" in kept or now["mac"] == generated or (binding_may_be_ours and link is None and previous_mac == NO_MAC):
-        kept["mac"], link = previous_mac, link and link | {"mac": None}
+
+    # The MAC. We set the claim's MAC, or one that we generate for the claim. An *admin MAC* is one that is set on the
+    # PF. The PF shows a MAC that the VF chose in the same field, and only the VF's link tells the two apart. So if our
+    # rebind may have removed the link, and the old VF had no admin MAC, assume that the new VF has none either.
+    old_admin_mac = addressing.admin_mac(pf, plan.settings.mac, plan.link)
+    has_claims_mac = "mac" in kept_settings
+    has_generated_mac = present["mac"] == addressing.generate(allocation, plan.address, _MAC_BYTES)
+    link_removed_by_us = binding_may_be_ours and fresh.link is None
+    assume_no_admin_mac = link_removed_by_us and old_admin_mac == NO_MAC
+    link = fresh.link
+    if has_claims_mac or has_generated_mac or assume_no_admin_mac:
+        kept_settings["mac"] = old_admin_mac
+        if link:
+            link = link | {"mac": None}  # The link has our MAC too, which is not to be restored.
 
     return replace(
         fresh,
-        settings=replace(fresh.settings, **kept),
+        settings=replace(fresh.settings, **kept_settings),
         binding=plan.binding if binding_may_be_ours else fresh.binding,
         link=link,
         rdma=fresh.rdma or plan.rdma,
@@ -174,9 +190,10 @@ def _dedicated(pf: Pf, index: int, taken: Collection[str]) -> Vf:
 
 
 def _any_free(pf: Pf, taken: Collection[str]) -> Vf:
-    used = sysfs.host_use()
+    used_by_host = sysfs.host_use()
     for vf in pf.vfs(warn=lambda _: None):
-        if vf.function.address not in taken and not vf.unavailable and vf.link not in used:
+        is_free = vf.function.address not in taken and not vf.unavailable
+        if is_free and vf.link not in used_by_host:
             return vf
     raise DeviceError(f"{pf.label} has no free VF; the claim is prepared when one is released")
 
@@ -192,9 +209,10 @@ def _check(pf: Pf, plan: Plan, allocation: Allocation) -> None:
     if faults:
         raise InvalidConfig(faults)
 
-    limit = pf.link_number("mtu") if common.mtu else None
-    if common.mtu and limit and common.mtu > limit:
-        raise DeviceError(f"mtu {common.mtu} exceeds the MTU of PF {pf.name}, {limit}; raise it with ifaces[].mtu")
+    if common.mtu:
+        limit = pf.link_number("mtu")
+        if limit and common.mtu > limit:
+            raise DeviceError(f"mtu {common.mtu} exceeds the MTU of PF {pf.name}, {limit}; raise it with ifaces[].mtu")
     if plan.vfio:
         pci_drivers.vfio_group_node(pf.sys, plan.address)  # Called only for its error if there is no IOMMU group.
         if not is_vfio(plan.binding.driver):

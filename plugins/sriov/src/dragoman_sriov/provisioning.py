@@ -22,12 +22,13 @@ from dragoman_kit.netlink import Netlink, step
 from dragoman_sriov import sysfs
 from dragoman_sriov._groups import Group
 from dragoman_sriov.holdings import Holdings
-from dragoman_sriov.selection import PfResolver
+from dragoman_sriov.selection import PfResolver, Selection
 from dragoman_sriov.settings import Iface, SriovSettings
 from dragoman_sriov.sysfs import Pf
 
 _FIRST_RETRY_SECONDS, _LONGEST_RETRY_SECONDS = 10.0, 300.0
 """The delays after a failure. A failed attempt causes device events itself, which must not trigger the next attempt."""
+_IFF_UP = 1
 
 
 class _Instance(NamedTuple):
@@ -93,18 +94,25 @@ class Provisioner:
         for position, iface in enumerate(self._settings.ifaces):
             if position in selection.problems:
                 problems.append(selection.problems[position])
-            for address in (address for address, owner in selection.ifaces.items() if owner is iface):
-                problems += self._provision(address, [iface, *selection.groups.get(address, ())])
+            for address, owner in selection.ifaces.items():
+                if owner is iface:
+                    problems += self._provision(address, [iface, *selection.groups.get(address, ())])
         for address, groups in selection.groups.items():
             if address not in selection.ifaces:
                 problems += self._provision(address, groups)
+        return problems + self._groups_without_pf(selection)
 
-        matched = {group.name for groups in selection.groups.values() for group in groups}
-        return problems + [
-            not_offered("NoParent", f"group {group.name}", "it matches no card with SR-IOV", entries=[group.name])
-            for group in self._settings.groups
-            if not group.optional and group.name not in matched
-        ]
+    def _groups_without_pf(self, selection: Selection) -> list[Problem]:
+        matched: set[str] = set()
+        for groups in selection.groups.values():
+            matched.update(group.name for group in groups)
+
+        problems = []
+        for group in self._settings.groups:
+            if not group.optional and group.name not in matched:
+                why = "it matches no card with SR-IOV"
+                problems.append(not_offered("NoParent", f"group {group.name}", why, entries=[group.name]))
+        return problems
 
     def is_due(self) -> bool:
         """Return whether the time to retry a failed change has come since the last ``run``."""
@@ -113,9 +121,10 @@ class Provisioner:
     def _provision(self, address: str, entries: Sequence[Iface | Group]) -> Iterator[Problem]:
         """Give the PF at ``address`` the highest MTU and VF count that its entries ask for, and yield what fails.
 
-        A group counts only if it names its PFs.
+        A group without ``pfs`` matches every PF, and so changes none.
         """
-        pf, entries = Pf.at(self._sys, address), [entry for entry in entries if isinstance(entry, Iface) or entry.pfs]
+        pf = Pf.at(self._sys, address)
+        entries = [entry for entry in entries if isinstance(entry, Iface) or entry.pfs]
         mtu = max((entry.mtu for entry in entries if entry.mtu is not None), default=None)
         count = max((entry.vf_count for entry in entries if entry.vf_count is not None), default=None)
 
@@ -132,7 +141,8 @@ class Provisioner:
         if pf.name is None:
             raise DeviceError(f"mtu is {wanted}, but it has no network interface")
         with Netlink() as netlink:
-            if (link := netlink.link(pf.name)) and link.mtu < wanted:
+            link = netlink.link(pf.name)
+            if link and link.mtu < wanted:
                 with self._attempt(pf, "mtu"), step(f"raise its MTU from {link.mtu} to {wanted}"):
                     netlink.set_link(link.index, mtu=wanted)
 
@@ -145,7 +155,8 @@ class Provisioner:
             self._failures.pop((instance, "vfCount"), None)
             return
 
-        if wanted > (total := int((pf.path / "sriov_totalvfs").read_text())):
+        total = int((pf.path / "sriov_totalvfs").read_text())
+        if wanted > total:
             raise DeviceError(f"vfCount is {wanted}, but it supports at most {total} VFs")
         # A PF that has had VFs is left alone even if it has none now: an administrator changes the count by way of 0.
         if instance in self._provisioned and not self._settings.reconcile_vfs:
@@ -154,10 +165,11 @@ class Provisioner:
             raise DeviceError(failure.message if failure else kept)
 
         with self._holdings.lock(pf.address):
-            if current and (obstacle := next(self._obstacles(pf), None)):
+            obstacle = next(self._obstacles(pf), None) if current else None
+            if obstacle:
                 raise DeviceError(f"the change from {current} to {wanted} VFs is postponed: {obstacle}")
 
-            # Only the first time, so that neither a resize nor a retry undoes an administrator's `down`.
+            # Set the PF up only the first time, so that neither a resize nor a retry undoes an administrator's `down`.
             if instance not in self._provisioned and instance not in self._attempted:
                 self._bring_up(pf)
             self._attempted.add(instance)
@@ -183,8 +195,13 @@ class Provisioner:
 
     @contextlib.contextmanager
     def _attempt(self, pf: Pf, setting: str, first_delay: float = _FIRST_RETRY_SECONDS) -> Iterator[None]:
-        """Raise the previous error instead of trying again, until its delay is over or the PF has come up."""
-        key, is_down = (_instance(pf), setting), _is_down(pf)
+        """Guard a block that changes one setting of a PF, and delay the next attempt if the block fails.
+
+        During the delay, the previous error is raised again and the block does not run. The delay ends early if the PF
+        was down at the failure, and has come up.
+        """
+        key = (_instance(pf), setting)
+        is_down = _is_down(pf)
         previous = self._failures.get(key)
         if previous and previous.pf_was_down and not is_down:
             previous = None
@@ -194,7 +211,8 @@ class Provisioner:
         try:
             yield
         except DeviceError as error:
-            delay = min(max(first_delay, previous.delay * 2 if previous else 0), _LONGEST_RETRY_SECONDS)
+            delay = max(first_delay, previous.delay * 2) if previous else first_delay
+            delay = min(delay, _LONGEST_RETRY_SECONDS)
             retry_at = self._clock() + delay
             self._failures[key] = _Failure(message=str(error), delay=delay, retry_at=retry_at, pf_was_down=is_down)
             raise
@@ -233,8 +251,10 @@ def _count(pf: Pf) -> int:
 
 
 def _is_down(pf: Pf) -> bool:
+    if pf.name is None:
+        return False
     try:
-        # The flag with the value 1 is IFF_UP.
-        return pf.name is not None and not int((pf.path / "net" / pf.name / "flags").read_text(), 16) & 1
+        flags = int((pf.path / "net" / pf.name / "flags").read_text(), 16)
     except OSError:  # It has just been renamed, and its link event follows.
         return True
+    return not flags & _IFF_UP

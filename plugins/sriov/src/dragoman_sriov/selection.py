@@ -46,11 +46,13 @@ class _Candidate:
     has_default_route: bool
 
     def matches(self, selector: Selector) -> bool:
-        return (
-            (selector.matches_name(self.link) if self.link else not selector.needs_link)
-            and (self.has_default_route or not selector.default_route)
-            and selector.matches_hardware(self.function.driver, self.function)
-        )
+        if self.link is None and selector.needs_link:
+            return False
+        if self.link and not selector.matches_name(self.link):
+            return False
+        if selector.default_route and not self.has_default_route:
+            return False
+        return selector.matches_hardware(self.function.driver, self.function)
 
 
 class PfResolver:
@@ -64,30 +66,36 @@ class PfResolver:
         self.default_route = parents.DefaultRoute(sys, choices, physical=True)
 
     def resolve(self) -> Selection:
-        """Read the node. Raises ``DeviceError`` if its links cannot be listed."""
-        # `owners` has the index of each PF's entry in `ifaces`, by PCI address. `problems` is by such an index.
-        owners, problems = dict[str, int](), dict[int, Problem]()
-        candidates = self._candidates() if self._groups or any(iface.selectors for iface in self._ifaces) else []
+        """Match the entries to the PFs that the node has now. Raises ``DeviceError`` if its links cannot be listed."""
+        owners: dict[str, int] = {}  # from a PF's PCI address to the index of its entry in `ifaces`
+        problems: dict[int, Problem] = {}
+        uses_selectors = bool(self._groups) or any(iface.selectors for iface in self._ifaces)
+        candidates = self._candidates() if uses_selectors else []
 
         # Entries with a name come first, so that they take precedence over those with selectors.
-        for entry, iface in sorted(enumerate(self._ifaces), key=lambda item: bool(item[1].selectors)):
+        for position, iface in sorted(enumerate(self._ifaces), key=lambda item: bool(item[1].selectors)):
             try:
                 matches = self._matching(iface, candidates) if iface.selectors else [self._named(iface.if_name)]
-                # Take the matches that are still free. It is an error if other entries have taken all of them.
-                their_owners = [owners.setdefault(address, entry) for address in matches]
-                if entry not in their_owners:
-                    raise DeviceError(f"it means PF {matches[0]}, which belongs to ifaces[{their_owners[0]}]")
+                free = [address for address in matches if address not in owners]
+                if not free:
+                    raise DeviceError(f"it means PF {matches[0]}, which belongs to ifaces[{owners[matches[0]]}]")
+                owners.update(dict.fromkeys(free, position))
             except DeviceError as error:
-                headline = f"PF {parents.label(entry, iface.choice)}"
-                problems[entry] = not_offered("NoParent", headline, str(error), link=iface.if_name)
+                headline = f"PF {parents.label(position, iface.choice)}"
+                problems[position] = not_offered("NoParent", headline, str(error), link=iface.if_name)
 
-        ifaces = {address: self._ifaces[entry] for address, entry in owners.items()}
-        groups = {pf.function.address: matching for pf in candidates if (matching := self._groups_of(pf))}
+        ifaces = {address: self._ifaces[position] for address, position in owners.items()}
+        groups = {}
+        for pf in candidates:
+            if matching := self._groups_of(pf):
+                groups[pf.function.address] = matching
         return Selection(ifaces=ifaces, problems=problems, groups=groups)
 
     def _groups_of(self, pf: _Candidate) -> list[Group]:
         matching = [group for group in self._groups if not group.pfs or any(map(pf.matches, group.pfs))]
-        layer = "InfiniBand" if matching and Pf.at(self._sys, pf.function.address).is_infiniband else "Ethernet"
+        if not matching:
+            return []
+        layer = "InfiniBand" if Pf.at(self._sys, pf.function.address).is_infiniband else "Ethernet"
         return [group for group in matching if group.link_layer in (None, layer)]
 
     def _named(self, name: str) -> str:
@@ -120,11 +128,12 @@ class PfResolver:
         """
         for file in sorted(self._sys.glob("bus/pci/devices/*/sriov_totalvfs")):
             try:
-                pf, function = Pf.at(self._sys, file.parent.name), pci.read(self._sys, file.parent.name)
-                link, has_driver = links.get(pf.name or ""), function.driver and not is_vfio(function.driver)
-                if link or (has_driver and (pf.path / "class").read_text().startswith(_INFINIBAND_CLASS)):
-                    yield _Candidate(
-                        function=function, link=link, has_default_route=bool(link and link.index in routed)
-                    )
+                address = file.parent.name
+                pf, function = Pf.at(self._sys, address), pci.read(self._sys, address)
+                has_kernel_driver = bool(function.driver) and not is_vfio(function.driver)
+                if link := links.get(pf.name or ""):
+                    yield _Candidate(function=function, link=link, has_default_route=link.index in routed)
+                elif has_kernel_driver and (pf.path / "class").read_text().startswith(_INFINIBAND_CLASS):
+                    yield _Candidate(function=function, link=None, has_default_route=False)
             except OSError:  # The card is being unplugged.
                 continue

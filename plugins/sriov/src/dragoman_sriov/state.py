@@ -14,7 +14,7 @@ from dragoman_sriov.plan import Plan
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class State:
-    """The state of a prepared VF. Older records have only ``driver`` and ``vfio_group``."""
+    """The state of a prepared VF. Records of older releases have only ``driver`` and ``vfio_group``."""
 
     driver: str | None = None
     vfio_group: str | None = None
@@ -26,7 +26,7 @@ class State:
     guid: str | None = None
     rdma_devices: tuple[rdma.Instance, ...] = ()
     plan: Plan | None = None
-    """Replaces the record's plan once the VF has been recreated."""
+    """A new record of the VF's state before the claim. It replaces the ledger row's once the VF has been recreated."""
     traffic_classes: JsonObject | None = None
     """The node's RDMA traffic classes, which replace those in the plan once the VF has been recreated."""
 
@@ -39,7 +39,7 @@ class State:
             "pfName": self.pf_name,
             "mac": self.mac,
             "guid": self.guid,
-            "plan": self.plan and self.plan.to_json(),
+            "plan": self.plan.to_json() if self.plan else None,
             "trafficClasses": self.traffic_classes,
         }
         return {key: value for key, value in values.items() if value is not None} | rdma.to_state(self.rdma_devices)

@@ -20,6 +20,7 @@ _ETHERNET_CLASS = "0x0200"
 _INFINIBAND_CLASSES = ("0x0207", "0x0c06")
 _ARPHRD_INFINIBAND = 32
 """The value of a link's ``type`` in sysfs for InfiniBand."""
+_IFF_UP = 1
 _REPRESENTOR = re.compile(r"(c\d+)?pf\d+([sv]f\d+)?|(vf)?\d+")
 """Matches the ``phys_port_name`` of a *representor*, such as ``pf0vf3``; early drivers used only the VF's number.
 
@@ -52,12 +53,17 @@ class Pf:
     def at(cls, sys: Path, address: str) -> Pf:
         """Return the PF at a PCI address, under its current name."""
         links = pci.link_attributes(sys, address, "phys_port_name", "ifindex", "iflink")
-        # Leave out links that are stacked on another, as the IPoIB interface of a partition is on the PF's own. For
-        # such a link, iflink is the index of the link below it, and not its own. `ports` has each link's port name.
-        ports = {name: port for name, (port, index, lower) in links.items() if lower in (index, "") or len(links) == 1}
-        names = [name for name, port in ports.items() if not _REPRESENTOR.fullmatch(port)]
+        port_names = {}
+        for name, (port_name, ifindex, iflink) in links.items():
+            # A stacked link, such as the IPoIB interface of a partition, has the index of the link below it as iflink.
+            is_stacked = iflink not in (ifindex, "")
+            if not is_stacked or len(links) == 1:
+                port_names[name] = port_name
+
+        names = [name for name, port_name in port_names.items() if not _REPRESENTOR.fullmatch(port_name)]
         # Prefer links with a port name, because a representor has none while it is being registered.
-        names = [name for name in names if ports[name]] or names
+        if with_port_name := [name for name in names if port_names[name]]:
+            names = with_port_name
         return cls(sys=sys, address=address, name=names[0] if len(names) == 1 else None)
 
     @cached_property
@@ -177,10 +183,8 @@ def is_in_other_namespace(sys: Path, address: str) -> bool:
 
 def is_up(sys: Path, vf: Vf) -> bool:
     """Return whether an interface of the VF is administratively up on the host."""
-    # The flag with the value 1 is IFF_UP.
-    return any(
-        int(flags or "0", 16) & 1 for (flags,) in pci.link_attributes(sys, vf.function.address, "flags").values()
-    )
+    flags_by_link = pci.link_attributes(sys, vf.function.address, "flags")
+    return any(int(flags or "0", 16) & _IFF_UP for (flags,) in flags_by_link.values())
 
 
 def read_optional(path: Path) -> str:

@@ -34,7 +34,10 @@ class Inspection:
         self._settings: dict[str, Mapping[int, VfSettings]] = {}
 
     def verify(self, record: Record, link: Verified) -> Verified:
-        """Add the VF's differences to those of its ``link``. What cannot be read now is left for the next time."""
+        """Return what is wrong with a claimed VF. What cannot be read now is left for the next time.
+
+        ``link`` is the result of verifying the VF's interface. The VF's own differences are added to it.
+        """
         with contextlib.suppress(DeviceError):
             held = Holding.of(record)
             if lost := self.loss(held):
@@ -70,10 +73,15 @@ class Inspection:
         if held.prepared is None:
             return False
 
-        # Older records have no instance. Then a new VF shows by another driver, IOMMU group or random MAC.
-        link, mac = held.plan.access(self._kernel).link(), held.allocation.parameters.mac
-        expected = mac.lower() if mac else (held.plan.link or {}).get("mac")
-        return bool(self.loss(held) or (link and expected not in (None, link.mac)))
+        # Records of older releases have no instance. Then a new VF shows by another driver, IOMMU group or random MAC.
+        link = held.plan.access(self._kernel).link()
+        claimed_mac = held.allocation.parameters.mac
+        expected_mac = claimed_mac.lower() if claimed_mac else (held.plan.link or {}).get("mac")
+        if self.loss(held):
+            return True
+        if link is None or expected_mac is None:
+            return False
+        return link.mac != expected_mac
 
     def instance(self, held: Holding) -> str | None:
         """Return the ``sysfs.instance`` of the VF that has the address now."""
@@ -103,23 +111,23 @@ class Inspection:
         if not current.trust or not addressing.is_set(current.mac) or self._pf(held).is_mlx5:
             return False
         # Under vfio, assume so while a process has the VF open. For a link, compare with its MAC in the pod.
-        target = held.prepared and held.prepared.target
+        target = held.prepared.target if held.prepared else None
         if not isinstance(target, Link):
             return held.plan.access(self._kernel).is_open()
-        inside = record.netns and find_inside(target, record.netns)
-        return bool(inside and inside[1].mac == current.mac)
+        inside = find_inside(target, record.netns) if record.netns else None
+        if not inside:
+            return False
+        _, link = inside
+        return link.mac == current.mac
 
     def _verify_rdma(self, held: Holding, record: Record) -> Verified | None:
-        """Verify the VF's RDMA devices, or return None to let the result for the link stand.
-
-        Those of a link in a pod are left to the manager's base class.
-        """
+        """Verify the VF's RDMA devices. Return None if there is nothing to add to the result for the VF's link."""
         before, sys = held.state.rdma_devices, self._host.sys
         if not before or held.prepared is None:
             return None
         if not isinstance(held.prepared.target, Link):
             return RdmaOnly(sys).verify(record, self._rdma)
-        if record.attached or record.snapshot:
+        if record.attached or record.snapshot:  # The link is in a pod, where the manager's base class verifies them.
             return None
 
         now = [device for device in self._rdma if device.parent == held.plan.address]

@@ -11,16 +11,22 @@ from dragoman_sriov.holdings import Holding
 
 
 def container_edits(context: Context, held: Holding, others: Iterable[Holding]) -> ContainerEdits:
-    """Return the edits for one VF. Its variables also list the claim's ``others``."""
-    claim = [other for other in others if other.allocation.claim_uid == held.allocation.claim_uid]
-    known = rdma.instances(context.host.sys) if any(holding.has_rdma for holding in (held, *claim)) else []
-    return vfio.container_edits(context, _function(held, known), [_function(holding, known) for holding in claim])
+    """Return the device nodes and variables for the claimed VF ``held``.
+
+    ``others`` are all claimed VFs of the node. The variables also list those that belong to the same claim.
+    """
+    of_claim = [other for other in others if other.allocation.claim_uid == held.allocation.claim_uid]
+    needs_rdma = any(holding.has_rdma for holding in (held, *of_claim))
+    rdma_devices = rdma.instances(context.host.sys) if needs_rdma else []
+    return vfio.container_edits(
+        context, _pci_function(held, rdma_devices), [_pci_function(holding, rdma_devices) for holding in of_claim]
+    )
 
 
 def metadata(context: Context, held: Holding) -> Metadata:
     """Return which VF a share got, and each published attribute that the claim, a reboot or a rebind can change."""
     plan, state, common = held.plan, held.state, held.allocation.parameters
-    target = held.prepared and held.prepared.target
+    target = held.prepared.target if held.prepared else None
     names = rdma.names_of(context.host.sys, plan.address) if held.has_rdma else []
     values: dict[str, AttributeValue | None] = {
         pci.PCI_BUS_ID: plan.address,
@@ -36,19 +42,24 @@ def metadata(context: Context, held: Holding) -> Metadata:
 
     if not plan.vfio:
         return Metadata(attributes=attributes)
+
+    # The agent cannot configure a VF under vfio, so the workload is told which name, MAC and addresses to use.
     mac = common.mac.lower() if common.mac else state.mac
     network = NetworkData(interface_name=common.pod_if_name, hardware_address=mac, ips=common.addresses)
     return Metadata(attributes=attributes, network_data=network)
 
 
-def _function(held: Holding, known: Sequence[rdma.Instance]) -> vfio.Function:
+def _pci_function(held: Holding, known: Sequence[rdma.Instance]) -> vfio.Function:
+    """Describe a claimed VF for the kit, which builds the edits. ``known`` are the node's RDMA devices."""
     own = parameters.own(held.allocation.parameters)
-    by_default = own.need_vhost_net is None and _groups.defaults(held.allocation).get("needVhostNet")
+    vhost_net = own.need_vhost_net
+    if vhost_net is None:
+        vhost_net = _groups.defaults(held.allocation).get("needVhostNet")
     return vfio.Function(
         allocation=held.allocation,
         address=held.plan.address,
         resource_name=own.resource_name,
         group_node=held.state.vfio_group,
         rdma_devices=tuple(device.name for device in known if held.has_rdma and device.parent == held.plan.address),
-        vhost_net=bool(own.need_vhost_net or by_default),
+        vhost_net=bool(vhost_net),
     )

@@ -55,7 +55,7 @@ class VlanSettings:
 
 
 class Vlan(StackedManager[Iface]):
-    """Offers VLAN links.
+    """Offers VLAN links, which the kit's ``StackedManager`` creates, moves and deletes.
 
     The kernel allows one link for each VLAN of a parent, so a VLAN serves one claim of the node at a time.
     """
@@ -68,13 +68,15 @@ class Vlan(StackedManager[Iface]):
             yield self.device(iface, "-vlan")
             return
 
-        taken = {
-            link.vlan_id: f"VLAN {link.vlan_id} on {parent.name} is in use by the host's link {link.name}"
-            for link in links
-            if link.lower == parent.index
-            and not created_links.is_of(self._owner, link)
-            and not tags.is_staging_name(link.name)
-        }
+        taken = {}
+        for link in links:
+            if link.lower != parent.index:
+                continue
+            # A link that this manager is just creating has no mark yet, but a temporary (staging) name.
+            is_ours = created_links.is_of(self._owner, link) or tags.is_staging_name(link.name)
+            if not is_ours:
+                taken[link.vlan_id] = f"VLAN {link.vlan_id} on {parent.name} is in use by the host's link {link.name}"
+
         for number in vlan_ids(iface.vlans):
             yield replace(self.device(iface, f"-vlan{number}", vlan=number), unhealthy=taken.get(number, ""))
 
@@ -83,7 +85,7 @@ class Vlan(StackedManager[Iface]):
         return {"vlan_id": allocation.device.attributes.get("vlan", allocation.parameters.vlan)}
 
     def lower_vlan(self, allocation: Allocation) -> None:
-        """Return None: the link is the VLAN itself."""
+        """Return None, so that the base class puts no VLAN link below this one: the link is the VLAN itself."""
 
     @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
