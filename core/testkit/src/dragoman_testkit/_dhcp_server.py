@@ -15,8 +15,14 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 _ADDRESS = "192.0.2.1"
-_DISCOVER, _OFFER, _REQUEST, _ACK, _NAK = 1, 2, 3, 5, 6
-_TYPES = {_DISCOVER: "DISCOVER", _REQUEST: "REQUEST", 4: "DECLINE", 7: "RELEASE"}
+# Message types and options of RFC 2132.
+_DISCOVER, _OFFER, _REQUEST, _DECLINE, _ACK, _NAK, _RELEASE = 1, 2, 3, 4, 5, 6, 7
+_TYPES = {_DISCOVER: "DISCOVER", _REQUEST: "REQUEST", _DECLINE: "DECLINE", _RELEASE: "RELEASE"}
+_HOST_NAME = 12
+_REQUESTED_ADDRESS = 50
+_MESSAGE_TYPE = 53
+_END = 255
+_MAX_OPTION_BYTES = 255
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,7 +55,7 @@ class DhcpServer:
     offer: Offer | None
     received: list[Received] = field(default_factory=list)
     transactions: set[bytes] = field(default_factory=set)
-    """The IDs in ``received``. A retransmission adds none."""
+    """The transaction IDs of the messages in ``received``. A retransmission adds none."""
 
     def change(self, **changes: Any) -> None:
         """Change fields of the offer, and answer again."""
@@ -58,12 +64,13 @@ class DhcpServer:
     def answer(self, request: bytes) -> bytes | None:
         """Return the reply to a message, if it gets one."""
         # The offsets are those of RFC 2131: transaction ID at 4, seconds at 8, client address at 12, MAC at 28, and
-        # options at 240. Option 53 is the message type, 50 the requested address, and 12 the host name.
+        # options at 240.
         client_options = dict(_options(request[240:]))
-        type_, client_address = client_options[53][0], client_options.get(50, request[12:16])
+        type_ = client_options[_MESSAGE_TYPE][0]
+        client_address = client_options.get(_REQUESTED_ADDRESS, request[12:16])
         ip = socket.inet_ntoa(client_address) if any(client_address) else None
         mac, secs = request[28:34].hex(":"), int.from_bytes(request[8:10])
-        host_name = client_options[12].decode() if 12 in client_options else None
+        host_name = client_options[_HOST_NAME].decode() if _HOST_NAME in client_options else None
         self.received.append(Received(_TYPES[type_], ip, mac, secs, host_name))
         self.transactions.add(request[4:8])
 
@@ -74,9 +81,14 @@ class DhcpServer:
             return None
 
         address = ipaddress.IPv4Interface(offer.address)
-        refused = offer.refuses_others and ip != str(address.ip)
+        if type_ == _DISCOVER:
+            reply_type = _OFFER
+        elif offer.refuses_others and ip != str(address.ip):
+            reply_type = _NAK
+        else:
+            reply_type = _ACK
         options = {
-            53: bytes([_OFFER if type_ == _DISCOVER else _NAK if refused else _ACK]),  # message type
+            _MESSAGE_TYPE: bytes([reply_type]),
             54: socket.inet_aton(_ADDRESS),  # server identifier
             51: offer.seconds.to_bytes(4),  # lease time
             58: (1).to_bytes(4),  # renewal time
@@ -84,11 +96,9 @@ class DhcpServer:
             121: b"".join(_route(*route) for route in offer.routes),  # classless static routes
         }
 
-        # An option that is longer than 255 bytes is split (RFC 3396).
-        parts = [(code, value[at : at + 255]) for code, value in options.items() for at in range(0, len(value), 255)]
         # The request's header, with the operation BOOTREPLY and the offered address at offset 16.
         header = b"\x02" + request[1:16] + address.ip.packed + request[20:240]
-        return header + b"".join(bytes([code, len(value)]) + value for code, value in parts) + b"\xff"
+        return header + _encode_options(options)
 
 
 @contextlib.contextmanager
@@ -98,7 +108,10 @@ def serving(link: str, offer: Offer | None) -> Iterator[DhcpServer]:
 
     def run() -> None:
         while not stopped.is_set():
-            if select.select([udp], [], [], 0.05)[0] and (reply := server.answer(udp.recv(2048))):
+            readable, _, _ = select.select([udp], [], [], 0.05)
+            if not readable:
+                continue
+            if reply := server.answer(udp.recv(2048)):
                 with contextlib.suppress(OSError):  # The link may have gone down.
                     udp.sendto(reply, ("255.255.255.255", 68))
 
@@ -116,12 +129,24 @@ def serving(link: str, offer: Offer | None) -> Iterator[DhcpServer]:
 
 
 def _options(data: bytes) -> Iterator[tuple[int, bytes]]:
-    while data[0] != 255:
-        yield data[0], data[2 : 2 + data[1]]
-        data = data[2 + data[1] :]
+    while data[0] != _END:
+        code, length = data[0], data[1]
+        yield code, data[2 : 2 + length]
+        data = data[2 + length :]
+
+
+def _encode_options(options: dict[int, bytes]) -> bytes:
+    """Encode options. One that is too long is split into several (RFC 3396), and an empty one is left out."""
+    encoded = b""
+    for code, value in options.items():
+        for start in range(0, len(value), _MAX_OPTION_BYTES):
+            part = value[start : start + _MAX_OPTION_BYTES]
+            encoded += bytes([code, len(part)]) + part
+    return encoded + bytes([_END])
 
 
 def _route(destination: str, gateway: str) -> bytes:
+    """Encode a classless static route (RFC 3442), with only the bytes of the destination that its prefix covers."""
     network = ipaddress.IPv4Network(destination)
     significant = network.network_address.packed[: (network.prefixlen + 7) // 8]
     return bytes([network.prefixlen]) + significant + socket.inet_aton(gateway)

@@ -103,8 +103,10 @@ class Bench:
         """
         arguments_before = repr(arguments)
         method = getattr(self.manager, hook)
-        # A hook may leave out its parameter `request`, and is then called without arguments.
-        result = within(self.limit, hook, method, *(arguments if inspect.signature(method).parameters else ()))
+        if inspect.signature(method).parameters:
+            result = within(self.limit, hook, method, *arguments)
+        else:  # A hook may leave out its parameter `request`.
+            result = within(self.limit, hook, method)
         assert repr(arguments) == arguments_before, f"{hook} modified its arguments"
         return result
 
@@ -214,7 +216,10 @@ def allocate(device: Device, parameters: Parameters, number: int = 0) -> Allocat
     """Return an allocation of the device, or of one share if it is shareable. ``number``, 0 or 1, selects the claim."""
     shared = device.allow_multiple_allocations
     # A share consumes the default amount of each capacity, or all of a capacity that has no default.
-    amounts = {name: (value.policy and value.policy.default) or value.value for name, value in device.capacity.items()}
+    amounts = {}
+    for name, capacity in device.capacity.items():
+        default = capacity.policy.default if capacity.policy else None
+        amounts[name] = default or capacity.value
     return Allocation(
         claim_uid=CLAIMS[number],
         claim_namespace="default",

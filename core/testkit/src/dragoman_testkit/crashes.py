@@ -86,9 +86,12 @@ def _injector() -> _CrashInjector:
 def _changes(event: str, arguments: tuple[object, ...]) -> bool:
     if event == _SIMULATED_CHANGE:
         return True
-    if event == "dragoman_kit.request":
-        return isinstance(arguments[0], int) and arguments[0] % _MESSAGE_KINDS != _GET
-    # The arguments of the audit event "open" are the path, the mode and the flags.
-    if event != "open" or not isinstance(arguments[2], int):
+    if event == "dragoman_kit.request":  # The kit raises this event with the type of each rtnetlink message.
+        message_type = arguments[0]
+        return isinstance(message_type, int) and message_type % _MESSAGE_KINDS != _GET
+    if event != "open":
         return False
-    return bool(arguments[2] & os.O_ACCMODE) and str(arguments[0]).startswith(("/proc/sys/", "/sys/"))
+
+    path, _mode, flags = arguments
+    is_for_writing = isinstance(flags, int) and bool(flags & os.O_ACCMODE)
+    return is_for_writing and str(path).startswith(("/proc/sys/", "/sys/"))

@@ -19,7 +19,8 @@ import pytest
 
 pytest.register_assert_rewrite("dragoman_testkit.bench", "dragoman_testkit.contract")
 
-# pytest gets a new network namespace too, because no thread could return to the machine's. Test servers listen on lo.
+# The command that runs its further arguments in a user namespace. It creates a network namespace too, because a thread
+# that has entered a test's namespace would have no right to return to the machine's. Test servers listen on lo.
 _ENTER = ("unshare", "--map-root-user", "--net", "--mount", "sh", "-c", 'ip link set lo up && exec "$@"', "pytest")
 
 

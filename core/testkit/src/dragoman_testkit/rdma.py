@@ -44,9 +44,12 @@ class _Device:
 class SimulatedRdma(rdma.RdmaMover):
     """An ``RdmaMover`` for a manager under test, which keeps its devices in the fake sysfs tree at ``sys``.
 
-    As in the kernel, a device takes the lowest free ``uverbs`` number whenever it is added or moved, and while it is in
-    a pod the host sees only that node. If its link is a real one, sysfs follows that into the pod: the function no
-    longer lists the link, and in shared mode the port shows the name that the link has in the pod.
+    It replaces the kit's class that moves RDMA devices between namespaces. Each device has a character device
+    ``uverbs<N>``. As in the kernel, a device takes the lowest free number whenever it is added or moved. While it is in
+    a pod, the host's sysfs shows only that character device.
+
+    A device's Ethernet link may be a real link of the test. Then sysfs is updated when the link enters a pod: the PCI
+    function no longer lists the link, and in shared mode the port shows the name that the link has in the pod.
     """
 
     def __init__(self, sys: Path, *, exclusive: bool = False) -> None:
@@ -123,10 +126,11 @@ class SimulatedRdma(rdma.RdmaMover):
             self.move(name, netns)
         if mac := self._devices[name].link_mac:
             with namespaces.opened(netns) as handle, Netlink.inside(handle) as pod:
-                self._follow_link(name, next((link.name for link in pod.links() if link.mac == mac), None))
+                name_in_pod = next((link.name for link in pod.links() if link.mac == mac), None)
+                self._follow_link(name, name_in_pod)
 
     def move_back(self, name: str, netns: Netns | None) -> None:
-        """Return a device from that pod. One whose pod has ended is returned in any case, as the kernel does."""
+        """Return a device to the host if it is in that pod, or if its pod has ended, as the kernel does then."""
         pod = self.pod_of(name) if name in self._devices else None
         if pod is not None and (pod == netns or not namespaces.same(pod)):
             self.move(name, None)

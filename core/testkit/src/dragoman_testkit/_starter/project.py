@@ -31,9 +31,9 @@ class Example:
 
     name: str
     name_pattern: str
-    """Matches the other words that become the plugin's name."""
+    """A regular expression for further words in the example, besides ``name``, that become the new plugin's name."""
     key_pattern: str
-    """Matches the words that become the plugin's camelCase key."""
+    """A regular expression for the words that become the new plugin's name in camelCase."""
     guide: str
     probe: str
     """A command that shows the plugin's work in the pod."""
@@ -86,6 +86,7 @@ class Project:
             )
         if keyword.iskeyword(self.name) or self.name in _YAML_WORDS:
             raise DragomanError(f"{self.name} is a reserved word in Python or YAML: choose another name")
+        # A standard plugin is known by its kind and name, such as "deviceManager.bond".
         taken = _CORE_NAMES | {place.partition(".")[2] for place in PACKAGES}
         if self.name in taken or self.key in taken:
             raise DragomanError(f"Dragoman itself uses the name {self.name}: choose another, such as my-{self.name}")
@@ -136,17 +137,23 @@ class Project:
         )
 
     def _renamed(self, text: str) -> str:
+        """Replace the example's names in a text or a path with the new project's."""
         example = self.example
         replacements = {
             rf"dragoman-{example.name}:[\d.]+": self.image,
-            rf"(?<=_){_identifier(example.name)}\b": _identifier(self.name),
+            rf"(?<=_){_identifier(example.name)}\b": _identifier(self.name),  # as in dragoman_example
             rf"\b{example.name}\b|{example.name_pattern}": self.name,
             example.key_pattern: self.key,
         }
         new_words = list(replacements.values())
+
+        def new_word(match: re.Match[str]) -> str:
+            matching_pattern = match.groups().index(match[0])  # Each pattern is one group.
+            return new_words[matching_pattern]
+
         # In one pass, because the new name may contain an old one.
         any_old_word = "|".join(f"({pattern})" for pattern in replacements)
-        return re.sub(any_old_word, lambda match: new_words[match.groups().index(match[0])], text)
+        return re.sub(any_old_word, new_word, text)
 
 
 def _identifier(name: str) -> str:

@@ -25,7 +25,11 @@ _AGAIN_SECONDS, _GONE_SECONDS = 0.1, 60.0
 class AttachTests(ContractBase):
     """Tests that a link moves into a pod and comes back unchanged.
 
-    The fixture ``movable`` is a prepared device whose link is moved. Other managers skip these tests.
+    The fixture ``movable`` is a prepared device whose link is moved. Other managers skip these tests. ``bench`` calls
+    the manager's hooks as the agent does, and returns the device's ledger row, a ``Record``. ``host_links()`` returns
+    the state of all links in the current namespace, and ``held()`` the open file descriptors.
+
+    A device whose link source is ``HOST`` borrows a link of the host, such as a NIC, which no manager can recreate.
     """
 
     def test_into_the_pod_and_back(self, bench: Bench, movable: Record, pod: Pod) -> None:
@@ -105,7 +109,8 @@ class AttachTests(ContractBase):
         """Recover, with retries as in the agent, because the kernel destroys namespaces asynchronously."""
         for _ in range(round(_GONE_SECONDS / _AGAIN_SECONDS)):
             (answer,) = bench.recover(record)
-            if answer.outcome is not Recovery.LOST or record.allocation.device.effective_link_source is LinkSource.HOST:
+            is_borrowed = record.allocation.device.effective_link_source is LinkSource.HOST
+            if answer.outcome is not Recovery.LOST or is_borrowed:
                 break
             threading.Event().wait(_AGAIN_SECONDS)
         return answer
@@ -122,7 +127,7 @@ class AttachTests(ContractBase):
     ) -> None:
         before = host_links()
         with self.new_pod() as other:
-            stale = replace(pod.netns, path=other.netns.path)
+            stale = replace(pod.netns, path=other.netns.path)  # the identity of one namespace, and the path of another
             with pytest.raises(DeviceError):
                 bench.attach(movable, stale)
             assert host_links() == before

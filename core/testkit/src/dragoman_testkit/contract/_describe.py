@@ -19,7 +19,11 @@ _TRIES, _HEAD_START = 5, 0.1
 
 
 class DescribeTests(ContractBase):
-    """Tests that metadata and container edits are repeatable, and that watches stop in time."""
+    """Tests that metadata and container edits are repeatable, and that watches stop in time.
+
+    To *describe* a device is to call ``device_metadata`` or ``container_edits``. ``bench`` calls the manager's hooks as
+    the agent does, and ``prepared`` is the ledger row of a prepared device.
+    """
 
     @pytest.mark.parametrize("hook", ["device_metadata", "container_edits"])
     def test_describing_repeats_and_changes_nothing(self, bench: Bench, prepared: Record, hook: str) -> None:
@@ -69,11 +73,11 @@ class DescribeTests(ContractBase):
     def ends_within_a_second(self, watch: Callable[[Any], None], hook: str) -> bool:
         """Start a watch, stop it, and return whether it ended within a second. Fails if it never returns."""
         stopped = threading.Event()
-        request: Any = (
-            WatchDevices(changed=stopped.set, stopped=stopped)
-            if hook == "watch_devices"
-            else WatchHealth(report=lambda _: None, stopped=stopped)
-        )
+        request: WatchDevices | WatchHealth
+        if hook == "watch_devices":
+            request = WatchDevices(changed=stopped.set, stopped=stopped)
+        else:
+            request = WatchHealth(report=lambda _: None, stopped=stopped)
 
         thread = threading.Thread(target=watch, args=(request,), daemon=True)
         thread.start()

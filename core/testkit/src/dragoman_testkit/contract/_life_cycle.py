@@ -21,12 +21,12 @@ from dragoman_testkit.contract._observed import assert_described, is_created_in_
 from dragoman_testkit.contract.base import ContractBase, target
 from dragoman_testkit.netns import Pod
 
+# The function `host_links` returns a tuple of values for each link. These are the positions of some.
+_INDEX = 0
+_MAC = 2
 _GROUP = 9
-"""The position of a link's group in the values of ``host_links``."""
 _KIT_GROUPS = 2_000_000
 """``dragoman_kit`` puts a link in a pod into the group with this number plus the link's index."""
-_MAC = 2
-"""The position of a link's MAC in the values of ``host_links``."""
 
 
 # The helpers are functions, because a new method could collide with a method of a user's subclass.
@@ -41,7 +41,7 @@ class LifeCycle(ContractBase):
         assert bench.verify() == []
         _assert_clean(self, bench, prepared, pod)
 
-        record = _give(bench, prepared, pod)
+        record = _attach_if_needed(bench, prepared, pod)
         _assert_clean(self, bench, record, pod)
 
         restarted = self.start_manager(tmp_path)
@@ -51,7 +51,7 @@ class LifeCycle(ContractBase):
 
     def test_container_edits_and_metadata_describe_the_hardware(self, bench: Bench, prepared: Record, pod: Pod) -> None:
         _require(self, "observe_device")
-        record = _give(bench, prepared, pod)
+        record = _attach_if_needed(bench, prepared, pod)
         assert_described(bench, record, self.observe_device(record, pod))
         bench.free(_end_pod(bench, record, pod))
 
@@ -64,6 +64,7 @@ class LifeCycle(ContractBase):
         restarted = self.start_manager(tmp_path)
         stale = _verify(self, restarted, prepared, pod)
         record = _repair(restarted, prepared)
+        # A device without a target has no attach that would fail, so only verification can notice its stale record.
         if target(record) is None and record.prepared != prepared.prepared:
             assert stale.lost or stale.drift, "verify_devices must report a record that recovery has to change"
         assert restarted.recover(record)[0].outcome is Recovery.INTACT
@@ -73,18 +74,21 @@ class LifeCycle(ContractBase):
         self, bench: Bench, prepared: Record, pod: Pod
     ) -> None:
         _require(self, "simulate_loss")
-        record = _give(bench, prepared, pod)
+        record = _attach_if_needed(bench, prepared, pod)
         self.simulate_loss(record, pod)
-        # The agent itself notices a link that has left its pod.
-        if not isinstance(target(record), Link) or _link(record, pod):
+        # The agent itself notices a link that has left its pod. The manager has to report any other loss.
+        link_has_left = isinstance(target(record), Link) and not _link(record, pod)
+        if not link_has_left:
             assert _verify(self, bench, record, pod).lost, "verify_devices must report the loss"
-        use_and_free(self, bench, _repair(bench, _take_back(bench, record)), pod)
+
+        record = _detach_if_needed(bench, record)
+        use_and_free(self, bench, _repair(bench, record), pod)
 
     def test_a_host_side_setting_that_changed_is_reported_and_written_again_in_place(
         self, bench: Bench, prepared: Record, pod: Pod
     ) -> None:
         _require(self, "simulate_drift")
-        record = _give(bench, prepared, pod)
+        record = _attach_if_needed(bench, prepared, pod)
         before = _state(self, pod)
 
         self.simulate_drift(record)
@@ -109,7 +113,7 @@ class LifeCycle(ContractBase):
         self, bench: Bench, prepared: Record, pod: Pod
     ) -> None:
         _require(self, "simulate_workload")
-        record = _give(bench, prepared, pod)
+        record = _attach_if_needed(bench, prepared, pod)
         self.simulate_workload(record, pod)
         _assert_clean(self, bench, record, pod)
         before = _state(self, pod)
@@ -151,11 +155,14 @@ class _PodView:
 def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record, _PodView]:
     """Let a new pod use and change the device. Return the record afterwards, and how the pod found the device."""
     with suite.new_pod() as pod:
-        record = _give(bench, record, pod)
-        link_before, settings = _link(record, pod), suite.observe_device(record, pod).settings
+        record = _attach_if_needed(bench, record, pod)
+        link_before = _link(record, pod)
+        settings = suite.observe_device(record, pod).settings
         suite.simulate_workload(record, pod)
-        # Found by its index, the first value, because the workload may have renamed it.
-        link_after = next((link for link in _pod_links(pod).values() if link[:1] == link_before[:1]), link_before)
+
+        # Find the link by its index, because the workload may have renamed it.
+        links_by_index = {link[_INDEX]: link for link in _pod_links(pod).values()}
+        link_after = links_by_index.get(link_before[_INDEX], link_before) if link_before else link_before
 
         view = _PodView(
             link=_without_kit_group(link_before)[_MAC + 1 :],
@@ -168,7 +175,7 @@ def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record,
 
 def _without_kit_group(link: tuple[object, ...]) -> tuple[object, ...]:
     """Clear the group that the kit derives from a link's index, because a recreated link has another index."""
-    index = link[0] if link else None
+    index = link[_INDEX] if link else None
     if isinstance(index, int) and link[_GROUP] == _KIT_GROUPS + index:
         return (*link[:_GROUP], 0, *link[_GROUP + 1 :])
     return link
@@ -176,7 +183,7 @@ def _without_kit_group(link: tuple[object, ...]) -> tuple[object, ...]:
 
 def use_and_free(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> None:
     """Take a prepared device through the rest of its life, with every hook that the agent calls on the way."""
-    record = _give(bench, record, pod)
+    record = _attach_if_needed(bench, record, pod)
     _assert_working(suite, bench, record, pod)
     bench.free(_end_pod(bench, record, pod))
 
@@ -187,7 +194,7 @@ def _require(suite: ContractBase, method: str) -> None:
         pytest.skip(f"override {method}")
 
 
-def _give(bench: Bench, record: Record, pod: Pod) -> Record:
+def _attach_if_needed(bench: Bench, record: Record, pod: Pod) -> Record:
     """Attach the device if it has a target."""
     wanted = target(record)
     if isinstance(wanted, InPlace) and wanted.name and wanted.name not in _pod_links(pod):
@@ -195,19 +202,21 @@ def _give(bench: Bench, record: Record, pod: Pod) -> Record:
     return record if wanted is None else bench.attach(record, pod.netns)
 
 
-def _take_back(bench: Bench, record: Record) -> Record:
+def _detach_if_needed(bench: Bench, record: Record) -> Record:
     return bench.detach(record, record.netns) if record.attached else record
 
 
 def _end_pod(bench: Bench, record: Record, pod: Pod) -> Record:
     """Detach the device. For an ``InPlace`` device, also delete the pod's own interface, as CNI does at a pod's end.
 
-    A NIC's queue that was leased to that interface stays leased until the interface is gone.
+    Some devices lend a NIC's queue to that interface, and get the queue back only when the interface is gone.
     """
-    record, wanted = _take_back(bench, record), target(record)
+    wanted = target(record)
+    record = _detach_if_needed(bench, record)
     if isinstance(wanted, InPlace) and wanted.name:
         with pod.entered(), Netlink() as netlink:
-            if (link := netlink.link(wanted.name)) and link.kind:
+            link = netlink.link(wanted.name)
+            if link and link.kind:  # Only a virtual link has a kind, and can be deleted.
                 netlink.delete_link(link.index)
     return record
 

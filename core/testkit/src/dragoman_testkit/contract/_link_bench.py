@@ -30,6 +30,8 @@ class LinkBench:
     The *steps* are the hooks ``before_attach`` and ``after_attach``. When a link returns to the host, the bench
     restores only its name. Most managers restore more, but a plugin must work with any manager, so it has to undo its
     own changes.
+
+    An ``Attachment`` is what a plugin learns about one link: its pod, its names, its ledger row and the plugin's plan.
     """
 
     def __init__(self, plugin: object, limit: float) -> None:
@@ -113,12 +115,16 @@ def add_host_link(number: int) -> None:
 
 
 def describe(number: int, pod: Pod, parameters: object) -> Attachment:
-    """Return a link of ``add_host_link`` as a plugin sees it before the plan."""
+    """Return the link that ``add_host_link(number)`` has created, as a plugin sees it before ``plan_link``.
+
+    ``number`` is 1 or 2, and also selects the claim.
+    """
     target = Link(name=f"eth{number}", identity=f"mac:{_mac(number)}")
     device = specs.Device(name=target.name, identity=target.identity, link=target.name)
     common = specs.Parameters(pod_if_name="net1", addresses=(f"192.0.2.{number}/24",))
     allocation = replace(allocate(device, common, number - 1), device_class="storage")
-    prepared, stored = Prepared(target=target), durable(snapshot(target))
+    prepared = Prepared(target=target)
+    stored = durable(snapshot(target))
     return Attachment(
         id=uuid.uuid4().hex,
         pod=specs.Pod(namespace="default", name=f"pod-{number}", uid=str(uuid.uuid4()), labels={"app": "test"}),

@@ -1,6 +1,7 @@
-"""Helpers of the contract suite that compare a manager's description of a device with the device itself.
+"""Helpers for the contract suite: for pods' links, for recoveries, and for checking a device's description.
 
-A plugin's test class reads the hardware without the manager, and returns an ``ObservedDevice``.
+A manager describes a device with the hooks ``container_edits`` and ``device_metadata``. A plugin's test class reads the
+hardware without the manager, and returns an ``ObservedDevice``. ``assert_described`` compares the two.
 """
 
 from __future__ import annotations
@@ -69,14 +70,20 @@ def describe(bench: Bench, record: Record) -> tuple[ContainerEdits, Metadata]:
 
 @contextlib.contextmanager
 def recovered(bench: Bench, record: Record, answer: Recovered) -> Iterator[Record]:
-    """Store and describe the result of a recovery as the agent does. An error in the block names the dropped state."""
+    """Yield the record as the agent would store it after the recovery's ``answer``, and check that it can be described.
+
+    A common mistake is a recovery that drops keys of the device's state. So if the block fails, a note that names the
+    dropped keys is added to the error.
+    """
     assert record.prepared is not None
     prepared = answer.prepared or record.prepared
-    stored = replace(record, prepared=replace(prepared, state=durable(prepared.state)))
+    stored_state = durable(prepared.state)  # after a round trip through JSON
+    stored = replace(record, prepared=replace(prepared, state=stored_state))
     try:
         describe(bench, stored)
         yield stored
     except Exception as error:
+        # The key "gone" is the kit's mark of a lost link, which a recovery is right to drop.
         if dropped := sorted(record.prepared.state.keys() - prepared.state.keys() - {"gone"}):
             error.add_note(
                 f"recover_devices returned a state without {', '.join(dropped)}. An inherited recover_devices does "
@@ -95,10 +102,11 @@ def assert_described(bench: Bench, record: Record, observed: ObservedDevice) -> 
         assert named <= nodes | {node.path for node in edits.device_nodes}, "a variable names another device node"
 
     if observed.mac is not None:
-        macs = {
-            record.attached and record.attached.mac,
-            metadata.network_data and metadata.network_data.hardware_address,
-        }
+        macs = set()
+        if record.attached:
+            macs.add(record.attached.mac)
+        if metadata.network_data:
+            macs.add(metadata.network_data.hardware_address)
         assert macs - {None} == {observed.mac}, "the reported MAC must be the one that the workload gets"
 
     attributes = {**record.allocation.device.attributes, **metadata.attributes}

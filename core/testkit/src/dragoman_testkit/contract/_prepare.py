@@ -16,7 +16,12 @@ from dragoman_testkit.contract.base import FOREIGN_MAC, ContractBase, target, ta
 
 
 class PrepareTests(ContractBase):
-    """Tests that a device is set up for an allocation, and restored when it is freed."""
+    """Tests that a device is set up for an allocation, and restored when it is freed.
+
+    ``bench`` calls the manager's hooks as the agent does. The fixture ``prepared`` is the ledger row of a prepared
+    device, and ``movable`` the same if the device is a link. A device's *target* is what its attach acts on, usually
+    that link. ``host_links()`` returns the state of all links of the host.
+    """
 
     def test_checking_and_planning_change_nothing_and_repeat(self, bench: Bench) -> None:
         before = host_links()
@@ -36,8 +41,8 @@ class PrepareTests(ContractBase):
 
     def test_the_target_exists_under_a_good_name(self, movable: Record) -> None:
         name = target_link(movable).name
-        assert interface_name(name) is None
-        assert (name in host_links()) != is_created_in_pod(movable)
+        assert interface_name(name) is None  # The rule returns what is wrong with a name.
+        assert (name in host_links()) != is_created_in_pod(movable)  # It is on the host, unless it is created in a pod.
 
     def test_freeing_leaves_the_host_as_it_was_and_freeing_again_is_nothing(self, bench: Bench) -> None:
         before = self.host_state()
@@ -64,7 +69,8 @@ class PrepareTests(ContractBase):
         kept = target(second)
         bench.free(first)
         assert bench.recover(second)[0].outcome is Recovery.INTACT
-        assert not isinstance(kept, Link) or kept.created_in_pod or kept.name in host_links()
+        if isinstance(kept, Link) and not kept.created_in_pod:
+            assert kept.name in host_links()
 
     def test_two_allocations_have_two_targets(self, bench: Bench) -> None:
         first, second = self.two(bench)
@@ -91,7 +97,10 @@ class PrepareTests(ContractBase):
         assert host_links()[name] == foreign
 
     def refusal(self, bench: Bench, record: Record) -> str:
-        """Prepare again while a foreign link has the name; return the refusal, or nothing if another name was taken."""
+        """Prepare the device again while a foreign link has its link's name.
+
+        Return the manager's error message, or "" if the manager has chosen another name.
+        """
         try:
             again = bench.prepare(record.allocation)
         except DeviceError as refused:

@@ -16,7 +16,12 @@ from dragoman_testkit.netns import Pod
 
 
 class RestartTests(ContractBase):
-    """Tests that devices survive a restart of the agent."""
+    """Tests that devices survive a restart of the agent.
+
+    A *life* is one run of the agent. ``bench`` calls the manager's hooks in the first, and ``start_manager`` returns a
+    bench for the next. The fixture ``prepared`` is the ledger row of a prepared device, and ``movable`` the same if the
+    device is a link. ``complete=True`` tells a recovery that it gets all records, so that it may remove leftovers.
+    """
 
     def test_a_prepared_device_is_intact_for_the_next_life_of_the_agent(
         self, bench: Bench, prepared: Record, tmp_path: Path
@@ -49,7 +54,7 @@ class RestartTests(ContractBase):
     def test_a_device_whose_link_was_lost_is_restored_or_called_lost_with_a_reason(
         self, bench: Bench, movable: Record, pod: Pod, tmp_path: Path
     ) -> None:
-        before, _ = describe(bench, movable)
+        before, _ = describe(bench, movable)  # the container edits
         self.lose_link(movable)
         with pytest.raises(LinkMissing):
             bench.attach(movable, pod.netns)

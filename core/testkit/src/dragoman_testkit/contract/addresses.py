@@ -4,6 +4,9 @@ class TestMine(AddressProviderContract):
     descriptor = plugin
     source = "storage"
     capacity = 5
+
+A *source* is what a claim names in ``addressFrom``, such as an address pool. A *lease* is the record of the addresses
+that one device of a claim has got.
 """
 
 from __future__ import annotations
@@ -87,7 +90,7 @@ class AddressProviderContract:
     """Tests what the agent relies on: a provider assigns no address twice and loses none, even across restarts.
 
     ``source`` must serve exactly ``capacity`` leases (at least 3) and be empty at the start of each test. Override the
-    fixtures ``settings`` and ``cluster`` as needed. A source that sets ``needs_link`` is not covered.
+    fixtures ``settings`` and ``cluster`` as needed. A source that needs the pod's link (``needs_link``) is not covered.
     """
 
     descriptor: ClassVar[AddressProvider]
@@ -122,9 +125,15 @@ class AddressProviderContract:
             yield start
 
     def fill(self, provider: RunningProvider, held: Sequence[AddressLease] = ()) -> list[AddressLease]:
-        """Assign all that is left beside ``held``; check that no address is missing, repeated or extra."""
+        """Exhaust the source, of which ``held`` are taken already, and return all leases.
+
+        This fails if the source has lost an address, assigns one twice, or serves more than its capacity.
+        """
         leases = [*held, *(provider.assign() for _ in range(self.capacity - len(held)))]
-        addresses = [text.partition("/")[0] for lease in leases if lease.assigned for text in lease.assigned.addresses]
+        addresses = []
+        for lease in leases:
+            if lease.assigned:
+                addresses += [address.partition("/")[0] for address in lease.assigned.addresses]
         assert len(set(addresses)) == len(addresses), f"an address was assigned twice: {sorted(addresses)}"
 
         extra = provider.request()
@@ -137,6 +146,7 @@ class AddressProviderContract:
         """The exhausted source is named in the error."""
         for lease in self.fill(restart([])):
             assert lease.assigned is not None
+            # Each rule returns what is wrong with a value, or None.
             assert {rules.interface_address(address) for address in lease.assigned.addresses} == {None}
             assert not any(rules.route_destination(route.destination) for route in lease.assigned.routes)
 

@@ -1,4 +1,7 @@
-"""The base class of the contract suite for device managers: its fixtures, and the methods that adapt it to one."""
+"""The base class of the contract suite for device managers: its fixtures, and the methods that adapt it to a manager.
+
+A ``Bench`` calls the manager's hooks as the agent does. A ``Record`` is a device's ledger row.
+"""
 
 from __future__ import annotations
 
@@ -141,7 +144,7 @@ class ContractBase:
             pytest.skip("there is one device only")
         first = bench.prepare(allocate(devices[0], self.parameters()))
         other = devices[1] if len(devices) > 1 else devices[0]
-        return first, bench.prepare(allocate(other, self.parameters(), 1), [first])
+        return first, bench.prepare(allocate(other, self.parameters(), number=1), others=[first])
 
 
 Ground = ContractBase
@@ -149,6 +152,7 @@ Ground = ContractBase
 
 
 def _add_sibling(pod: Pod, name: str) -> None:
+    """Give a pod the link of another request of the claim: a veth, both of whose ends are in the pod and up."""
     with pod.entered(), Netlink() as netlink:
         netlink.add_link(name, "veth")
         link = netlink.link(name)
@@ -172,5 +176,5 @@ def target_link(record: Record) -> Link:
 
 
 def without_index(links: Any) -> dict[str, tuple[object, ...]]:
-    """Drop the interface indexes, which may change when a link returns."""
+    """Drop the interface indexes from the result of ``host_links``, because they may change when a link returns."""
     return {name: values[1:] for name, values in links.items()}

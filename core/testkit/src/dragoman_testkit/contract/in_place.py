@@ -16,7 +16,11 @@ from dragoman_testkit.netns import Pod
 
 
 class InPlaceDevices(ContractBase):
-    """Tests attach and detach of ``InPlace`` targets. ``prepare_pod`` must create the interface."""
+    """Tests attach and detach of ``InPlace`` targets. ``prepare_pod`` must create the interface.
+
+    ``bench`` calls the manager's hooks as the agent does, and ``start_manager`` returns a new one, as after a restart.
+    ``host_links()`` returns the links of the current namespace, which may be a pod's.
+    """
 
     @pytest.fixture
     def in_place(self, prepared: Record, pod: Pod) -> Record:
@@ -51,9 +55,11 @@ class InPlaceDevices(ContractBase):
     def test_an_unrecorded_in_place_attach_can_be_repeated(
         self, bench: Bench, in_place: Record, pod: Pod, tmp_path: Path
     ) -> None:
-        bench.attach(in_place, pod.netns)
-        before, restarted = self.host_state(), self.start_manager(tmp_path)
-        restarted.attach(restarted.detach(in_place, pod.netns), pod.netns)
+        bench.attach(in_place, pod.netns)  # The result is dropped, as if the agent had crashed before storing it.
+        before = self.host_state()
+        restarted = self.start_manager(tmp_path)
+        detached = restarted.detach(in_place, pod.netns)
+        restarted.attach(detached, pod.netns)
         assert self.host_state() == before
 
     def test_an_in_place_device_is_not_attached_through_a_stale_path(

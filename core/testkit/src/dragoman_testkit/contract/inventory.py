@@ -17,7 +17,10 @@ FILTER_FIELDS = frozenset({"ifNames", "pfNames", "parentIfNames", "pciAddrs", "v
 
 
 class InventoryTests(ContractBase):
-    """Tests that the agent can load the manager and publish its devices."""
+    """Tests that the agent can load the manager and publish its devices.
+
+    ``bench`` calls the manager's hooks as the agent does, and has the manager object. A *life* is one run of the agent.
+    """
 
     def test_the_descriptor_can_be_used(self) -> None:
         assert self.descriptor.type
@@ -33,6 +36,7 @@ class InventoryTests(ContractBase):
         assert type_ == self.descriptor.type, "the type distinguishes the links of two managers"
 
     def test_every_hook_is_marked_and_plain_and_the_required_ones_exist(self, bench: Bench) -> None:
+        # pluggy marks hook specifications and implementations with these attributes.
         known = {name for name in vars(hooks) if hasattr(getattr(hooks, name), f"{hooks.PROJECT}_spec")}
         marked = {name for name in dir(bench.manager) if hasattr(getattr(bench.manager, name), f"{hooks.PROJECT}_impl")}
         assert set(REQUIRED) <= marked
@@ -44,14 +48,14 @@ class InventoryTests(ContractBase):
         assert devices, "the settings of this test yield no device"
         assert len({device.name for device in devices}) == len(devices)
         for device in devices:
-            assert dns_label(device.name) is None
+            assert dns_label(device.name) is None  # The rule returns what is wrong with a name.
             assert device.identity
             assert not {"pool", "deviceManager"} & set(device.attributes), "core owns these attributes"
             if self.descriptor.attributes is not None:
                 undeclared = {name for name in device.attributes if "/" not in name} - self.descriptor.attributes
                 assert not undeclared, f"the descriptor's attributes lack {sorted(undeclared)}"
             assert set(device.filter_values) <= FILTER_FIELDS
-            durable(dict(device.private))
+            durable(dict(device.private))  # asserts that it survives JSON
             assert device.capacity or not device.allow_multiple_allocations
 
     def test_two_scans_of_the_same_host_give_the_same_and_change_nothing(self, bench: Bench) -> None:

@@ -21,12 +21,14 @@ def variations(value: Any) -> Iterator[Any]:
     elif isinstance(value, str):
         yield value[:-1] + ("2" if value.endswith("1") else "1")
     elif isinstance(value, tuple | list):
-        yield value[:0]
+        yield value[:0]  # an empty one of the same type
         for index, item in enumerate(value):
-            yield from (type(value)([*value[:index], other, *value[index + 1 :]]) for other in variations(item))
+            for other in variations(item):
+                yield type(value)([*value[:index], other, *value[index + 1 :]])
     elif isinstance(value, Mapping):
         yield {}
-        yield from ({**value, key: other} for key, item in value.items() for other in variations(item))
+        for key, item in value.items():
+            yield from ({**value, key: other} for other in variations(item))
     elif is_dataclass(value):
         yield from _field_variations(value)
 

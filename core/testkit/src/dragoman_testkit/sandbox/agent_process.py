@@ -109,7 +109,7 @@ class AgentProcess:
                             raise AgentFailed(text) from error
                         reason = str(error)
                     else:
-                        if status["ready"] and status["pid"] == self.pid:
+                        if status["ready"] and status["pid"] == self.pid:  # In a handover, the old agent may answer.
                             return status
                         reason = status["reason"] or f"process {status['pid']} answers in its place"
                     await asyncio.sleep(_POLL_SECONDS)

@@ -82,7 +82,7 @@ class Edits:
         for node in edits.get("deviceNodes", ()):
             path = node["path"]
             self.device_nodes[path] = node.get("hostPath", path)
-            if node.get("type") and node.get("major"):
+            if node.get("type") and node.get("major"):  # With both, a runtime does not look at the host's node.
                 self.device_numbers[path] = DeviceNumbers(node["type"], node["major"], node.get("minor", 0))
             else:
                 self.device_numbers.pop(path, None)
@@ -174,7 +174,9 @@ class CdiRegistry:
     def _specs(self) -> Iterator[_Spec]:
         self.errors = {}
         for priority, folder in enumerate(self._folders):
-            for path in sorted(folder.glob("*")) if folder.is_dir() else ():
+            if not folder.is_dir():
+                continue
+            for path in sorted(folder.glob("*")):
                 if path.suffix in {".json", ".yaml"} and path.is_file():
                     try:
                         yield parse(path.read_bytes(), priority, self._latest)

@@ -52,6 +52,7 @@ _REQUIRED = (
     (_NODE, ("path",)),
     (_HOOK, ("hookName", "path")),
 )
+"""The keys that an object of each schema must have."""
 
 
 def check(value: Any, schema: Any, path: str) -> None:
@@ -63,7 +64,7 @@ def check(value: Any, schema: Any, path: str) -> None:
     elif isinstance(schema, dict):
         _check_object(value, schema, path)
     elif schema is Map:
-        fits = isinstance(value, dict) and all(isinstance(text, str) for pair in value.items() for text in pair)
+        fits = isinstance(value, dict) and all(isinstance(text, str) for text in (*value, *value.values()))
         _expect(fits, f"{path} must map strings to strings")
     else:
         _expect(type(value) is schema, f"{path} must be of type {schema.__name__}")
@@ -75,8 +76,9 @@ def _check_object(value: Any, schema: dict[str, Any], path: str) -> None:
         _expect(key in schema, f"{path}.{key} is not a known key")
         check(item, schema[key], f"{path}.{key}")
     for owner, keys in _REQUIRED:
-        for key in keys if owner is schema else ():
-            _expect(bool(value.get(key)), f"{path}.{key} is required and must not be empty")
+        if owner is schema:
+            for key in keys:
+                _expect(bool(value.get(key)), f"{path}.{key} is required and must not be empty")
     if schema is _EDITS:
         for index, item in enumerate(value.get("env", ())):
             _expect(item.find("=") > 0, f"{path}.env[{index}] must be NAME=VALUE")
@@ -100,9 +102,11 @@ def least_version(spec: dict[str, Any]) -> tuple[int, ...]:
 
 
 def _needs(spec: dict[str, Any]) -> Iterator[str]:
+    """Yield the CDI version that has introduced each feature that the spec uses."""
     yield "0.3.0"
     devices = spec["devices"]
-    if "." in spec["kind"].partition("/")[2] or any("annotations" in item for item in (spec, *devices)):
+    _vendor, _, class_ = spec["kind"].partition("/")
+    if "." in class_ or any("annotations" in item for item in (spec, *devices)):
         yield "0.6.0"
     if any(device["name"][0].isdigit() for device in devices):
         yield "0.5.0"

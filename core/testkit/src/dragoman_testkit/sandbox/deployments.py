@@ -19,7 +19,10 @@ RESOURCE: Final = Resource(group="apps", plural="deployments", kind="Deployment"
 MAX_REPLICAS: Final = 110
 """A kubelet's default limit of pods."""
 _REVISION: Final = "sandbox.dragoman.dev/template-hash"
-"""Marks the pods of this controller. A manifest copied from a cluster may have ``pod-template-hash``."""
+"""The label that marks the pods of this controller, with a hash of their template.
+
+The usual ``pod-template-hash`` would not do, because a pod's manifest that was copied from a cluster may have it.
+"""
 
 
 def _unchanged(pod: JsonObject) -> JsonObject:
@@ -35,9 +38,15 @@ async def run(api: ApiServer, admit: Callable[[JsonObject], JsonObject] = _uncha
 
 def reconcile(api: ApiServer, admit: Callable[[JsonObject], JsonObject] = _unchanged) -> None:
     """Delete the pods that no Deployment wants any more, and create the missing ones as ``admit`` returns them."""
-    wanted = {_key(pod): pod for deployment in api.list(RESOURCE.plural) for pod in _pods(deployment)}
+    wanted = {}
+    for deployment in api.list(RESOURCE.plural):
+        wanted.update({_key(pod): pod for pod in _pods(deployment)})
+
     for pod in api.list("pods"):
-        outdated = _revision(pod) not in (None, _revision(wanted.get(_key(pod), {})))
+        revision = _revision(pod)
+        if revision is None:  # not a pod of this controller
+            continue
+        outdated = revision != _revision(wanted.get(_key(pod), {}))
         if outdated and "deletionTimestamp" not in pod["metadata"]:
             api.delete("pods", *_key(pod), grace_seconds=None)
 

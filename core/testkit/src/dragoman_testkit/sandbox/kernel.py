@@ -50,9 +50,9 @@ def sysctl(path: Path, family: str, interface: str, leaf: str) -> str:
 
 
 def create_uplinks(uplinks: Sequence[str]) -> str:
-    """Create veth pairs as uplinks. Return ``dummy``, or a substitute if the kernel lacks that link type.
+    """Create veth pairs as uplinks. Also find out, and return, which kind of link the dummy manager can create.
 
-    Raises ``OSError`` where the kernel has no veth links, or nothing that can be a dummy link.
+    That is ``dummy``, or a substitute if the kernel lacks that kind. Raises ``OSError`` if the kernel has no veth.
     """
     with Netlink() as netlink:
         for name in uplinks:

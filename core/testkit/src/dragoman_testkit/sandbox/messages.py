@@ -31,7 +31,8 @@ def make(package: str, messages: Mapping[str, Fields]) -> dict[str, Any]:
 
 def _add(message: descriptor_pb2.DescriptorProto, package: str, field: str, number: int, kind: str) -> None:
     repeated = kind.startswith(("[", "{"))
-    added = message.field.add(name=field, number=number, label=_FIELD.LABEL_REPEATED if repeated else 1)
+    label = _FIELD.LABEL_REPEATED if repeated else _FIELD.LABEL_OPTIONAL
+    added = message.field.add(name=field, number=number, label=label)
 
     # Protobuf represents a map as a repeated message with a key and a value.
     if kind == "{}":
@@ -43,7 +44,7 @@ def _add(message: descriptor_pb2.DescriptorProto, package: str, field: str, numb
         return
 
     kind = kind.strip("[]")
-    if kind[0].islower():
+    if kind[0].islower():  # a scalar, such as "string"
         added.type = _FIELD.Type.Value(f"TYPE_{kind.upper()}")
     else:
         added.type, added.type_name = _FIELD.TYPE_MESSAGE, f"{package}.{kind}"

@@ -161,7 +161,8 @@ class SandboxNode:
         await self.kubelet.stop()
         await self.runtime.close()
 
-        for folder in (self.folder / "run", *(() if keep_cdi else (self.cdi_dir,))):
+        emptied = [self.folder / "run"] if keep_cdi else [self.folder / "run", self.cdi_dir]
+        for folder in emptied:
             shutil.rmtree(folder)
             folder.mkdir()
         for pod in self.api.list("pods"):

@@ -20,7 +20,8 @@ from dragoman_kit.netlink import Netlink
 _MARK = "SANDBOX_NAMESPACES"
 """The environment variable that marks the re-executed process. It is not a setting of the agent.
 
-Its value is the parent's process ID, which ``exec`` keeps. So a child that inherits the variable is not marked.
+Its value is the ID of the process's parent, which stays the same across ``exec``. A child that inherits the variable
+has another parent, and so is not marked.
 """
 
 
@@ -69,7 +70,9 @@ def _try(command: Sequence[str]) -> str:
         process = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  # fixed words
     except FileNotFoundError as error:
         raise NoNamespaces("the sandbox needs the programs unshare and nsenter; install util-linux") from error
-    return (process.stderr.strip() or f"exit code {process.returncode}") if process.returncode else ""
+    if process.returncode == 0:
+        return ""
+    return process.stderr.strip() or f"exit code {process.returncode}"
 
 
 def _set_up() -> None:
@@ -83,6 +86,7 @@ def _set_up() -> None:
 
 
 def _check_sysctls() -> None:
+    """Raise ``NoNamespaces`` unless sysctls can be written. The test writes a value back unchanged."""
     path = Path("/proc/sys/net/ipv4/conf/lo/forwarding")
     try:
         path.write_text(path.read_text())

@@ -37,8 +37,9 @@ class Scheduler:
 
     def schedule(self, pod: JsonObject, claims: Sequence[JsonObject]) -> None:
         """Allocate and reserve the claims for the pod: all of them, or none. Raises ``Unschedulable``."""
-        allocations = iter(self._allocations([claim for claim in claims if not _allocation(claim)]))
-        chosen = [(claim, _allocation(claim) or next(allocations)) for claim in claims]
+        unallocated = [claim for claim in claims if not _allocation(claim)]
+        new_allocations = iter(self._allocations(unallocated))
+        chosen = [(claim, _allocation(claim) or next(new_allocations)) for claim in claims]
 
         consumer = {"resource": "pods", "name": pod["metadata"]["name"], "uid": pod["metadata"]["uid"]}
         for claim, allocation in chosen:
@@ -65,7 +66,7 @@ class Scheduler:
         )
         try:
             outcome = self._allocator(holders).allocate(
-                [decode(ResourceClaim, claim) for claim in wanted], self._this(), rejections
+                [decode(ResourceClaim, claim) for claim in wanted], self._this_node(), rejections
             )
         except (AllocationFailed, InvalidInput) as error:
             names_claim = isinstance(error, AllocationFailed) and error.reason.claim is not None
@@ -85,7 +86,7 @@ class Scheduler:
     def _all(self, resource: str, kind: type[T]) -> list[T]:
         return [decode(kind, obj) for obj in self._api.list(resource)]
 
-    def _this(self) -> Node:
+    def _this_node(self) -> Node:
         try:
             return decode(Node, self._api.get("nodes", self._node))
         except StatusError:
@@ -94,9 +95,13 @@ class Scheduler:
 
 @dataclass(slots=True)
 class _Rejections:
-    """Counts, for each request, the devices by the check that rejected them last."""
+    """Collects why devices were rejected, for the message of ``Unschedulable``.
+
+    The allocator calls this object for each rejection. Only the last check that rejected a device is counted.
+    """
 
     claims: Sequence[str]
+    """The claims' names, in the order in which the allocator numbers them."""
     _rejected: dict[tuple[int, str], dict[DeviceId, Check]] = field(default_factory=dict)
 
     def __call__(self, claim: int, request: str, device: DeviceId, check: Check) -> None:

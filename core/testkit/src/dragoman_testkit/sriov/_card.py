@@ -31,7 +31,11 @@ _RTMGRP_LINK = 1
 
 
 class SimulatedCard:
-    """A ``SriovKernel`` with one PF, ``pf0`` at ``0000:01:00.0``. A context manager; it needs network namespaces.
+    """An SR-IOV card with one PF, ``pf0`` at ``0000:01:00.0``. A context manager; it needs network namespaces.
+
+    A manager under test gets it in place of the kernel: ``sys``, ``write``, ``list_vfs``, ``set_vf`` and
+    ``vf_counters`` are the protocol ``SriovKernel``. The other methods are for the test. ``profile`` says which driver
+    is imitated.
 
     The PF and the VFs ``pf0v0``, ``pf0v1`` and so on are real links in the calling thread's namespace. A link that is
     created later is named like ``eth0``, as on a host without udev. sysfs is a folder in ``root``. VFs cannot reach
@@ -107,7 +111,7 @@ class SimulatedCard:
         with self._operation():
             self._require_pf(pf)
             self.listings += 1
-            return {index: vf.shown for index, vf in enumerate(self._vfs) if not _is_resetting(vf)}
+            return {index: vf.shown for index, vf in enumerate(self._vfs) if not _count_down_reset(vf)}
 
     def set_vf(self, pf: int, index: int, change: VfSettings) -> None:
         """Change settings of a VF."""
@@ -117,12 +121,13 @@ class SimulatedCard:
             if index >= len(self._vfs):
                 raise refuse(errno.EINVAL)
 
-            supported, vf = asdict(self.profile.defaults), self._vfs[index]
+            vf = self._vfs[index]
+            supported = asdict(self.profile.defaults)  # None marks a setting that the driver lacks.
             if any(value is not None and supported[name] is None for name, value in asdict(change).items()):
                 raise refuse(errno.EOPNOTSUPP)
             if code := self.profile.refusal(change):
                 raise refuse(code)
-            if _is_resetting(vf):
+            if _count_down_reset(vf):
                 raise refuse(errno.EBUSY)
 
             self.configure(index, change)
@@ -164,7 +169,8 @@ class SimulatedCard:
     def request_mac(self, index: int, mac: str) -> bool:
         """Ask for a MAC as the VF's driver does, and return whether the PF agrees.
 
-        A veth takes any MAC. The card reverts a refused one only on the host, so a test calls this for a pod.
+        A veth takes any MAC. The card undoes a refused change only while the link is on the host. For a link in a pod,
+        a test has to call this instead.
         """
         with self._operation():
             return self._vfs[index].request_mac(mac)
@@ -255,8 +261,10 @@ class SimulatedCard:
             driver = override
         elif function is self._pf:
             driver = self.profile.pf_driver
+        elif int((self._pf.path / "sriov_drivers_autoprobe").read_text()):
+            driver = self.profile.vf_driver
         else:
-            driver = self.profile.vf_driver if int((self._pf.path / "sriov_drivers_autoprobe").read_text()) else None
+            driver = None
         if driver and function.driver is None and (self._root / "bus/pci/drivers" / driver).is_dir():
             function.bind(driver, name, self.probe_seconds)
 
@@ -264,9 +272,10 @@ class SimulatedCard:
         """Create or remove VFs, as a write to ``sriov_numvfs`` does. ``named`` names their links like ``pf0v0``."""
         if count > _TOTAL_VFS:
             raise refuse(errno.ERANGE)
-        if count and self._vfs and count != len(self._vfs):
+        if count and self._vfs and count != len(self._vfs):  # The kernel changes a count only by way of 0.
             raise refuse(errno.EBUSY)
-        if count and self.profile.needs_pf_up and not (self._pf.link and self._pf.link.up):
+        pf_is_up = self._pf.link is not None and self._pf.link.up
+        if count and self.profile.needs_pf_up and not pf_is_up:
             return
 
         while len(self._vfs) > count:
@@ -297,7 +306,8 @@ def _set_traffic_class(file: Path, text: str) -> None:
     file.write_text("".join(f"{line}\n" for line in sorted(lines)))
 
 
-def _is_resetting(vf: Function) -> bool:
+def _count_down_reset(vf: Function) -> bool:
     """Return whether the VF is still resetting, and count this request towards the end of the reset."""
-    remaining, vf.resetting = vf.resetting, max(vf.resetting - 1, 0)
-    return remaining > 0
+    was_resetting = vf.resetting > 0
+    vf.resetting = max(vf.resetting - 1, 0)
+    return was_resetting

@@ -19,6 +19,8 @@ from dragoman_testkit.sysfs import add_symlink, write_files
 
 # The values of a link's addr_assign_type in sysfs.
 _PERMANENT, _RANDOM, _SET = 0, 1, 3
+_IFF_UP, _IFF_BROADCAST, _IFF_MULTICAST = 0x1, 0x2, 0x1000
+_ARPHRD_ETHER, _ARPHRD_INFINIBAND = 1, 32
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,15 +57,20 @@ class Function:
         self.link: LinkInfo | None = None
         """Its link while that is on the host."""
         self.rdma_name: str | None = None
-        self._machine, self._root, self._profile = machine, machine.root, machine.profile
+        self._machine = machine
+        self._root = machine.root
+        self._profile = machine.profile
         self.peer = address.replace(":", "")
         """The name of the veth's other end, in the namespace ``wire``."""
-        self._mac, self._mac_origin = "", _PERMANENT
-        """The MAC of its link, and the link's ``addr_assign_type``."""
+        self._mac = ""
+        """The MAC of its link."""
+        self._mac_origin = _PERMANENT
+        """The link's ``addr_assign_type``."""
         self._group = self._root / f"kernel/iommu_groups/{next(machine.numbers)}"
         """The folder of its IOMMU group."""
-        # `_verbs` is a placeholder until `_create_rdma_device` sets it to the folder of the uverbs device.
-        self._verbs, self._configfs = self._root, self._root / "kernel/config/rdma_cm"
+        self._verbs = self._root
+        """The folder of its uverbs character device. It is a placeholder until ``_create_rdma_device`` sets it."""
+        self._configfs = self._root / "kernel/config/rdma_cm"
         self._probing: list[tuple[float, Callable[[], None]]] = []
         """The remaining steps of the driver's probe, each with the time at which it is due."""
 
@@ -87,8 +94,10 @@ class Function:
 
     @property
     def is_away(self) -> bool:
-        """Whether its link has left the host."""
-        return self.link is None and self._profile.links and self.driver not in (None, "vfio-pci") and not self._probing
+        """Whether its link has left the host, as for a pod."""
+        has_kernel_driver = self.driver not in (None, "vfio-pci")
+        should_have_link = self._profile.links and has_kernel_driver and not self._probing
+        return should_have_link and self.link is None
 
     def remove(self) -> None:
         """Unplug it. The folder is kept elsewhere, because sysfs never reuses an inode number."""
@@ -109,7 +118,10 @@ class Function:
             return
 
         mac_from_pf = self.reset()
-        self._mac, self._mac_origin = mac_from_pf or self.random_mac(), _PERMANENT if mac_from_pf else _RANDOM
+        if mac_from_pf:
+            self._mac, self._mac_origin = mac_from_pf, _PERMANENT
+        else:
+            self._mac, self._mac_origin = self.random_mac(), _RANDOM
         self.request_mac(self._mac)
 
         if self._profile.links:
@@ -165,21 +177,25 @@ class Function:
         return self.shown.mac == mac
 
     def follow(self, host_links: Mapping[str, LinkInfo]) -> None:
-        """Catch up with what was done to its link. ``host_links`` are by alias."""
+        """Catch up with what was done to its link. ``host_links`` are by alias, which names a link's function."""
         if not (self.link or self.is_away):
             return
 
         link = host_links.get(identity.alias_of(self.address))
         if link is None and self._machine.wire.link(self.peer) is None:
-            # Unlike a veth, hardware returns to the host when a namespace is destroyed.
+            # The veth was destroyed with a pod's namespace. Hardware would have returned to the host, so recreate it.
             self._create_link(None)
-        elif link and link.mac and link.mac != self._mac and not self.request_mac(link.mac):
-            # The PF refuses the link's new MAC, so put the old one back.
-            self._machine.host.set_link(link.index, address=self._mac)
-            self._show_link(replace(link, mac=self._mac))
-        elif link != self.link:
-            if link and link.mac and link.mac != self._mac:
+            return
+
+        if link and link.mac and link.mac != self._mac:
+            if not self.request_mac(link.mac):
+                # The PF refuses the link's new MAC, so put the old one back.
+                self._machine.host.set_link(link.index, address=self._mac)
+                self._show_link(replace(link, mac=self._mac))
+                return
+            if link != self.link:
                 self._mac, self._mac_origin = link.mac, _SET
+        if link != self.link:
             self._show_link(link)
 
     def rename_rdma_device(self, name: str) -> None:
@@ -216,10 +232,11 @@ class Function:
                 entry.unlink()
             shutil.rmtree(self.path / "net" / self.link.name)
         if link:
-            # 0x1002 is IFF_MULTICAST and IFF_BROADCAST. The types are ARPHRD_INFINIBAND (32) and ARPHRD_ETHER (1).
-            folder, flags = self.path / "net" / link.name, hex(0x1002 | link.up)
-            write_files(folder, ifindex=link.index, mtu=link.mtu, flags=flags, address=link.mac)
-            write_files(folder, addr_assign_type=self._mac_origin, type=32 if self._profile.infiniband else 1)
+            folder = self.path / "net" / link.name
+            flags = _IFF_BROADCAST | _IFF_MULTICAST | (_IFF_UP if link.up else 0)
+            link_type = _ARPHRD_INFINIBAND if self._profile.infiniband else _ARPHRD_ETHER
+            write_files(folder, ifindex=link.index, mtu=link.mtu, flags=hex(flags), address=link.mac)
+            write_files(folder, addr_assign_type=self._mac_origin, type=link_type)
             add_symlink(folder / "device", self.path)
             add_symlink(self._root / "class/net" / link.name, folder)
         self.link = link

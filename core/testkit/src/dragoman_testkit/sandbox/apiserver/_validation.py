@@ -25,9 +25,10 @@ def causes(resource: Resource, new: JsonObject, old: JsonObject | None, gates_of
 
     features = Features.of({gate: gate not in gates_off for gate in GATED_FIELDS})
     writes_status = resource.status and old is not None and new.get("status") != old.get("status")
+    subresource = "status" if writes_status else None
     try:
         # Namespaces need not exist here, so each counts as labelled for admin access.
-        report = validation.check(new, old, "status" if writes_status else None, features, admin=True)
+        report = validation.check(new, old, subresource, features, admin=True)
     except validation.DecodeError as error:
         raise bad_request(str(error)) from error
     return [Cause(violation.field, violation.type, violation.message) for violation in report.errors]

@@ -42,13 +42,15 @@ def apply_devices(current: JsonObject, patch: JsonObject, manager: str, *, needs
     status = dict(current.get("status") or {})
     applied = {device_key(entry): entry for entry in entries}
     owned_alone = _owned(current, manager) - _owned_by_others(current, manager)
-    # Existing entries keep their places, and an applied one replaces the old. What remains in `applied` is new.
-    kept = [
-        applied.pop(device_key(entry), entry)
-        for entry in status.get("devices") or ()
-        if _stays(entry, applied, owned_alone)
-    ]
-    status["devices"] = [*kept, *applied.values()]
+    # Existing entries keep their places. One that only this manager had applied, and now leaves out, is dropped.
+    devices = []
+    for entry in status.get("devices") or ():
+        key = device_key(entry)
+        if key in applied:
+            devices.append(applied.pop(key))
+        elif key not in owned_alone:
+            devices.append(entry)
+    status["devices"] = [*devices, *applied.values()]  # What remains in `applied` is new.
     if not status["devices"]:
         del status["devices"]
 
@@ -58,17 +60,11 @@ def apply_devices(current: JsonObject, patch: JsonObject, manager: str, *, needs
     return {**current, "metadata": metadata, "status": status}
 
 
-def _stays(entry: JsonObject, applied: dict[DeviceKey, JsonObject], earlier: set[DeviceKey]) -> bool:
-    """Return whether an entry is kept. ``earlier`` are the keys that only this manager had applied."""
-    key = device_key(entry)
-    return key in applied or key not in earlier
-
-
 def _check_keys(entries: list[JsonObject], *, needs_share_id: bool) -> None:
     keys = [device_key(entry) for entry in entries]
     if len(set(keys)) != len(keys):
         raise StatusError(500, "", "failed to create typed patch object: .status.devices: duplicate entries for key")
-    if needs_share_id and any(key[3] is None for key in keys):
+    if needs_share_id and any(share_id is None for *_, share_id in keys):
         text = (
             "failed to create typed patch object: .status.devices: element 0: "
             'associative list with keys has an element that omits key field "shareID" (and doesn\'t have default value)'
@@ -85,12 +81,14 @@ def _owned_by_others(obj: JsonObject, manager: str) -> set[DeviceKey]:
 
 
 def _owners(obj: JsonObject) -> dict[str, set[DeviceKey]]:
-    """Return the keys that each field manager has applied. ``managedFields`` has each as "k:" and a JSON object."""
-    return {
-        record["manager"]: {device_key(json.loads(name.removeprefix("k:"))) for name in _applied(record)}
-        for record in obj["metadata"].get("managedFields") or ()
-        if record["operation"] == "Apply"
-    }
+    """Return the keys that each field manager has applied."""
+    owners = {}
+    for record in obj["metadata"].get("managedFields") or ():
+        if record["operation"] == "Apply":
+            # Each entry's key is written as "k:" and a JSON object.
+            names = _applied(record)
+            owners[record["manager"]] = {device_key(json.loads(name.removeprefix("k:"))) for name in names}
+    return owners
 
 
 def _applied(record: JsonObject) -> JsonObject:
@@ -104,10 +102,10 @@ def _managed(obj: JsonObject, manager: str, entries: list[JsonObject]) -> list[J
     if not entries:
         return others
 
-    names = ("driver", "pool", "device", "shareID")
-    keys = [
-        json.dumps({name: entry[name] for name in names if entry.get(name)}, separators=(",", ":")) for entry in entries
-    ]
+    keys = []
+    for entry in entries:
+        key_fields = {name: entry[name] for name in ("driver", "pool", "device", "shareID") if entry.get(name)}
+        keys.append(json.dumps(key_fields, separators=(",", ":")))
     record = {
         "manager": manager,
         "operation": "Apply",

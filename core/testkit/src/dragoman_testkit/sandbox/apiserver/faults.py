@@ -18,14 +18,16 @@ class _Rule:
     path: str
     left: int
     """How many more requests it applies to."""
-    act: Callable[[], StatusError | None]
-    """Returns the error to respond with, if any."""
     kind: str
     """``fail``, ``hang``, ``lose`` or ``spare``."""
+    error: StatusError | None = None
+    """The error with which a rule of the kind ``fail`` responds."""
     caller: str | None = None
 
-    def takes(self, verb: str, path: str, caller: str) -> bool:
-        return self.left > 0 and self.verb in (None, verb) and self.path in path and self.caller in (None, caller)
+    def matches(self, verb: str, path: str, caller: str) -> bool:
+        if self.left <= 0:
+            return False
+        return self.verb in (None, verb) and self.path in path and self.caller in (None, caller)
 
 
 class Faults:
@@ -36,6 +38,7 @@ class Faults:
     """
 
     def __init__(self, wake: Callable[[], None]) -> None:
+        """``wake`` makes the running watches check the faults again."""
         self.off: set[str] = set()
         """The feature gates that are off. Fields behind them are dropped on write."""
         self.undeclared: set[str] = set()
@@ -57,6 +60,7 @@ class Faults:
         ``{b'"@"': b'[' * 2000 + b']' * 2000}``.
         """
         self.frozen = False
+        """Whether the watches are silent; see ``freeze_watches``."""
         self.cuts = 0
         """How often the watches were cut. A watch ends when this changes."""
         self._wake = wake
@@ -77,24 +81,24 @@ class Faults:
     ) -> None:
         """Answer the next matching requests with a failure; they have no effect."""
         error = StatusError(status, reason, message, causes=causes, retry_after=retry_after)
-        self._rules.append(_Rule(verb, path, count, lambda: error, "fail"))
+        self._rules.append(_Rule(verb, path, count, kind="fail", error=error))
 
     def forbid(self, path: str, *, verb: str | None = None, caller: str | None = None) -> None:
         """Deny matching requests until ``clear``. ``caller``: only with this Authorization header; "" means none."""
         error = StatusError(403, "Forbidden", f"access to {path} is forbidden")
-        self._rules.append(_Rule(verb, path, sys.maxsize, lambda: error, "fail", caller))
+        self._rules.append(_Rule(verb, path, sys.maxsize, kind="fail", error=error, caller=caller))
 
     def hang(self, *, verb: str | None = None, path: str = "", count: int = 1) -> None:
         """Leave the next matching requests without an answer, until ``clear`` or the server stops."""
-        self._rules.append(_Rule(verb, path, count, lambda: None, "hang"))
+        self._rules.append(_Rule(verb, path, count, kind="hang"))
 
     def lose_answer(self, *, verb: str | None = None, path: str = "", count: int = 1) -> None:
         """Do what the next matching requests ask, then cut the connection before the answer."""
-        self._rules.append(_Rule(verb, path, count, lambda: None, "lose"))
+        self._rules.append(_Rule(verb, path, count, kind="lose"))
 
     def spare(self, *, verb: str | None = None, path: str = "", count: int = 1) -> None:
         """Answer the next matching requests as usual, in spite of the faults that are armed later. Since 0.1.6."""
-        self._rules.append(_Rule(verb, path, count, lambda: None, "spare"))
+        self._rules.append(_Rule(verb, path, count, kind="spare"))
 
     def cut_watches(self) -> None:
         """End every running watch cleanly, as servers do after some minutes."""
@@ -112,7 +116,9 @@ class Faults:
         self.off.clear()
         self.undeclared.clear()
         self.spellings.clear()
-        self.frozen = self.needs_share_id = self.loose_parameters = False
+        self.frozen = False
+        self.needs_share_id = False
+        self.loose_parameters = False
         self.expire_after = None
         self._released.set()
         self._released = asyncio.Event()
@@ -126,7 +132,7 @@ class Faults:
 
     async def meet(self, verb: str, path: str, caller: str = "") -> bool:
         """Apply the fault that matches a request. Return True if its response must be lost. Raises ``StatusError``."""
-        rule = next((rule for rule in self._rules if rule.takes(verb, path, caller)), None)
+        rule = next((rule for rule in self._rules if rule.matches(verb, path, caller)), None)
         if rule is None:
             return False
 
@@ -134,6 +140,6 @@ class Faults:
         if rule.kind == "hang":
             await self._released.wait()
             raise StatusError(503, "ServiceUnavailable", "the server hung")
-        if error := rule.act():
-            raise error
+        if rule.error:
+            raise rule.error
         return rule.kind == "lose"

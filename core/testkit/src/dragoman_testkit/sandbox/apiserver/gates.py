@@ -42,23 +42,24 @@ def drop_gated(obj: JsonObject, old: JsonObject | None, off: Iterable[str]) -> J
     result = copy.deepcopy(obj)
     for gate in off:
         paths = [path.split(".") for path in GATED_FIELDS[gate]]
-        used = old is not None and any(_cut(copy.deepcopy(old), path) for path in paths)
+        # Removing a path from a copy shows whether the stored object has it.
+        used = old is not None and any(_remove(copy.deepcopy(old), path) for path in paths)
         if not used:
             for path in paths:
-                _cut(result, path)
+                _remove(result, path)
     return result
 
 
-def _cut(node: Any, path: Sequence[str]) -> bool:
+def _remove(node: Any, path: Sequence[str]) -> bool:
     """Remove a path; return whether it existed."""
     step, *rest = path
     if step == "[]":
         children = list(node.values()) if isinstance(node, dict) else list(node or ())
-        cut = [_cut(child, rest) for child in children]
-        return any(cut)
+        removed = [_remove(child, rest) for child in children]  # a list, so that `any` skips no child
+        return any(removed)
     if not isinstance(node, dict) or node.get(step) is None:
         return False
     if rest:
-        return _cut(node[step], rest)
+        return _remove(node[step], rest)
     del node[step]
     return True

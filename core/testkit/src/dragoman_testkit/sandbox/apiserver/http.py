@@ -28,12 +28,12 @@ from dragoman_testkit.sandbox.apiserver.registry import Registry
 from dragoman_testkit.sandbox.apiserver.resources import CLAIMS, Catalogue, Target
 from dragoman_testkit.sandbox.apiserver.store import Store
 
+# The content types of patches.
 APPLY = "application/apply-patch"
-_LONGEST_URL = 1 << 20
-"""As in kube-apiserver."""
-_LARGEST = 8 * 1024 * 1024
-"""The largest request body, in bytes."""
 MERGE = ("application/merge-patch+json", "application/strategic-merge-patch+json")
+_MAX_URL_BYTES = 1 << 20
+"""As in kube-apiserver."""
+_MAX_BODY_BYTES = 8 * 1024 * 1024
 
 
 def _recent() -> deque[Any]:
@@ -111,49 +111,53 @@ class Frontend:
         if verb == "deletecollection":
             return _json(self._delete_collection(request, target))
         if verb == "get":
-            return self._got(request, target)
+            return self._get(request, target)
         if verb == "create":
-            new, dry_run = to_stored(resource, target.version, body), "dryRun" in request.query
-            return self._shown(target, self.registry.create(resource, new, namespace, dry_run=dry_run), 201)
+            new = to_stored(resource, target.version, body)
+            created = self.registry.create(resource, new, namespace, dry_run="dryRun" in request.query)
+            return self._object_response(target, created, status=201)
         if verb == "delete":
-            options = body.get("preconditions"), body.get("gracePeriodSeconds")
-            return self._shown(target, self.registry.delete(resource, namespace, target.name or "", *options))
-        return self._shown(target, self._write(request, target, verb, body))
+            preconditions, grace_seconds = body.get("preconditions"), body.get("gracePeriodSeconds")
+            deleted = self.registry.delete(resource, namespace, target.name or "", preconditions, grace_seconds)
+            return self._object_response(target, deleted)
+        return self._object_response(target, self._write(request, target, verb, body))
 
-    def _got(self, request: web.BaseRequest, target: Target) -> web.Response:
+    def _get(self, request: web.BaseRequest, target: Target) -> web.Response:
         obj = self.registry.get(target.resource, target.namespace or "", target.name or "")
         if target.resource == CLAIMS and _wants_protobuf(request):
             return web.Response(body=protobuf.encode(obj), content_type=protobuf.TYPE)
-        return self._shown(target, obj)
+        return self._object_response(target, obj)
 
     def _write(self, request: web.BaseRequest, target: Target, verb: str, body: JsonObject) -> JsonObject:
         """Handle an update, a patch or an apply, and return the stored object."""
         resource, namespace, name = target.resource, target.namespace or "", target.name or ""
-        status = target.subresource == "status"
+        is_status = target.subresource == "status"
+        is_claim_status = is_status and resource == CLAIMS
 
         _check_name(body, name)
-        # Two faults, each of which imitates a refusal of a real server. Their attributes in `Faults` describe them.
-        if status and resource == CLAIMS and self.faults.loose_parameters and request.content_type != protobuf.TYPE:
+        # A fault: a real server refuses a status in JSON if that would change the spelling of the claim's parameters.
+        if is_claim_status and self.faults.loose_parameters and request.content_type != protobuf.TYPE:
             self.registry.refuse_allocation(resource, namespace, name)
         if verb == "apply":
             _check_apply(request, target, body)
+            # A fault: a real server refuses keys that an outdated CRD lacks.
             if undeclared := self.faults.undeclared.intersection(body.get("spec") or ()):
                 message = f"failed to create typed patch object: .spec.{min(undeclared)}: field not declared in schema"
                 raise StatusError(500, "", message)
 
         if verb == "update":
             obj = to_stored(resource, target.version, body)
-            return self.registry.update(resource, obj, namespace, status=status)
+            return self.registry.update(resource, obj, namespace, status=is_status)
         # Only a claim's status has a real server-side apply, with field managers. Any other apply creates the object
         # if it is missing, and is otherwise treated as a merge patch.
-        if verb == "apply" and status and resource == CLAIMS:
+        if verb == "apply" and is_claim_status:
             manager = request.query["fieldManager"]
             strict = self.faults.needs_share_id
             return self.registry.apply_status(resource, namespace, name, body, manager, needs_share_id=strict)
-        if verb == "apply" and not status and self.store.get(resource, (namespace, name)) is None:
+        if verb == "apply" and not is_status and self.store.get(resource, (namespace, name)) is None:
             body["metadata"] = {**(body.get("metadata") or {}), "name": name}
             return self.registry.create(resource, body, namespace)
-        return self.registry.merge(resource, namespace, name, body, status=status)
+        return self.registry.merge(resource, namespace, name, body, status=is_status)
 
     def _list(self, request: web.BaseRequest, target: Target) -> JsonObject:
         """Return one page of the objects that match the request's selectors."""
@@ -165,7 +169,8 @@ class Frontend:
         objects = list(filter(self._matcher(request, target), self.store.all(target.resource, exact)))
 
         # The continue token is just an offset into the current list. A real server returns all pages as of one version.
-        begin, limit = (int(request.query.get(name) or 0) for name in ("continue", "limit"))
+        begin = int(request.query.get("continue") or 0)
+        limit = int(request.query.get("limit") or 0)
         end = begin + limit if limit else len(objects)
         paging: JsonObject = {"continue": str(end)} if end < len(objects) else {}
         if paging and not (request.query.get("fieldSelector") or request.query.get("labelSelector")):
@@ -219,7 +224,7 @@ class Frontend:
 
         return matches
 
-    def _shown(self, target: Target, obj: JsonObject, status: int = 200) -> web.Response:
+    def _object_response(self, target: Target, obj: JsonObject, status: int = 200) -> web.Response:
         """Return a response with a stored object, converted to the API version that the request asked for."""
         return _json(to_version(target.resource, target.version, obj), status)
 
@@ -317,7 +322,7 @@ class Listener:
     async def begin(cls, frontend: Frontend, host: str, port: int) -> Self:
         """Listen on a TCP port. Raises ``OSError``."""
         connections = _Connections(
-            frontend.handle, request_factory=_request, access_log=None, max_line_size=_LONGEST_URL
+            frontend.handle, request_factory=_request, access_log=None, max_line_size=_MAX_URL_BYTES
         )
         return cls(connections, await asyncio.get_running_loop().create_server(connections, host, port))
 
@@ -325,7 +330,7 @@ class Listener:
     async def on_socket(cls, frontend: Frontend, path: Path) -> Self:
         """Listen on a Unix socket. Raises ``OSError``."""
         connections = _Connections(
-            frontend.handle, request_factory=_request, access_log=None, max_line_size=_LONGEST_URL
+            frontend.handle, request_factory=_request, access_log=None, max_line_size=_MAX_URL_BYTES
         )
         return cls(connections, await asyncio.get_running_loop().create_unix_server(connections, path))
 
@@ -338,7 +343,7 @@ class Listener:
 
 def _request(message: Any, payload: Any, protocol: Any, writer: Any, task: asyncio.Task[None]) -> web.BaseRequest:
     loop = asyncio.get_running_loop()
-    return web.BaseRequest(message, payload, protocol, writer, task, loop, client_max_size=_LARGEST)
+    return web.BaseRequest(message, payload, protocol, writer, task, loop, client_max_size=_MAX_BODY_BYTES)
 
 
 Listening = Listener

@@ -20,20 +20,27 @@ from dragoman_testkit.sandbox.apiserver.errors import StatusError, bad_request
 
 TYPE = "application/vnd.kubernetes.protobuf"
 _MAGIC = b"k8s\x00"
+"""Kubernetes sends this prefix, and then an envelope of the type ``Unknown`` with the object in its field ``raw``."""
 _REST, _ALLOCATION = 2, 1
 """The numbers of the fields that carry JSON. In the real API they are the claim's spec and the status's allocation."""
+_STRING_FIELDS = ("driver", "pool", "device", "shareID")
+"""The fields of an entry of ``status.devices`` that are strings."""
+_LENGTH_DELIMITED = 2
+"""The wire type of a field of bytes."""
 
 
 def encode(claim: JsonObject) -> bytes:
     """Return a stored claim in protobuf."""
-    metadata, status = claim["metadata"], dict(claim.get("status") or {})
-    entries, allocation = status.pop("devices", None) or (), status.pop("allocation", None)
+    metadata = claim["metadata"]
+    status = dict(claim.get("status") or {})
+    entries = status.pop("devices", None) or ()
+    allocation = status.pop("allocation", None)
     message = pb.ResourceClaim(
         metadata=pb.ObjectMeta(uid=metadata["uid"], resourceVersion=metadata["resourceVersion"]),
-        status=pb.ResourceClaimStatus(devices=map(_message, entries)),
+        status=pb.ResourceClaimStatus(devices=map(_encode_entry, entries)),
     )
-    message.status.MergeFromString(_field(_ALLOCATION, allocation))
-    message.MergeFromString(_field(_REST, {**claim, "status": status}))
+    message.status.MergeFromString(_encode_json_field(_ALLOCATION, allocation))
+    message.MergeFromString(_encode_json_field(_REST, {**claim, "status": status}))
     return _MAGIC + pb.Unknown(raw=message.SerializeToString()).SerializeToString()
 
 
@@ -42,12 +49,13 @@ def decode(content: bytes) -> JsonObject:
     try:
         envelope = pb.Unknown.FromString(content.removeprefix(_MAGIC))
         message = pb.ResourceClaim.FromString(envelope.raw)
-        claim, allocation = _kept(message, _REST), _kept(message.status, _ALLOCATION)
+        claim = _decode_json_field(message, _REST)
+        allocation = _decode_json_field(message.status, _ALLOCATION)
     except (DecodeError, ValueError, LookupError) as error:
         raise bad_request(f"the body is not a protobuf claim: {error}") from error
 
     metadata = {"uid": message.metadata.uid, "resourceVersion": message.metadata.resourceVersion}
-    status = claim["status"] | {"allocation": allocation, "devices": list(map(_entry, message.status.devices))}
+    status = claim["status"] | {"allocation": allocation, "devices": list(map(_decode_entry, message.status.devices))}
     return claim | {"metadata": claim["metadata"] | metadata, "status": status}
 
 
@@ -56,24 +64,32 @@ def failure(fault: StatusError) -> bytes:
     return _MAGIC + pb.Unknown(raw=fault.message.encode()).SerializeToString()
 
 
-def _field(number: int, value: object) -> bytes:
-    """Encode a value as JSON in a length-delimited field: the tag, the length as a varint, and the content."""
-    content, length = json.dumps(value).encode(), b""
-    size = len(content)
-    while size > 127:
-        length, size = length + bytes([size & 127 | 128]), size >> 7
-    return bytes([number << 3 | 2]) + length + bytes([size]) + content
+def _encode_json_field(number: int, value: object) -> bytes:
+    """Encode a value as JSON in a length-delimited field: the tag, the length, and the content."""
+    content = json.dumps(value).encode()
+    tag = number << 3 | _LENGTH_DELIMITED
+    return bytes([tag]) + _varint(len(content)) + content
 
 
-def _kept(message: Message, number: int) -> JsonObject:
+def _varint(number: int) -> bytes:
+    """Encode a number in groups of seven bits, the lowest first. A byte's top bit says that another follows."""
+    encoded = b""
+    while number > 0x7F:
+        encoded += bytes([number & 0x7F | 0x80])
+        number >>= 7
+    return encoded + bytes([number])
+
+
+def _decode_json_field(message: Message, number: int) -> JsonObject:
     """Decode the JSON in one of the message's undeclared fields."""
     fields: Any = UnknownFieldSet(message)  # its stubs do not say that it can be iterated over
     value: JsonObject = json.loads({field.field_number: field.data for field in fields}[number])
     return value
 
 
-def _message(entry: JsonObject) -> pb.AllocatedDeviceStatus:
-    message = pb.AllocatedDeviceStatus(**{key: entry[key] for key in _PLAIN if key in entry})
+def _encode_entry(entry: JsonObject) -> pb.AllocatedDeviceStatus:
+    unconverted = {key: entry[key] for key in (*_STRING_FIELDS, "networkData") if key in entry}
+    message = pb.AllocatedDeviceStatus(**unconverted)
     for condition in entry.get("conditions") or ():
         since = dt.datetime.fromisoformat(condition["lastTransitionTime"]).timestamp()
         message.conditions.add(**condition | {"lastTransitionTime": pb.Time(seconds=int(since))})
@@ -82,10 +98,10 @@ def _message(entry: JsonObject) -> pb.AllocatedDeviceStatus:
     return message
 
 
-def _entry(message: pb.AllocatedDeviceStatus) -> JsonObject:
-    entry: JsonObject = {key: getattr(message, key) for key in _PLAIN[:4] if message.HasField(key)}
+def _decode_entry(message: pb.AllocatedDeviceStatus) -> JsonObject:
+    entry: JsonObject = {key: getattr(message, key) for key in _STRING_FIELDS if message.HasField(key)}
     if message.conditions:
-        entry["conditions"] = [_condition(condition) for condition in message.conditions]
+        entry["conditions"] = [_decode_condition(condition) for condition in message.conditions]
     if message.HasField("data"):
         entry["data"] = json.loads(message.data.raw)
     if message.HasField("networkData"):
@@ -96,10 +112,6 @@ def _entry(message: pb.AllocatedDeviceStatus) -> JsonObject:
     return entry
 
 
-def _condition(message: pb.Condition) -> JsonObject:
+def _decode_condition(message: pb.Condition) -> JsonObject:
     plain = {name: getattr(message, name) for name in ("type", "status", "reason", "message")}
     return plain | {"lastTransitionTime": format_time(message.lastTransitionTime.seconds)}
-
-
-_PLAIN = ("driver", "pool", "device", "shareID", "networkData")
-"""The fields of an entry that protobuf takes without conversion. The first four are strings."""

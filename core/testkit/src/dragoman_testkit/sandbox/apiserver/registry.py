@@ -103,14 +103,14 @@ class Registry:
         """Delete an object; finalizers, and the grace period of a scheduled pod, only mark it as deleted."""
         old = self.get(resource, namespace, name)
         self._check_preconditions(resource, old, preconditions or {})
-        waits = resource.graceful and grace_seconds != 0 and (old.get("spec") or {}).get("nodeName")
-        if not waits and not old["metadata"].get("finalizers"):
+        waits_for_node = resource.graceful and grace_seconds != 0 and bool((old.get("spec") or {}).get("nodeName"))
+        if not waits_for_node and not old["metadata"].get("finalizers"):
             return self._store.remove(resource, old)
 
         if "deletionTimestamp" in old["metadata"]:
             return old
         grace = 30 if grace_seconds is None else grace_seconds  # Kubernetes' default for pods
-        marks = {"deletionTimestamp": self.timestamp(), "deletionGracePeriodSeconds": grace if waits else 0}
+        marks = {"deletionTimestamp": self.timestamp(), "deletionGracePeriodSeconds": grace if waits_for_node else 0}
         return self._store.put(resource, {**old, "metadata": {**old["metadata"], **marks}})
 
     def timestamp(self) -> str:
@@ -131,19 +131,20 @@ class Registry:
     def _merged(self, old: JsonObject, obj: JsonObject, resource: Resource, *, status: bool) -> JsonObject:
         """Combine the parts of ``obj`` that this write may change with the other parts of ``old``."""
         if status:
-            new = {**old, "status": obj.get("status") or {}}
-        else:
-            server_metadata = {key: old["metadata"][key] for key in _SERVER_METADATA if key in old["metadata"]}
-            client_metadata = {
-                key: value for key, value in (obj.get("metadata") or {}).items() if key not in _SERVER_METADATA
-            }
-            new = {**obj, "metadata": {**client_metadata, **server_metadata}}
-            new |= {"apiVersion": resource.api_version(), "kind": resource.kind}
-            if resource.status:
-                new.pop("status", None)
-                new |= {"status": old["status"]} if "status" in old else {}
-            if "namespace" in old["metadata"]:
-                new["metadata"]["namespace"] = old["metadata"]["namespace"]
+            return {**old, "status": obj.get("status") or {}}
+
+        server_metadata = {key: old["metadata"][key] for key in _SERVER_METADATA if key in old["metadata"]}
+        client_metadata = {
+            key: value for key, value in (obj.get("metadata") or {}).items() if key not in _SERVER_METADATA
+        }
+        new = {**obj, "metadata": {**client_metadata, **server_metadata}}
+        new |= {"apiVersion": resource.api_version(), "kind": resource.kind}
+        if resource.status:  # The status is a subresource, so this write keeps the old one.
+            new.pop("status", None)
+            if "status" in old:
+                new["status"] = old["status"]
+        if "namespace" in old["metadata"]:
+            new["metadata"]["namespace"] = old["metadata"]["namespace"]
         return new
 
     def _replace(self, resource: Resource, old: JsonObject, new: JsonObject) -> JsonObject:
@@ -159,7 +160,8 @@ class Registry:
             return old
 
         self._check(resource, new, old)
-        if "deletionTimestamp" in new["metadata"] and not new["metadata"].get("finalizers") and not resource.graceful:
+        is_finalized = "deletionTimestamp" in new["metadata"] and not new["metadata"].get("finalizers")
+        if is_finalized and not resource.graceful:  # A pod stays until its node deletes it.
             return self._store.remove(resource, new)
         return self._store.put(resource, new)
 

@@ -141,8 +141,9 @@ class Catalogue:
         Return None if it names no kind that is served.
         """
         root, *parts = path.strip("/").split("/")
-        if root == "api" and parts:
-            group, (version, *rest) = "", parts
+        if root == "api" and parts:  # the core group, which has no name
+            group = ""
+            version, *rest = parts
         elif root == "apis" and len(parts) > 1:
             group, version, *rest = parts
         else:
@@ -158,10 +159,16 @@ class Catalogue:
         if len(rest) > 2 and rest[0] == "namespaces" and rest[2] != "status":
             namespace, rest = rest[1], rest[2:]
 
+        if not 1 <= len(rest) <= 3:
+            return None
+        plural = rest[0]
+        name = rest[1] if len(rest) > 1 else None
+        subresource = rest[2] if len(rest) > 2 else None
+
         for resource in self.resources:
-            fits = resource.group == group and rest[:1] == [resource.plural] and len(rest) <= 3
-            if fits and version in self._versions_of(resource) and (namespace is None or resource.namespaced):
-                name, subresource = [*rest[1:], None, None][:2]
+            is_named = (resource.group, resource.plural) == (group, plural)
+            fits_scope = namespace is None or resource.namespaced
+            if is_named and fits_scope and version in self._versions_of(resource):
                 return Target(
                     resource=resource, version=version, namespace=namespace, name=name, subresource=subresource
                 )
@@ -169,8 +176,11 @@ class Catalogue:
 
     def knows_group(self, path: str) -> bool:
         """Return whether a path is in a group that is served, whatever follows."""
-        root, group, *_ = [*path.strip("/").split("/"), "", ""]
-        return (root == "apis" and group in self.groups()) or (root, group) == ("api", "v1")
+        root, _, rest = path.strip("/").partition("/")
+        group_or_version = rest.partition("/")[0]
+        if root == "api":  # the core group, whose paths have only a version
+            return group_or_version == "v1"
+        return root == "apis" and group_or_version in self.groups()
 
     def document(self, path: str, version: tuple[int, int]) -> JsonObject | None:
         """Return the answer to a discovery path, or None where there is none. ``version`` is that of Kubernetes."""

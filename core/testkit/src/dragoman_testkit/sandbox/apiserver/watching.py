@@ -41,20 +41,24 @@ async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[Js
     loop = asyncio.get_running_loop()
     deadline = loop.time() + _or_never(watch.timeout)
     bookmark_due = _next_bookmark(watch, loop.time(), deadline)
-    position, cuts, sent = watch.version, faults.cuts, 0
+    position = watch.version
+    cuts_at_start = faults.cuts  # Each cut increases that counter.
+    sent = 0
     if position is None:
         position = store.version
         for event in _present(store, watch):
             yield event
 
-    while faults.cuts == cuts:  # Each cut increases that counter.
+    while faults.cuts == cuts_at_start:
         if faults.expire_after is not None and sent >= faults.expire_after:
             faults.expire_after = None
             yield _error(expired(position, store.version))
             return
 
-        await _pause(store, store.version if faults.frozen else position, min(deadline, bookmark_due))
-        if loop.time() >= deadline or faults.cuts != cuts:
+        # A frozen watch does not advance its position, so the changes that it holds back must not end the pause.
+        seen = store.version if faults.frozen else position
+        await _pause(store, seen, until=min(deadline, bookmark_due))
+        if loop.time() >= deadline or faults.cuts != cuts_at_start:
             return
         # A watch from a future version is accepted, and is silent until the store has passed it.
         if faults.frozen or position > store.version:
@@ -64,12 +68,13 @@ async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[Js
         if loop.time() >= bookmark_due:
             bookmark_due = _next_bookmark(watch, loop.time(), deadline)
             yield _bookmark(watch.resource, position)
-        events, position = _events_since(store, watch, position), store.version
-        for event in events:
+        new_events = _events_since(store, watch, position)
+        position = store.version
+        for event in new_events:
             yield event
             if event["type"] == "ERROR":
                 return
-        sent += len(events)
+        sent += len(new_events)
 
 
 def _next_bookmark(watch: Watch, now: float, deadline: float) -> float:
@@ -111,12 +116,13 @@ def _event(change: Change, watch: Watch) -> JsonObject | None:
     """Return the event for a change. An object that starts or stops matching counts as added or deleted."""
     if change.resource != watch.resource:
         return None
-    before = change.old is not None and watch.matches(change.old)
-    after = not change.gone and watch.matches(change.new)
-    if not before and not after:
-        return None
-    kind = "MODIFIED" if before and after else "ADDED" if after else "DELETED"
-    return {"type": kind, "object": change.new}
+    matched_before = change.old is not None and watch.matches(change.old)
+    matches_now = not change.gone and watch.matches(change.new)
+    if matches_now:
+        return {"type": "MODIFIED" if matched_before else "ADDED", "object": change.new}
+    if matched_before:
+        return {"type": "DELETED", "object": change.new}
+    return None
 
 
 def _bookmark(resource: Resource, version: int) -> JsonObject:

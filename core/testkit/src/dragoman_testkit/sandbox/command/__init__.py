@@ -101,8 +101,10 @@ def get(options: Any, kind: str, name: str | None, *, namespace: str | None, all
 
 def _split(kind: str, name: str | None) -> tuple[str, str | None]:
     """Accept KIND/NAME for KIND NAME."""
-    word, _, rest = kind.partition("/")
-    return (kind, name) if name else (word, rest or None)
+    if name:
+        return kind, name
+    kind, _, name = kind.partition("/")
+    return kind, name or None
 
 
 class _Execute(click.Command):
@@ -110,7 +112,8 @@ class _Execute(click.Command):
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse, and advise ``--`` if the command to run has an argument that is also an option of ``exec``."""
-        if not ctx.resilient_parsing and (option := self._taken(ctx, args)) is not None:
+        option = None if ctx.resilient_parsing else self._ambiguous_option(ctx, args)
+        if option is not None:
             raise click.UsageError(
                 f"{option} would be an option of exec itself: write -- before the command to run, as in "
                 f"exec POD -- sh -c 'ip address'",
@@ -118,13 +121,16 @@ class _Execute(click.Command):
             )
         return super().parse_args(ctx, args)
 
-    def _taken(self, ctx: click.Context, args: list[str]) -> str | None:
+    def _ambiguous_option(self, ctx: click.Context, args: list[str]) -> str | None:
         """Return the first word of the command to run that click would parse as an option of ``exec``.
 
         The first positional argument is the pod, so the command to run begins with the second.
         """
         flags = {*ctx.help_option_names}
-        with_value = {name for param in self.params if isinstance(param, click.Option) for name in param.opts}
+        with_value: set[str] = set()
+        for param in self.params:
+            if isinstance(param, click.Option):
+                with_value.update(param.opts)
 
         positionals, rest = 0, iter(args)
         for word in rest:
@@ -132,14 +138,14 @@ class _Execute(click.Command):
                 return None
             if not word.startswith("-"):
                 positionals += 1
-            elif positionals > 1 and _names(word) & (flags | with_value):
+            elif positionals > 1 and _option_names(word) & (flags | with_value):
                 return word
             elif word in with_value:
-                next(rest, None)
+                next(rest, None)  # Skip the option's value.
         return None
 
 
-def _names(word: str) -> set[str]:
+def _option_names(word: str) -> set[str]:
     """Return the options that click reads from a word: ``-lan`` is ``-l -a -n``."""
     return {word.partition("=")[0]} if word.startswith("--") else {f"-{letter}" for letter in word[1:]}
 

@@ -34,14 +34,19 @@ def errors(obj: JsonObject) -> Sequence[str]:
     if resource is None:
         known = ", ".join(sorted({kind.kind for kind in _kinds.KINDS}))
         return [f"the sandbox knows no such kind; it knows {known}"]
-    if obj["apiVersion"] not in (resource.api_version(), *(() if resource.version else conversion.VERSIONS)):
+    accepted = [resource.api_version()]
+    if not resource.version:  # A kind without a fixed version may come in any version of the DRA API.
+        accepted += conversion.VERSIONS
+    if obj["apiVersion"] not in accepted:
         return [f"apiVersion: the sandbox takes {resource.api_version()}, not {obj['apiVersion']}"]
     if not isinstance(obj.get("metadata") or {}, dict):
         return ["metadata: must be an object"]
 
+    # The pod that the object is, or that a workload such as a Deployment creates. A partial template, which is
+    # recognized only by its shape, is not checked, because its controller may add to it.
     template = next((candidate for candidate in pod_templates(obj) if not candidate.partial), None)
     try:
-        return _refusals(obj, template) or list(_other_errors(obj, template))
+        return _validation_errors(obj, template) or list(_other_errors(obj, template))
     except InvalidInput as error:
         return [str(error)]
 
@@ -61,7 +66,8 @@ def describe(obj: JsonObject) -> str:
     return f"{obj.get('kind') or 'an object without kind'} {name or 'without name'}"
 
 
-def _refusals(obj: JsonObject, template: PodTemplate | None) -> list[str]:
+def _validation_errors(obj: JsonObject, template: PodTemplate | None) -> list[str]:
+    """Return what the allocator library, which imitates the API server's validation, finds in an object or its pod."""
     if template is None:
         return [str(problem) for problem in problems(obj)]
     workload_errors = [str(error) for error in template.faults if not isinstance(error, ConfigWarning)]
@@ -71,28 +77,38 @@ def _refusals(obj: JsonObject, template: PodTemplate | None) -> list[str]:
 
 
 def _other_errors(obj: JsonObject, template: PodTemplate | None) -> Iterator[str]:
-    """Check what the sandbox reads beyond claims and resources. Raises ``InvalidInput``."""
+    """Check the fields that the sandbox reads, and that validation does not cover. Raises ``InvalidInput``."""
     metadata = obj.get("metadata") or {}
     # The "x" stands for the random characters that the server appends, since a name must not end with a hyphen.
     generated = f"{metadata['generateName']}x" if metadata.get("generateName") else ""
     yield from (f"metadata.name: {why}" for why in names.subdomain(str(metadata.get("name") or generated)))
 
-    prefix, pod = (template.prefix, template.body) if template else ("", None)
     if obj["kind"] == deployments.RESOURCE.kind:
-        if pod is None:
+        if template is None:
             yield "spec.template: Required value"
-        elif type(count := deployments.replicas(obj)) is not int or not 0 <= count <= deployments.MAX_REPLICAS:
+        elif not _is_valid_replica_count(deployments.replicas(obj)):
             yield f"spec.replicas: must be between 0 and {deployments.MAX_REPLICAS}"
     if obj["kind"] == "ResourcePoolStatusRequest":
-        decode(PoolStatusRequest, obj)
+        decode(PoolStatusRequest, obj)  # Called only for its errors, as for the pod below.
+    if template is not None:
+        yield from _pod_errors(template)
 
-    if pod is not None:
-        decode(Pod, pod)
-        for index, container in enumerate(pod["spec"]["containers"]):
-            wrong = [key for key in ("command", "args") if not _is_texts(container.get(key))]
-            yield from (f"{prefix}spec.containers[{index}].{key}: must be a list of strings" for key in wrong)
-        if not _has_valid_sysctls(pod["spec"].get("securityContext") or {}):
-            yield f"{prefix}spec.securityContext.sysctls: must be a list of objects whose name and value are strings"
+
+def _is_valid_replica_count(count: object) -> bool:
+    return type(count) is int and 0 <= count <= deployments.MAX_REPLICAS
+
+
+def _pod_errors(template: PodTemplate) -> Iterator[str]:
+    """Check a pod's commands and sysctls."""
+    pod = template.body
+    prefix = template.prefix  # the pod's path within its workload
+    decode(Pod, pod)
+    for index, container in enumerate(pod["spec"]["containers"]):
+        for key in ("command", "args"):
+            if not _is_texts(container.get(key)):
+                yield f"{prefix}spec.containers[{index}].{key}: must be a list of strings"
+    if not _has_valid_sysctls(pod["spec"].get("securityContext") or {}):
+        yield f"{prefix}spec.securityContext.sysctls: must be a list of objects whose name and value are strings"
 
 
 def _has_valid_sysctls(context: object) -> bool:

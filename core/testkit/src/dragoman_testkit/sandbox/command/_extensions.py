@@ -33,7 +33,11 @@ def installed() -> Sequence[Extension]:
 
 def objects(settings: JsonObject) -> list[JsonObject]:
     """Return the objects to create when the sandbox starts. An extension need not have the function ``objects``."""
-    return [obj for extension in installed() if hasattr(extension, "objects") for obj in extension.objects(settings)]
+    created: list[JsonObject] = []
+    for extension in installed():
+        if hasattr(extension, "objects"):
+            created += extension.objects(settings)
+    return created
 
 
 def admit_pod(settings: JsonObject, pod: JsonObject) -> JsonObject:

@@ -10,11 +10,19 @@ from dragoman_testkit.sandbox.apiserver._pool_status import POOL_STATUS_REQUESTS
 from dragoman_testkit.sandbox.apiserver.resources import RESOURCES, Resource
 from dragoman_testkit.sandbox.command import _extensions
 
-_OF_PLUGINS: Final = {
-    Resource(**{key: value for key, value in kind.items() if key != "short_names"}): tuple(kind.get("short_names", ()))
-    for extension in _extensions.installed()
-    for kind in extension.KINDS
-}
+
+def _kinds_of_plugins() -> dict[Resource, tuple[str, ...]]:
+    """Return the kinds that the installed plugins add, each with its short names."""
+    kinds = {}
+    for extension in _extensions.installed():
+        for kind in extension.KINDS:
+            fields = dict(kind)
+            short_names = fields.pop("short_names", ())
+            kinds[Resource(**fields)] = tuple(short_names)
+    return kinds
+
+
+_OF_PLUGINS: Final = _kinds_of_plugins()
 EXTRA_KINDS: Final = (deployments.RESOURCE, *POOL_STATUS_REQUESTS, *_OF_PLUGINS)
 """The kinds that the fake API server does not serve by default."""
 KINDS: Final = (*RESOURCES, *EXTRA_KINDS)
@@ -36,7 +44,10 @@ class RequestFailed(DragomanError):
 
 
 def by_name(word: str) -> Resource:
-    """Return the kind that a word on the command line means, in its first group. Raises ``RequestFailed``."""
+    """Return the kind that a word on the command line means. Raises ``RequestFailed``.
+
+    If several API groups have a kind of that name, the first is returned.
+    """
     for resource in KINDS:
         if word.lower() in (resource.plural, resource.kind.lower(), *_SHORT_NAMES.get(resource.plural, ())):
             return resource

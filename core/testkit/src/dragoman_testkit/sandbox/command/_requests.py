@@ -51,7 +51,8 @@ class Requests:
 
     async def _delete(self, call: Call) -> str:
         kind, name = by_name(call.params["kind"]), call.params["name"]
-        plural, namespace = kind.plural, call.params["namespace"] if kind.namespaced else ""
+        plural = kind.plural
+        namespace = call.params["namespace"] if kind.namespaced else ""
         # One plural may name kinds of several API groups. Take the first that has an object of this name.
         full_name = next((candidate for candidate in full_names(plural) if self._objects(candidate, name)), plural)
         try:
@@ -68,14 +69,19 @@ class Requests:
 
     async def _get(self, call: Call) -> JsonObject:
         kind, name = by_name(call.params["kind"]), call.params.get("name")
-        plural, namespace = kind.plural, call.params.get("namespace") if kind.namespaced else None
-        objects = [obj for full_name in full_names(plural) for obj in self._objects(full_name, name)]
+        plural = kind.plural
+        namespace = call.params.get("namespace") if kind.namespaced else None
+        objects = []
+        for full_name in full_names(plural):
+            objects += self._objects(full_name, name)
         objects = [obj for obj in objects if namespace in (None, obj["metadata"].get("namespace"))]
         if name and not objects:
-            raise RequestFailed(
-                f"there is no {kind.kind.lower()}/{name}{f' in namespace {namespace}' if namespace else ''}"
-            )
-        return {"kind": plural, "objects": objects, "events": self._objects("events", None) if plural == "pods" else []}
+            where = f" in namespace {namespace}" if namespace else ""
+            raise RequestFailed(f"there is no {kind.kind.lower()}/{name}{where}")
+
+        # The table of pods takes from their events why they wait.
+        events = self._objects("events", name=None) if plural == "pods" else []
+        return {"kind": plural, "objects": objects, "events": events}
 
     async def _container(self, call: Call) -> JsonObject:
         """Return the process ID and the environment of a running container."""
@@ -96,15 +102,14 @@ class Requests:
         if action == "log":
             return "\n".join(agent.log_tail(40))
 
-        # Only "start" needs a stopped agent; the other actions need a running one.
-        if (agent.pid is None) is not (action == "start"):
-            raise RequestFailed(
-                "the agent does not run" if agent.pid is None else f"the agent runs, as process {agent.pid}"
-            )
-
         if action == "start":
+            if agent.pid is not None:
+                raise RequestFailed(f"the agent runs, as process {agent.pid}")
             await agent.start()
             return f"the agent runs, as process {agent.pid}"
+
+        if agent.pid is None:
+            raise RequestFailed("the agent does not run")
         if action == "kill":
             await agent.kill()
             return "the agent is gone"
@@ -121,11 +126,12 @@ class Requests:
         if container and container not in containers:
             return f"{subject} has no container {container}, only {', '.join(containers)}"
 
-        reason = "; ".join(_view.why_waiting(pod, self._objects("events", None))) or "its container does not run"
+        events = self._objects("events", name=None)
+        reason = "; ".join(_view.why_waiting(pod, events)) or "its container does not run"
         return f"{subject} is {_view.phase(pod)}: {reason}; see 'dragoman explain pod/{namespace}/{name}'"
 
     def _pod_errors(self, obj: JsonObject) -> Sequence[str]:
-        """Refuse a Deployment whose pods would be refused, because nothing would show that later."""
+        """Return why a plugin would refuse the object's pods. For a Deployment, nothing would show that later."""
         try:
             for pod in (template.body for template in pod_templates(obj) if not template.partial):
                 metadata = (pod.get("metadata") or {}) | {"namespace": obj["metadata"].get("namespace")}

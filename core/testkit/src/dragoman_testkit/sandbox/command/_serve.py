@@ -29,6 +29,7 @@ from dragoman_testkit.sandbox.command._requests import Requests
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 
 _NORMAL_STATES = frozenset({"loaded", "disabled", "blocked"})
+"""The states of a plugin that are not worth a message."""
 
 _WELCOME = """
 A node is running; its files are in {folder}. In another terminal:
@@ -85,12 +86,12 @@ async def _run_node(settings: _settings.SandboxSettings) -> None:
         server = ControlServer(folder / "sandbox.sock", Requests(node, admit).handlers())
         await server.publish()
         stack.push_async_callback(server.close)
-        stack.enter_context(sandboxes.announced(folder))
+        stack.enter_context(sandboxes.announced(folder))  # so that commands find this sandbox without DRAGOMAN_CONFIG
 
         await _first_completed(stopped.wait(), node.run(), _run_processes(node, admit))
 
         click.echo("\nstopping the pods and the agent …")
-        if node.agent.pid is None and node.api.list("pods"):
+        if node.agent.pid is None and node.api.list("pods"):  # Only the agent can free the pods' devices.
             await node.agent.start()
         await node.drain()
 
@@ -114,7 +115,7 @@ async def _run_processes(node: SandboxNode, admit: Callable[[JsonObject], JsonOb
     click.echo(f"starting the agent (log: {node.agent.log}) …")
     await node.agent.start()
 
-    # Without a controller plugin it exits at once, which does no harm.
+    # Without a plugin that needs it, the controller exits at once, which does no harm.
     arguments = ["controller", "--listen", "off"]
     controller = await spawn(sys.executable, node.settings_file, arguments, node.folder / "controller.log", {})
     try:

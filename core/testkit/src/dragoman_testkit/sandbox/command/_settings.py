@@ -40,7 +40,8 @@ class SandboxSettings:
 
 def default(link_kind: str) -> SandboxSettings:
     """Return the demo's pools, and the pool ``storage`` of the examples."""
-    settings, (exclusive, shared) = samples.settings(link_kind), EXAMPLE_UPLINKS
+    settings = samples.settings(link_kind)
+    exclusive, shared = EXAMPLE_UPLINKS
     settings["deviceManagerConfigs"]["macvlan"]["ifaces"] += [
         {"parentIfName": exclusive, "count": 2},
         {"parentIfName": shared, "count": 16, "shared": True},
@@ -53,12 +54,13 @@ def read(file: Path) -> SandboxSettings:
     """Read a settings file and its ``conf.d``, without the keys that the sandbox sets. Raises ``DragomanError``."""
     files = Source(file, environ={}, required=True).read_files()
     # A layer is the content of one file. The first is the main file, and later ones override it.
-    main, *drop_ins = layers = [Layer(layer.name, without_reserved(layer.data)[0]) for layer in files.layers]
-    ignored = [
-        f"{layer.name}: {', '.join(reserved_keys)}: ignored, the sandbox has its own"
-        for layer in files.layers
-        if (reserved_keys := without_reserved(layer.data)[1])
-    ]
+    layers, ignored = [], []
+    for layer in files.layers:
+        data, reserved_keys = without_reserved(layer.data)
+        layers.append(Layer(layer.name, data))
+        if reserved_keys:
+            ignored.append(f"{layer.name}: {', '.join(reserved_keys)}: ignored, the sandbox has its own")
+    main, *drop_ins = layers
 
     loaded = check(Stack(layers))
     settings = loaded.settings

@@ -28,8 +28,8 @@ def render(
     if not objects:
         return f"there are no {plural}"
 
-    pod_view: View = ("name", "phase", "restarts", "note"), lambda pod: _pod(pod, events)
-    columns, row = pod_view if plural == "pods" else _VIEWS.get(plural, _fields())
+    pod_view: View = (("name", "phase", "restarts", "note"), lambda pod: _pod(pod, events))
+    columns, row = pod_view if plural == "pods" else _VIEWS.get(plural, _fields())  # By default only the name.
     if all(obj["metadata"].get("namespace", "") in ("", "default") for obj in objects):
         return "\n".join(table(columns, map(row, objects)))
     return "\n".join(table(("namespace", *columns), [(obj["metadata"]["namespace"], *row(obj)) for obj in objects]))
@@ -51,13 +51,14 @@ def why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
         if "waiting" in container["state"]
     ]
     notes = [f"{entry['reason']}: {entry['message']}" for entry in waiting]
-    notes = notes or [
-        condition["message"] for condition in status.get("conditions") or () if condition["status"] == "False"
-    ]
+    if not notes:
+        conditions = status.get("conditions") or ()
+        notes = [condition["message"] for condition in conditions if condition["status"] == "False"]
     if status.get("phase") != "Pending" and "deletionTimestamp" not in pod["metadata"]:
         return notes
 
-    # As on a real node, only events have the cause of a failed prepare or attach; "Failed" repeats a container's state.
+    # As on a real node, only events have the cause of a failed prepare or attach. Those with the reason "Failed" are
+    # left out, because they repeat a container's state.
     causes = [
         event
         for event in events
@@ -91,7 +92,11 @@ def _unhealthy(containers: Sequence[JsonObject]) -> list[str]:
 def _fields(*paths: str) -> View:
     """Return a view of the name and of fields such as ``spec.cidr``."""
     steps = [path.split(".") for path in ("metadata.name", *paths)]
-    return [field for _, field in steps], lambda obj: [(obj.get(part) or {}).get(field) for part, field in steps]
+
+    def row(obj: JsonObject) -> Row:
+        return [(obj.get(part) or {}).get(field) for part, field in steps]
+
+    return [field for _, field in steps], row
 
 
 def _with_conditions(*paths: str) -> View:
@@ -109,7 +114,8 @@ def _pod(pod: JsonObject, events: Sequence[JsonObject]) -> Row:
     status = pod.get("status") or {}
     containers = status.get("containerStatuses") or ()
     notes = [*why_waiting(pod, events), *_unhealthy(containers), *_missing_nodes(pod, events)]
-    return pod["metadata"]["name"], phase(pod), sum(c["restartCount"] for c in containers), "; ".join(notes)
+    restarts = sum(container["restartCount"] for container in containers)
+    return pod["metadata"]["name"], phase(pod), restarts, "; ".join(notes)
 
 
 def _claim(claim: JsonObject) -> Row:

@@ -62,4 +62,5 @@ async def crash(scene: Scene) -> None:
 def _allocations(rows: Iterable[JsonObject]) -> Iterator[str]:
     for row in sorted(rows, key=lambda row: str(row["pods"])):
         start = f"{row['pods'][0]:<8} {row['device']:<12} {row['state']:<9} {row['attachment'] or '-':<9}"
-        yield f"{start} {row['interface'] or '-':<6} {'share ' + row['share'] if row['share'] else ''}".rstrip()
+        share = f"share {row['share']}" if row["share"] else ""
+        yield f"{start} {row['interface'] or '-':<6} {share}".rstrip()

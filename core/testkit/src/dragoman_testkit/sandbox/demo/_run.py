@@ -29,8 +29,10 @@ STEPS: Sequence[Step] = (
 
 
 def run(steps: Sequence[Step] = STEPS) -> int:
-    """Run the steps in the namespaces of this process, which must be its own; return 0 or 1, the exit code."""
-    began, story, folder = time.monotonic(), Story(sys.stdout), make_folder()
+    """Run the steps, and return the exit code, 0 or 1. The process must be in private namespaces already."""
+    began = time.monotonic()
+    story = Story(sys.stdout)
+    folder = make_folder()
     story.title("Dragoman", f"a node in private namespaces; its files are in {folder}")
     try:
         passed = asyncio.run(_run(steps, story, folder))

@@ -17,7 +17,11 @@ from dragoman_testkit.sandbox.pods import Hold
 
 
 class Scene:
-    """The demo's node and its output, with helpers that the steps share."""
+    """The demo's node and its output, ``story``, with helpers that the steps share.
+
+    ``link_kind`` is the kind of link that stands for dummy links on this kernel. ``hold`` can pause pods after their
+    claims are prepared.
+    """
 
     def __init__(self, node: SandboxNode, story: Story, link_kind: str) -> None:
         self.node = node
@@ -98,7 +102,7 @@ class Scene:
         return kernel.sysctl(self.node.pods.netns(pod), "ipv4", interface, leaf)
 
     def show_host(self) -> None:
-        """Show the links of the host, without the runtime's ends of pods' own networks."""
+        """Show the links of the host, without the host's ends of the pods' ``eth0``."""
         views = [link for link in kernel.links() if not link.name.startswith("veth") and not _is_wire(link)]
         self.story.show("the host", lines(views))
 

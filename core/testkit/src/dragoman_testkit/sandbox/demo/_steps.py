@@ -1,4 +1,9 @@
-"""The demo's steps, except the crash: publish, attach, share, describe, refuse and clean up."""
+"""The demo's steps, except the crash: publish, attach, share, describe, refuse and clean up.
+
+Each step gets the ``Scene``, which creates pods and reads the kernel and the API server. Its ``story`` prints the
+demo, and ``story.check(what, actual, expected)`` fails the demo if the two values differ. The pods are named after
+colours. The node has three device pools: ``lab`` (dummy links), and ``uplink`` and ``shared`` (macvlan links).
+"""
 
 from __future__ import annotations
 
@@ -10,6 +15,7 @@ from dragoman_testkit.sandbox import samples
 from dragoman_testkit.sandbox.demo._scene import Scene, host_links, lines
 from dragoman_testkit.sandbox.node import DRIVER
 
+# Two programs with which one pod sends a UDP packet to another, and gets an answer.
 _LISTEN = """
 import socket, sys
 s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)

@@ -8,7 +8,7 @@ driver gets one call for all of a pod's claims. An *instance* is one registered 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
 
@@ -42,8 +42,8 @@ class Claims:
         self.cache.save()
 
         batch = [entry for entry in entries if not entry.prepared]
-        for driver in sorted({driver for entry in batch for driver in entry.drivers}):
-            await self._prepare(driver, [entry for entry in batch if driver in entry.drivers])
+        for driver, of_driver in _by_driver(batch):
+            await self._prepare(driver, of_driver)
         for entry in batch:
             entry.prepared = True
         self.cache.save()
@@ -61,8 +61,8 @@ class Claims:
             else:
                 entry.pods.discard(pod.uid)
 
-        for driver in sorted({driver for entry in batch for driver in entry.drivers}):
-            await self._unprepare(driver, [entry for entry in batch if driver in entry.drivers])
+        for driver, of_driver in _by_driver(batch):
+            await self._unprepare(driver, of_driver)
         for entry in batch:
             self.cache.remove(entry)
         self.cache.save()
@@ -77,7 +77,8 @@ class Claims:
 
         status = claim.get("status") or {}
         # The claim must be reserved for the pod, or for the pod's group.
-        if {pod.uid, pod.group_uid}.isdisjoint(consumer["uid"] for consumer in status.get("reservedFor") or ()):
+        reserved_for = {consumer["uid"] for consumer in status.get("reservedFor") or ()}
+        if pod.uid not in reserved_for and pod.group_uid not in reserved_for:
             raise PrepareFailed(
                 f"pod {pod.name} ({pod.uid}) is not allowed to use ResourceClaim {ref.name} ({ref.uid})"
             )
@@ -103,7 +104,8 @@ class Claims:
         _check_count(entries, results, PrepareFailed)
 
     async def _unprepare(self, driver: str, entries: Sequence[Entry]) -> None:
-        _check_count(entries, await self._call(driver, UNPREPARE, entries, UnprepareFailed), UnprepareFailed)
+        results = await self._call(driver, UNPREPARE, entries, UnprepareFailed)
+        _check_count(entries, results, UnprepareFailed)
 
     async def _call(
         self, driver: str, method: str, entries: Sequence[Entry], failure: type[Exception]
@@ -124,7 +126,8 @@ class Claims:
         except asyncio.CancelledError as error:
             # A call also ends like this if its connection is closed because the driver was deregistered. Pass the error
             # on only if this task itself is being cancelled.
-            if (task := asyncio.current_task()) is None or task.cancelling():
+            task = asyncio.current_task()
+            if task is None or task.cancelling():
                 raise
             raise failure(f"{driver}: {method}: CANCELLED: the driver was deregistered") from error
 
@@ -141,6 +144,15 @@ class Claims:
         if instance is None:
             raise failure(f"driver {driver} is not registered")
         return instance
+
+
+def _by_driver(entries: Sequence[Entry]) -> Iterator[tuple[str, list[Entry]]]:
+    """Yield each driver, in the order of their names, with the entries of the claims that have its devices."""
+    drivers: set[str] = set()
+    for entry in entries:
+        drivers.update(entry.drivers)
+    for driver in sorted(drivers):
+        yield driver, [entry for entry in entries if driver in entry.drivers]
 
 
 def _check_count(entries: Sequence[Entry], results: Mapping[str, Any], failure: type[Exception]) -> None:

@@ -94,9 +94,10 @@ class Drivers:
 
     def pick(self, driver: str) -> Instance | None:
         """Return the instance to call: the latest that is connected, else the latest."""
-        instances: list[Instance | None] = [instance for instance in self._instances if instance.driver == driver]
-        connected = [instance for instance in instances if instance and instance.connected]
-        return (connected or instances or [None])[-1]
+        instances = [instance for instance in self._instances if instance.driver == driver]
+        if connected := [instance for instance in instances if instance.connected]:
+            return connected[-1]
+        return instances[-1] if instances else None
 
     async def close(self) -> None:
         """Drop everything, as a kubelet does when it exits: nothing is wiped."""
@@ -117,7 +118,7 @@ class Drivers:
             await instance.channel.wait_for_state_change(state)
 
     async def _watch_health(self, instance: Instance, messages: Any) -> None:
-        """Keep a stream open. The end of any stream makes all devices of the driver unknown."""
+        """Keep the driver's stream of device health open. When any stream ends, all its devices become unknown."""
         watch = call(instance.channel, messages.DESCRIPTOR, "DRAResourceHealth.NodeWatchResources")
         while True:
             try:

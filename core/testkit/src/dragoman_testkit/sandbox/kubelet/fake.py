@@ -94,13 +94,13 @@ class FakeKubelet:
     def cdi_devices(self, pod: PodSpec, container: str) -> list[str]:
         """List the CDI ids that a container is created with, in order and with duplicates."""
         spec = next(spec for spec in pod.containers if spec.name == container)
-        return [
-            name
-            for claim, request in spec.claims
-            for _driver, device in self._devices(pod, claim)
-            if request is None or not device.requests or request in device.requests
-            for name in device.cdi_device_ids
-        ]
+        cdi_ids: list[str] = []
+        for claim, request in spec.claims:
+            for _driver, device in self._devices(pod, claim):
+                # A device that names no requests belongs to all of them.
+                if request is None or not device.requests or request in device.requests:
+                    cdi_ids += device.cdi_device_ids
+        return cdi_ids
 
     def health(self) -> dict[Device, tuple[str, str]]:
         """Return state and message of each device (driver, pool, name) that was reported."""
@@ -136,11 +136,17 @@ class FakeKubelet:
         return list(entry.devices()) if entry else []
 
     def _claim_status(self, pod: PodSpec, claim: str, request: str | None) -> dict[str, Any]:
+        """Return the health of the devices that a container gets from one claim, or from one request of it."""
         resources: dict[str, dict[str, str]] = {}
         for driver, device in self._devices(pod, claim):
+            # `base_request` drops the name of a subrequest, as in "net/fast".
             if request is None or not device.requests or request in map(base_request, device.requests):
-                name = next(iter(device.cdi_device_ids), f"{driver}/{device.pool}/{device.device}")
+                resource_id = next(iter(device.cdi_device_ids), f"{driver}/{device.pool}/{device.device}")
                 state, message = self._health.read((driver, device.pool, device.device))
-                status = {"resourceID": name, "health": state} | ({"message": message} if message else {})
-                resources.setdefault(name, status)
-        return {"name": f"claim:{claim}" + (f"/{request}" if request else ""), "resources": list(resources.values())}
+                status = {"resourceID": resource_id, "health": state}
+                if message:
+                    status["message"] = message
+                resources.setdefault(resource_id, status)
+
+        name = f"claim:{claim}/{request}" if request else f"claim:{claim}"
+        return {"name": name, "resources": list(resources.values())}

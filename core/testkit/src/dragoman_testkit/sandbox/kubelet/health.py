@@ -9,6 +9,7 @@ from typing import Any, Final
 from dragoman.aio.clock import Clock
 
 STATES: Final = ("Unknown", "Healthy", "Unhealthy")
+"""The states, in the order of their numbers in the gRPC API."""
 UNKNOWN: Final = ("Unknown", "")
 MESSAGE_LIMIT: Final = 1024
 

@@ -104,9 +104,11 @@ class Plugins:
             )
             if known.task and not known.task.done():
                 continue
-            if known.instance and known.stamp != sockets.get(path):
-                known.task = asyncio.create_task(self._deregister(known))
-            elif not known.instance and path in sockets and self._clock.monotonic() >= known.backoff.due:
+            if known.instance:
+                is_gone_or_replaced = known.stamp != sockets.get(path)
+                if is_gone_or_replaced:
+                    known.task = asyncio.create_task(self._deregister(known))
+            elif path in sockets and self._clock.monotonic() >= known.backoff.due:
                 known.task = asyncio.create_task(self._register(path, sockets[path], known))
 
     async def _deregister(self, known: Known) -> None:

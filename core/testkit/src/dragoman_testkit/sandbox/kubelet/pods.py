@@ -60,12 +60,15 @@ class Timings:
     dial: float = 10.0
     get_info: float = 1.0
     notify: float = 5.0
+    """With ``dial`` and ``get_info``, the timeouts of the three steps of a plugin's registration."""
     call: float = 45.0
     """The timeout of a prepare or unprepare call."""
     first_backoff: float = 0.5
     longest_backoff: float = 122.0
+    """With ``first_backoff``, the bounds of the pause after a failed registration."""
     wipe: float = 30.0
     """How long a driver may have no connection before its slices are deleted."""
     health_retry: float = 5.0
+    """The pause before a health stream that has ended is opened again."""
     health_default: float = 30.0
     """How long a health report is valid if it names no timeout."""

@@ -49,12 +49,13 @@ class PodClaims:
         metadata, template = pod["metadata"], entry.get("resourceClaimTemplateName", "")
         namespace = metadata["namespace"]
         try:
-            # The name is None only if the entry names a template from which no claim has been created yet.
-            name = self._created(metadata).get(entry["name"]) if template else entry.get("resourceClaimName", "")
-            if name is None:
-                return self._from_template(
-                    pod, entry["name"], self.api.get("resourceclaimtemplates", template, namespace)
-                )
+            if template:
+                name = self._created(metadata).get(entry["name"])
+                if name is None:  # No claim has been created from the template yet.
+                    template_object = self.api.get("resourceclaimtemplates", template, namespace)
+                    return self._from_template(pod, entry["name"], template_object)
+            else:
+                name = entry.get("resourceClaimName", "")
             claim = self.api.get("resourceclaims", name, namespace)
         except StatusError as error:
             raise ClaimMissing(f"pod {namespace}/{metadata['name']}: {error.message}") from error

@@ -36,3 +36,4 @@ class Hold:
         self._free[name].set()
 
     let_go = release
+    """The earlier name of ``release``."""

@@ -47,9 +47,11 @@ class PodManager:
     def container(self, pod: str, container: str = "", namespace: str = "default") -> FakeContainer:
         """Find a running container of a pod, its first one by default. Raises ``LookupError``."""
         for candidate in self.sandbox(pod, namespace).containers:
-            if candidate.running and candidate.name == (container or candidate.name):
+            is_wanted = not container or candidate.name == container
+            if is_wanted and candidate.running:
                 return candidate
-        raise LookupError(f"no container{f' {container}' if container else ''} of pod {namespace}/{pod} runs")
+        subject = f"container {container}" if container else "container"
+        raise LookupError(f"no {subject} of pod {namespace}/{pod} runs")
 
     def netns(self, pod: str, namespace: str = "default") -> Path:
         """Return the handle of a pod's network namespace. Raises ``LookupError``."""
@@ -59,10 +61,13 @@ class PodManager:
         return path
 
     def _sync_workers(self) -> None:
-        for uid in [uid for uid, (_, task) in self._workers.items() if task.done()]:
-            self._workers.pop(uid)[1].result()
+        finished = [uid for uid, (_, task) in self._workers.items() if task.done()]
+        for uid in finished:
+            _, task = self._workers.pop(uid)
+            task.result()  # Raises the worker's error, if it had one.
 
-        # Listing copies each object that it returns, so a selector leaves out the pods of other nodes.
+        # Take this node's pods, and those that have no node yet. Listing copies each object that it returns, so a
+        # selector leaves out the pods of other nodes.
         for node in (self.components.node_name, ""):
             for pod in self.components.api.list("pods", field_selector=f"spec.nodeName={node}"):
                 if pod["metadata"]["uid"] not in self._workers and not _is_mirror(pod):

@@ -103,7 +103,8 @@ class PodStatusWriter:
         """Merge fields into one container's status, and derive the pod's phase from all containers."""
         current = self._read(pod) or {}
         by_name = {entry["name"]: entry for entry in (current.get("status") or {}).get("containerStatuses") or ()}
-        statuses = list({**by_name, name: {**by_name.get(name, {}), "name": name, **fields}}.values())
+        by_name[name] = {**by_name.get(name, {}), "name": name, **fields}
+        statuses = list(by_name.values())
 
         complete = len(statuses) == len(pod["spec"]["containers"])
         running = complete and not any("waiting" in status["state"] for status in statuses)
@@ -125,24 +126,8 @@ class PodStatusWriter:
 def pod_spec(pod: JsonObject, claims: Sequence[tuple[str, JsonObject]]) -> PodSpec:
     """Convert a pod and its resolved claims to the fake kubelet's input."""
     metadata = pod["metadata"]
-    refs = [
-        (
-            name,
-            ClaimRef(
-                uid=claim["metadata"]["uid"], namespace=claim["metadata"]["namespace"], name=claim["metadata"]["name"]
-            ),
-        )
-        for name, claim in claims
-    ]
-    containers = [
-        ContainerSpec(
-            name=body["name"],
-            claims=[
-                (entry["name"], entry.get("request")) for entry in (body.get("resources") or {}).get("claims") or ()
-            ],
-        )
-        for body in pod["spec"]["containers"]
-    ]
+    refs = [(name, _claim_ref(claim)) for name, claim in claims]
+    containers = [_container_spec(container) for container in pod["spec"]["containers"]]
     return PodSpec(
         uid=metadata["uid"],
         namespace=metadata["namespace"],
@@ -150,6 +135,16 @@ def pod_spec(pod: JsonObject, claims: Sequence[tuple[str, JsonObject]]) -> PodSp
         claims=refs,
         containers=containers,
     )
+
+
+def _claim_ref(claim: JsonObject) -> ClaimRef:
+    metadata = claim["metadata"]
+    return ClaimRef(uid=metadata["uid"], namespace=metadata["namespace"], name=metadata["name"])
+
+
+def _container_spec(container: JsonObject) -> ContainerSpec:
+    entries = (container.get("resources") or {}).get("claims") or ()
+    return ContainerSpec(name=container["name"], claims=[(entry["name"], entry.get("request")) for entry in entries])
 
 
 def command(container: JsonObject) -> list[str]:

@@ -115,7 +115,8 @@ class PodWorker:
         async with asyncio.TaskGroup() as group:
             bodies = self.pod["spec"]["containers"]
             tasks = [group.create_task(self._run_container(spec, sandbox, body)) for body in bodies]
-        return "Failed" if any(task.result() for task in tasks) else "Succeeded"
+        exit_codes = [task.result() for task in tasks]
+        return "Failed" if any(exit_codes) else "Succeeded"
 
     async def _schedule(self) -> PodSpec:
         """Create and allocate the claims. Retry after every change in the API server."""
@@ -171,7 +172,8 @@ class PodWorker:
 
     async def _run_container(self, spec: PodSpec, sandbox: FakeSandbox, body: JsonObject) -> int:
         """Create and start one container, with retries, and return its exit code. ``body`` is its part of the pod."""
-        runtime, name, restarts = self._node.runtime, body["name"], 0
+        runtime, name = self._node.runtime, body["name"]
+        restarts = 0
         while True:
             try:
                 devices = self._node.kubelet.cdi_devices(spec, name)

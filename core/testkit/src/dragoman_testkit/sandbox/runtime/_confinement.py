@@ -39,7 +39,7 @@ def user_of(pod: JsonObject, container: JsonObject) -> User | None:
 
 
 def prefix(user: User, edits: Edits) -> Sequence[str]:
-    """Return a command prefix that runs the rest of the command line confined."""
+    """Return a command prefix that runs the rest of the command line confined, with the device nodes in ``edits``."""
     nodes = DEFAULT_NODES | edits.device_nodes
     commands = [
         ["mount", "-t", "sysfs", "-o", "ro", "sysfs", "/sys"],
@@ -50,7 +50,7 @@ def prefix(user: User, edits: Edits) -> Sequence[str]:
     ]
     script = "; ".join((*map(shlex.join, commands), 'exec "$@"'))
 
-    bounds = ",".join(("-all", *(f"+{name.lower()}" for name in user.capabilities)))
+    bounds = ",".join(("-all", *(f"+{name.lower()}" for name in user.capabilities)))  # such as "-all,+net_raw"
     return (
         *("unshare", "--mount", "--propagation", "private", "--", "sh", "-ec", script, "sh"),
         *("prlimit", f"--memlock={_MEMLOCK}", "--"),

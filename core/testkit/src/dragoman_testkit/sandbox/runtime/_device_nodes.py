@@ -14,6 +14,7 @@ from dragoman_testkit.sandbox.cdi import DeviceNumbers, Edits
 
 DEFAULT_NODES = {f"/dev/{name}": f"/dev/{name}" for name in ("null", "zero", "full", "random", "urandom", "tty")}
 _PROVIDED = ("/dev/pts", "/dev/ptmx", "/dev/fd", "/dev/stdin", "/dev/stdout", "/dev/stderr")
+"""The paths that the script below creates itself."""
 # The script first enters the machine's /dev, which then stays reachable by relative paths after the tmpfs covers it.
 # Its arguments are pairs of a source and a path in the container, then "--" and the command.
 _SCRIPT = """
@@ -49,7 +50,9 @@ class DeviceNodes:
         """Return a command prefix that runs the rest of the command line with these device nodes."""
         if all(path == source for path, source in self._sources.items()):
             return ()
-        words = [word for path, source in (DEFAULT_NODES | self._sources).items() for word in (source, path)]
+        words = []
+        for path, source in (DEFAULT_NODES | self._sources).items():
+            words += [source, path]
         return ("unshare", "--mount", "--propagation", "private", "--", "sh", "-euc", _SCRIPT, "sh", *words, "--")
 
     def _add(self, path: str, host_path: Path, numbers: DeviceNumbers | None) -> str | None:

@@ -155,7 +155,8 @@ class FakeRuntime:
             uid, namespace, name, annotations or {}, host_network=host_network, host_users=host_users
         )
         sandbox.labels = labels or {}
-        sandbox.runtime_handler, sandbox.has_process = runtime_handler, not self.crio_order
+        sandbox.runtime_handler = runtime_handler
+        sandbox.has_process = not self.crio_order
         self.sandboxes[sandbox.id] = sandbox
 
         try:

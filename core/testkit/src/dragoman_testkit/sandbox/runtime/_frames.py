@@ -1,7 +1,11 @@
 """Makes the fake runtime reject NRI frames that are too large for a real runtime.
 
-Go's ttrpc reads through a buffer of 4096 bytes, which NRI's multiplexer fills one frame at a time. A read bypasses the
-buffer only if at least that much of a message's data is outstanding. A frame that does not fit breaks the connection.
+NRI's multiplexer carries several connections over one socket, in *frames*. Each connection carries ttrpc *messages*,
+which have a header and data, and may span frames.
+
+Go's ttrpc reads through a buffer of 4096 bytes (``SAFE_PAYLOAD``), and each read must take a whole frame. A larger
+frame fits only while at least as many bytes of the current message's data are still to come, because ttrpc then reads
+them directly. A frame that does not fit breaks the connection.
 """
 
 from __future__ import annotations
@@ -10,8 +14,10 @@ import asyncio
 
 from dragoman.nri.mux import SAFE_PAYLOAD, Chunk, MuxError
 
-_HEADER = 10
+_MESSAGE_HEADER = 10
 """Bytes of a ttrpc header, of which the first four are the length of the data."""
+_FRAME_HEADER = 8
+"""Bytes of a frame's header: four for the connection's number, and four for the length of the data."""
 
 
 class _Buffer:
@@ -20,30 +26,33 @@ class _Buffer:
     def __init__(self) -> None:
         self._header = b""
         """The part of the next header that has arrived."""
-        self._data = 0
-        """How many bytes of the current message's data are outstanding."""
+        self._outstanding = 0
+        """How many bytes of the current message's data are still to come."""
 
     def take(self, frame: bytes) -> None:
         """Consume a frame. Raises ``MuxError`` if it does not fit the buffer."""
-        room = max(self._data, SAFE_PAYLOAD)
+        room = max(self._outstanding, SAFE_PAYLOAD)
         if len(frame) > room:
             raise MuxError(
                 f"an NRI frame has {len(frame)} bytes where there is room for {room}: cannot allocate memory"
             )
 
         while frame:
-            part = frame[: self._data] if self._data else frame[: _HEADER - len(self._header)]
-            frame = frame[len(part) :]
-            self._pass(part)
+            consumed = self._consume_data(frame) if self._outstanding else self._consume_header(frame)
+            frame = frame[consumed:]
 
-    def _pass(self, part: bytes) -> None:
-        if self._data:
-            self._data -= len(part)
-            return
+    def _consume_data(self, frame: bytes) -> int:
+        size = min(len(frame), self._outstanding)
+        self._outstanding -= size
+        return size
+
+    def _consume_header(self, frame: bytes) -> int:
+        part = frame[: _MESSAGE_HEADER - len(self._header)]
         self._header += part
-        if len(self._header) == _HEADER:
-            self._data = int.from_bytes(self._header[:4], "big")
+        if len(self._header) == _MESSAGE_HEADER:
+            self._outstanding = int.from_bytes(self._header[:4], "big")
             self._header = b""
+        return len(part)
 
 
 class BufferLimitReader:
@@ -64,10 +73,10 @@ class BufferLimitReader:
 
     def _frame(self) -> Chunk | None:
         """Remove and return the next frame, or None if it is not complete yet."""
-        # A frame's header has eight bytes: the connection's number and the length of the data.
-        connection, length = int.from_bytes(self._bytes[:4], "big"), int.from_bytes(self._bytes[4:8], "big")
-        end = 8 + length
-        if len(self._bytes) < max(end, 8):
+        connection = int.from_bytes(self._bytes[:4], "big")
+        length = int.from_bytes(self._bytes[4:_FRAME_HEADER], "big")
+        end = _FRAME_HEADER + length
+        if len(self._bytes) < end:
             return None
-        frame, self._bytes = self._bytes[8:end], self._bytes[end:]
+        frame, self._bytes = self._bytes[_FRAME_HEADER:end], self._bytes[end:]
         return Chunk(connection, frame)

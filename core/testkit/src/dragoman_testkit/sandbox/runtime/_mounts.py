@@ -29,12 +29,10 @@ exec "$@"
 
 def inside(mounts: Sequence[CdiMount], argv: Sequence[str]) -> list[str]:
     """Return the command that runs ``argv`` with the mounts, which are sorted outer paths first."""
-    words = [
-        word
-        for mount in mounts
-        if mount.container_path.startswith(_ROOTS)
-        for word in (mount.host_path, mount.container_path, "ro" if "ro" in mount.options else "rw")
-    ]
+    words = []
+    for mount in mounts:
+        if mount.container_path.startswith(_ROOTS):
+            words += [mount.host_path, mount.container_path, "ro" if "ro" in mount.options else "rw"]
     if not words:
         return list(argv)
     return ["unshare", "--mount", "--propagation", "private", "--", "sh", "-euc", _SCRIPT, "sh", *words, "--", *argv]

@@ -160,7 +160,8 @@ class RemotePlugin:
         return self._policy.fail_request
 
     def _wants(self, event: int) -> bool:
-        return bool(self._events & 1 << (event - 1))
+        bit = 1 << (event - 1)
+        return bool(self._events & bit)
 
     async def _call(self, method: str, payload: bytes) -> bytes:
         return await self.connection.call(PLUGIN_SERVICE, method, payload, self._options.request_timeout)
@@ -176,7 +177,8 @@ class RemotePlugin:
             raise CallError(Code.UNIMPLEMENTED, f"method {call.method}")
 
         request = pb.RegisterPluginRequest.FromString(call.payload)
-        if not request.plugin_name or len(request.plugin_idx) != 2 or not request.plugin_idx.isdigit():
+        has_two_digit_index = len(request.plugin_idx) == 2 and request.plugin_idx.isdigit()
+        if not request.plugin_name or not has_two_digit_index:
             error = InvalidPluginName(Code.UNKNOWN, f"invalid plugin {request.plugin_idx}-{request.plugin_name}")
             self._registered.set_exception(error)
             raise error
@@ -215,7 +217,7 @@ class NriServer:
         self._registration = asyncio.Lock()
         # A real runtime holds one lock for a whole request to all plugins, and for adding a plugin.
         self._request = asyncio.Lock()
-        self._accepted = ServerConnections(self._host)
+        self._accepted = ServerConnections(self._serve_plugin)
         self._server: asyncio.Server | None = None
 
     @property
@@ -237,7 +239,7 @@ class NriServer:
         """Listen. A socket file that was left behind is replaced."""
         self._socket.parent.mkdir(parents=True, exist_ok=True)
         self._socket.unlink(missing_ok=True)
-        self._accepted = ServerConnections(self._host)
+        self._accepted = ServerConnections(self._serve_plugin)
         self._server = await asyncio.start_unix_server(self._accepted.accept, str(self._socket))
 
     async def stop(self) -> None:
@@ -287,7 +289,7 @@ class NriServer:
                     if plugin.fails_requests:
                         raise
 
-    async def _host(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _serve_plugin(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Serve one connection: register and synchronize the plugin, and keep it until it disconnects."""
         plugin = RemotePlugin(reader, writer, self._options, self._clock)
         reading = asyncio.ensure_future(plugin.read())
@@ -308,7 +310,7 @@ class NriServer:
         finally:
             reading.cancel()
             await asyncio.gather(reading, return_exceptions=True)
-            await self._drop(plugin, "")
+            await self._drop(plugin, reason="")
 
     async def _drop(self, plugin: RemotePlugin, reason: str) -> None:
         if reason:

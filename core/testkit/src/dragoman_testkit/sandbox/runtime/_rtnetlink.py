@@ -35,7 +35,8 @@ class Rtnetlink:
     def add_address(self, index: int, address: str) -> None:
         """Add an address in CIDR form to the link of that index."""
         interface = ipaddress.ip_interface(address)
-        family, ip = socket.AF_INET if interface.version == 4 else socket.AF_INET6, str(interface.ip)
+        family = socket.AF_INET if interface.version == 4 else socket.AF_INET6
+        ip = str(interface.ip)
         prefix = interface.network.prefixlen
         self._netlink.add_address({"family": family, "prefixlen": prefix, "index": index, "local": ip, "address": ip})
 

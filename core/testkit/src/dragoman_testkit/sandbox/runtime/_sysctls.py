@@ -25,7 +25,8 @@ def write_sysctls(namespace: Path | None, sysctls: Mapping[str, str]) -> None:
         if namespace is None:
             raise SysctlError(f'sysctl "{name}" not allowed in host network namespace')
 
-        # As in sysctl.d(5), the first separator decides which of the two stands between folders.
+        # As in sysctl.d(5), a name with dots between its folders writes a dot within a folder's name as a slash:
+        # net.ipv4.conf.eth0/100.forwarding is net/ipv4/conf/eth0.100/forwarding.
         path = Path("/proc/sys", name.translate(_SWAP_SEPARATORS) if name.startswith("net.") else name)
         if ".." in path.parts:
             raise SysctlError(f'"{name}" is not the name of a sysctl')
