@@ -269,3 +269,10 @@ async def test_a_server_that_stops_for_now_keeps_its_port_and_serves_nobody(serv
 async def test_a_port_on_which_somebody_listens_is_refused() -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken, pytest.raises(OSError, match="in use"):
         await ApiServer(port=taken.getsockname()[1]).start()
+
+
+@pytest.mark.parametrize("method", ["create", "update", "update_status"])
+def test_an_object_of_an_unknown_kind_is_refused_by_name(method: str) -> None:
+    widget = {"apiVersion": "example.com/v1", "kind": "Widget", "metadata": {"name": "w"}}
+    with pytest.raises(LookupError, match=r"no kind Widget in example\.com/v1"):
+        getattr(ApiServer(), method)(widget)

@@ -104,11 +104,12 @@ class Catalogue:
     versions: dict[str, tuple[str, ...]] = field(default_factory=dict)
 
     def of_kind(self, obj: Mapping[str, object]) -> Resource:
-        """Find the kind of an object by ``apiVersion`` and ``kind``. Raises ``StopIteration`` if there is none."""
+        """Find the kind of an object by ``apiVersion`` and ``kind``. Raises ``LookupError``."""
         group = str(obj.get("apiVersion", "")).rpartition("/")[0]
-        return next(
-            resource for resource in self.resources if (resource.group, resource.kind) == (group, obj.get("kind"))
-        )
+        for resource in self.resources:
+            if (resource.group, resource.kind) == (group, obj.get("kind")):
+                return resource
+        raise LookupError(f"no kind {obj.get('kind')} in {obj.get('apiVersion')}")
 
     def of_plural(self, plural: str) -> Resource:
         """Find a kind by ``plural`` or ``plural.group``. Raises ``LookupError``."""
