@@ -4,6 +4,9 @@ Keys and types come from ``Parameters`` and from the managers and link plugins u
 The admission policy lets the API server refuse a class or claim with invalid parameters. In its CEL expressions, ``p``
 is the object of parameters.
 
+Each parameter's check is built from its type annotation, recursively: ``_check`` joins the alternatives of a union,
+``_shape`` checks one type, and ``_object`` the fields of a dataclass. ``_VALUES`` adds limits, such as the MTU's range.
+
 The *spellings* of a value, such as ``100M`` for a rate, come from its ``Format`` in ``dragoman_hookspecs.values``.
 Other checks are restated below; tests/cluster/daemonset/test_admission.py compares their verdicts with those of
 ``config check``.
@@ -104,7 +107,7 @@ def render() -> str:
             hints.setdefault(key, []).extend(annotations_at(hint))
     del hints["own"]  # this field of ``Parameters`` holds a manager's own parameters, and is not a key itself
 
-    checks = {key: _check(key_hints, key, f'p["{key}"]') for key, key_hints in hints.items()}
+    checks = {key: _check(key_hints, path=key, value=f'p["{key}"]') for key, key_hints in hints.items()}
     checks[link_plugins.KEY] = link_plugins_check(plugin for plugin in plugins if isinstance(plugin, LinkPlugin))
     content = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
     return "# Written by tools/admission.py. Do not edit.\n" + yaml.safe_dump(content, width=110)
@@ -134,13 +137,17 @@ def _check(hints: list[Any], path: str, value: str) -> Check:
 
     ``path`` is the parameter's path as in ``_VALUES``, with ``[]`` for an item of a list and ``*`` for a map's value.
     """
-    choices = list(dict.fromkeys(member for hint in hints for member in annotations_at(hint)))
+    members: list[Any] = []
+    for hint in hints:
+        members += annotations_at(hint)  # the members of a union, or else the hint itself
+    choices = list(dict.fromkeys(members))
     shapes = [_shape(hint, path, value) for hint in choices if hint is not type(None)]
     condition = " || ".join(cel for cel, _ in shapes)
     text = " or ".join(description for _, description in shapes)
 
     if path in _VALUES:
-        condition, text = f"({condition}) && {_VALUES[path][0]}", _VALUES[path][1]
+        value_condition, text = _VALUES[path]
+        condition = f"({condition}) && {value_condition}"
     if type(None) in choices:
         condition = f"@ == null || {condition}"
     return condition.replace("@", value), text
@@ -148,9 +155,11 @@ def _check(hints: list[Any], path: str, value: str) -> Check:
 
 def _shape(annotation: Any, path: str, value: str) -> Check:
     """Return the check that ``value`` has one type, including the types of its items or fields."""
-    (hint,) = types_at(annotation)
-    if path in {"allowed.*.min", "allowed.*.max"}:  # they are read like their parameter, which may be a rate
-        return _spelling(values.MEGABITS, int)[0], "an integer or a rate"
+    (hint,) = types_at(annotation)  # the plain type, without the format that `Annotated` may add
+    # The bounds of a class's rule `allowed` are read like the parameter that they bound, which may be a rate.
+    if path in {"allowed.*.min", "allowed.*.max"}:
+        condition, _ = _spelling(values.MEGABITS, int)
+        return condition, "an integer or a rate"
     if format_ := format_of(annotation):
         return _spelling(format_, hint)
 
@@ -177,29 +186,43 @@ def _spelling(format_: values.Format[Any], base: Any) -> Check:
         condition = f"{json.dumps(format_.choices)}.exists(c, c.lowerAscii() == @.lowerAscii())"
         return f"type(@) == string && {condition}", " or ".join(format_.choices)
     if format_ in _ADDRESSES:
-        return f"type(@) == string && {_ADDRESSES[format_][0]}", _ADDRESSES[format_][1]
+        condition, text = _ADDRESSES[format_]
+        return f"type(@) == string && {condition}", text
+
+    accepted_types = ["string"]
+    for json_type in format_.types:
+        accepted_types += _CEL_TYPES[json_type]
+    if base is int:
+        accepted_types.append("double")  # JSON may have 1500.0
 
     # A value that has the ``native`` type passes as it is. One of another accepted type must match the pattern as text.
-    as_text = ["string", *(name for json_type in format_.types for name in _CEL_TYPES[json_type])]
-    as_text += ["double"] if base is int else []  # JSON may have 1500.0
     native = base.__name__ if base in (int, bool) else None
-    types = " || ".join(f"type(@) == {name}" for name in as_text if name != native)
-    condition = f"({types}) && string(@).matches({json.dumps(f'^({format_.pattern})$')})"
-    return f"(type(@) == {native} || {condition})" if native else condition, format_.expected
+    types = " || ".join(f"type(@) == {name}" for name in accepted_types if name != native)
+    pattern = json.dumps(f"^({format_.pattern})$")
+    condition = f"({types}) && string(@).matches({pattern})"
+    if native:
+        condition = f"(type(@) == {native} || {condition})"
+    return condition, format_.expected
 
 
 def _object(cls: type, path: str, value: str) -> Check:
     """Return the check of a dataclass: a map with only its keys, each of the right type."""
     hints = field_types(cls)
-    conditions, texts = ["type(@) == map", f"@.all(k, k in {json.dumps(list(hints))})"], []
+    conditions = ["type(@) == map", f"@.all(k, k in {json.dumps(list(hints))})"]
+    texts = []
     for field in dataclasses.fields(cls):
         key = json_key(field.name)
         condition, text = _check([hints[key]], f"{path}.{key}", f'{value}["{key}"]')
+        has_default = field.default is not dataclasses.MISSING or field.default_factory is not dataclasses.MISSING
         # Objects outside lists are merged key by key, so the class may supply what a claim leaves out.
-        required = "[]" in path and field.default is field.default_factory is dataclasses.MISSING
-        conditions.append(f'"{key}" in @ && ({condition})' if required else f'(!("{key}" in @) || {condition})')
-        texts.append(f"{key}{' (required)' if required else ''}: {text}")
-    return " && ".join(conditions), f"{{{'; '.join(texts)}}}"
+        is_in_list = "[]" in path
+        if is_in_list and not has_default:
+            conditions.append(f'"{key}" in @ && ({condition})')
+            texts.append(f"{key} (required): {text}")
+        else:
+            conditions.append(f'(!("{key}" in @) || {condition})')
+            texts.append(f"{key}: {text}")
+    return " && ".join(conditions), "{" + "; ".join(texts) + "}"
 
 
 if __name__ == "__main__":

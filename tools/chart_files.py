@@ -1,4 +1,4 @@
-"""The chart's generated files: the schema of its values, the names of the standard plugins, and copies of the CRDs.
+"""Builds the Helm chart's generated files: its values' schema, the standard plugins' names, and copies of the CRDs.
 
 Keys and types of ``settings`` come from the settings classes. Their value checks are restated in ``_RULES``;
 tests/workspace/test_chart_schema.py compares the verdicts with those of ``config check``.
@@ -150,17 +150,23 @@ def _values_schema() -> str:
 
 def _closed(schema: JsonObject) -> JsonObject:
     """Make every schema with ``properties`` an object that takes no other keys."""
-    below = {
-        key: _closed(schema[key]) for key in ("items", "additionalProperties") if isinstance(schema.get(key), dict)
-    }
+    closed = dict(schema)
+    for key in ("items", "additionalProperties"):
+        if isinstance(schema.get(key), dict):
+            closed[key] = _closed(schema[key])
     if "properties" not in schema:
-        return schema | below
-    properties = {key: _closed(child) for key, child in schema["properties"].items()}
-    return {"type": "object", "additionalProperties": False} | schema | below | {"properties": properties}
+        return closed
+    closed["properties"] = {key: _closed(child) for key, child in schema["properties"].items()}
+    return {"type": "object", "additionalProperties": False} | closed
 
 
 def _settings(schema: JsonObject, path: str, *, nullable: bool = False) -> JsonObject:
-    """Return the schema without its descriptions, with ``_RULES``, and accepting null where the agent does."""
+    """Convert the schema of the setting at ``path`` for the chart.
+
+    The result has no descriptions, has the keywords from ``_RULES``, and accepts null where the agent does.
+    """
+    is_in_list = "[]" in path
+    # `spellings` returns the keywords that accept each way to write a value, such as 60 and "1m".
     result = spellings(schema) | {key: schema[key] for key in ("required", "additionalProperties") if key in schema}
     if "anyOf" in schema:
         result["type"] = [choice["type"] for choice in schema["anyOf"]]
@@ -168,23 +174,29 @@ def _settings(schema: JsonObject, path: str, *, nullable: bool = False) -> JsonO
         result["items"] = _settings(schema["items"], f"{path}[]")
     values = schema.get("additionalProperties")
     if isinstance(values, dict):
-        result["additionalProperties"] = _settings(values, f"{path}.{{}}", nullable="[]" not in path)
+        result["additionalProperties"] = _settings(values, f"{path}.{{}}", nullable=not is_in_list)
 
     for key, child in schema.get("properties", {}).items():
         # Null resets a key to its default. Lists are not merged, so in them only an optional field may be null.
-        optional = key not in schema.get("required", ()) and "default" not in child and not _is_collection(child)
-        below = _settings(child, f"{path}.{key}".removeprefix("."), nullable="[]" not in path or optional)
-        result.setdefault("properties", {})[key] = below
+        is_required = key in schema.get("required", ())
+        is_optional = not is_required and "default" not in child and not _is_collection(child)
+        child_path = f"{path}.{key}".removeprefix(".")
+        result.setdefault("properties", {})[key] = _settings(child, child_path, nullable=not is_in_list or is_optional)
 
     for pattern, keywords in _RULES.items():
         # fnmatch would read "[]" as the start of a character class.
         if fnmatchcase(path, pattern.replace("[]", "[[]]")):
             result |= keywords
 
-    if nullable and "type" in result:
-        result["type"] = [*(result["type"] if isinstance(result["type"], list) else [result["type"]]), "null"]
-        result |= {"enum": [*result["enum"], None]} if "enum" in result else {}
-    return result
+    return _with_null(result) if nullable and "type" in result else result
+
+
+def _with_null(schema: JsonObject) -> JsonObject:
+    types = schema["type"] if isinstance(schema["type"], list) else [schema["type"]]
+    nullable = schema | {"type": [*types, "null"]}
+    if "enum" in schema:
+        nullable["enum"] = [*schema["enum"], None]
+    return nullable
 
 
 def _is_collection(schema: JsonObject) -> bool:

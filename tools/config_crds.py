@@ -16,7 +16,8 @@ from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman_hookspecs import JsonObject
 
 _KEEP_UNKNOWN = {"x-kubernetes-preserve-unknown-fields": True}
-_APPLIED, _HEALTHY = (f'.status.conditions[?(@.type=="{type_}")]' for type_ in ("Applied", "Healthy"))
+_APPLIED = '.status.conditions[?(@.type=="Applied")]'
+_HEALTHY = '.status.conditions[?(@.type=="Healthy")]'
 
 
 def node_config() -> str:
@@ -56,7 +57,9 @@ def _structural(schema: JsonObject) -> JsonObject:
     lose them silently, and a misspelt nodeSelector would select every node. There are no defaults, because they would
     override the node's settings files.
     """
-    result = _scalar(schema) | ({"description": schema["description"]} if "description" in schema else {})
+    result = _scalar(schema)
+    if "description" in schema:
+        result["description"] = schema["description"]
     if "items" in schema:
         return result | {"items": _structural(schema["items"])}
     if "properties" in schema:
@@ -66,7 +69,8 @@ def _structural(schema: JsonObject) -> JsonObject:
         return result | _KEEP_UNKNOWN | {"properties": properties}
     if schema.get("additionalProperties"):
         return result | {"additionalProperties": _structural(schema["additionalProperties"])}
-    return result | (_KEEP_UNKNOWN if schema.get("type", "object") == "object" else {})
+    is_free_form = schema.get("type", "object") == "object"
+    return result | _KEEP_UNKNOWN if is_free_form else result
 
 
 def _scalar(schema: JsonObject) -> JsonObject:
@@ -83,7 +87,9 @@ def _scalar(schema: JsonObject) -> JsonObject:
 
     # A structural schema has one type, or integer and string, or none.
     del keywords["type"]
-    return keywords | ({"x-kubernetes-int-or-string": True} if types == ["integer", "string"] else _KEEP_UNKNOWN)
+    if types == ["integer", "string"]:
+        return keywords | {"x-kubernetes-int-or-string": True}
+    return keywords | _KEEP_UNKNOWN
 
 
 def _crd(

@@ -54,7 +54,10 @@ def version() -> str:
 def members() -> list[Distribution]:
     """Return all distributions but the root project."""
     patterns = _pyproject(WORKSPACE)["tool"]["uv"]["workspace"]["members"]
-    return [_read(path.parent) for pattern in patterns for path in sorted(WORKSPACE.glob(f"{pattern}/pyproject.toml"))]
+    distributions = []
+    for pattern in patterns:
+        distributions += [_read(path.parent) for path in sorted(WORKSPACE.glob(f"{pattern}/pyproject.toml"))]
+    return distributions
 
 
 def plugins() -> dict[str, Distribution]:
@@ -65,10 +68,12 @@ def plugins() -> dict[str, Distribution]:
 def needed_by(member: Distribution) -> list[Distribution]:
     """Return the members that this one and its extras need, also indirectly."""
     ours = {other.name: other for other in members()}
-    pending = [*member.dependencies, *(text for extra in member.extras.values() for text in extra)]
+    pending = list(member.dependencies)
+    for extra in member.extras.values():
+        pending += extra
     needed = set()
     while pending:
-        name = re.split(r"[^\w-]", pending.pop())[0]
+        name = re.split(r"[^\w-]", pending.pop())[0]  # the requirement without its extras and version
         if name in ours and name not in needed:
             needed.add(name)
             pending += ours[name].dependencies

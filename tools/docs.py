@@ -96,21 +96,21 @@ def chapter(hook: Callable[..., Any]) -> str:
     signature = inspect.signature(hook)
     # The specifications import the request classes' module as ``req``, a prefix that readers should not see.
     result = str(signature.return_annotation).replace("req.", "")
-    arguments = ", ".join(
-        f"{parameter.name}: {str(parameter.annotation).replace('req.', '')}"
-        for parameter in signature.parameters.values()
-    )
+    parameters = "self"
+    for parameter in signature.parameters.values():
+        parameters += f", {parameter.name}: {str(parameter.annotation).replace('req.', '')}"
     purpose, answers = answers_of(inspect.getdoc(hook) or "")
 
     lines = [
         f"### `{hook.__name__}`\n",
         "```python",
-        f"def {hook.__name__}(self{', ' * bool(arguments)}{arguments}) -> {result}",
+        f"def {hook.__name__}({parameters}) -> {result}",
         "```\n",
     ]
     lines += [f"{purpose}\n", *(f"- *{question}*: {answer}" for question, answer in answers), ""]
     for parameter in signature.parameters.values():
-        lines.append(field_tables.describe(getattr(dragoman_hookspecs, str(parameter.annotation).removeprefix("req."))))
+        request_class = getattr(dragoman_hookspecs, str(parameter.annotation).removeprefix("req."))
+        lines.append(field_tables.describe(request_class))
     return "\n".join(lines)
 
 
@@ -142,8 +142,10 @@ def one_line(text: str) -> str:
 
 
 def machine(kind: type[enum.StrEnum], transitions: Transitions) -> str:
-    """Draw a transition table and list what each state means."""
-    arrows = [f"    {node(old)} --> {node(new)}" for old, news in transitions.items() for new in sorted(news, key=node)]
+    """Draw a state machine of the ledger's rows from its ``transitions``, and list what each state means."""
+    arrows = []
+    for state, next_states in transitions.items():
+        arrows += [f"    {node(state)} --> {node(next_state)}" for next_state in sorted(next_states, key=node)]
     meanings = [
         f"| `{name}` | {meaning} | {successors(transitions[kind(name)])} |" for name, meaning in meanings_of(kind)
     ]

@@ -28,8 +28,13 @@ def describe(kind: type) -> str:
         "default": [_default(field) for field in fields],
         "meaning": [meanings.get(field.name, "") for field in fields],
     }
-    rows = zip(*([heading, "---", *cells] for heading, cells in columns.items() if any(cells)), strict=True)
-    table = "\n".join("| " + " | ".join(cell.replace("|", r"\|") for cell in row) + " |" for row in rows)
+    # Each column gets its heading and the rule below it. `zip` then turns the columns into rows.
+    filled_columns = [[heading, "---", *cells] for heading, cells in columns.items() if any(cells)]
+    lines = []
+    for row in zip(*filled_columns, strict=True):
+        escaped = [cell.replace("|", r"\|") for cell in row]
+        lines.append("| " + " | ".join(escaped) + " |")
+    table = "\n".join(lines)
 
     summary, *details = map(one_line, (inspect.getdoc(kind) or "").split("\n\n"))
     return "\n\n".join([summary, table, *details]) + "\n"
@@ -73,4 +78,5 @@ def _default(field: dataclasses.Field[Any]) -> str:
     if field.default is dataclasses.MISSING and field.default_factory is dataclasses.MISSING:
         return ""
     value = field.default if field.default_factory is dataclasses.MISSING else field.default_factory()
-    return f"`{value!r}`" if value in (None, {}) or isinstance(value, str | int | float | tuple) else "…"
+    is_short = value in (None, {}) or isinstance(value, str | int | float | tuple)
+    return f"`{value!r}`" if is_short else "…"

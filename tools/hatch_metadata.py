@@ -15,13 +15,12 @@ class WorkspaceDependencies(MetadataHookInterface):
     """Fills in ``dependencies`` from the members of the workspace."""
 
     def update(self, metadata: dict[str, Any]) -> None:
-        """Refer to each member with all its extras: by URL, or in a release by version, since an index takes no URL."""
+        """Require each member with all its extras. A release requires it by version, because an index takes no URL."""
         root = Path(self.root).resolve()
-        members = {
-            _name(_read(path)["project"]): path.parent.relative_to(root).as_posix()
-            for member in _read(root / "pyproject.toml")["tool"]["uv"]["workspace"]["members"]
-            for path in sorted(root.glob(f"{member}/pyproject.toml"))
-        }
+        members = {}  # each member's folder, by its name with extras
+        for pattern in _read(root / "pyproject.toml")["tool"]["uv"]["workspace"]["members"]:
+            for path in sorted(root.glob(f"{pattern}/pyproject.toml")):
+                members[_name(_read(path)["project"])] = path.parent.relative_to(root).as_posix()
         if not members:  # an sdist, whose PKG-INFO has the dependencies
             return
 
@@ -33,7 +32,7 @@ class WorkspaceDependencies(MetadataHookInterface):
 
 
 def _pinned_url(root: Path) -> str | None:
-    """Return the repository's URL if pip has cloned one commit of it.
+    """Return the start of a member's URL in the git repository, if pip has cloned one commit of it; otherwise None.
 
     pip caches the wheel of a commit and deletes the clone, so paths into the clone would fail the second time.
     """

@@ -33,7 +33,9 @@ def main(arguments: Sequence[str] | None = None) -> int:
     options = parser.parse_args(arguments)
     if problem := wrong_compiler():
         return fail(problem)
-    stale = [line for root, protos in roots() for line in build(root, protos, check=options.check)]
+    stale: list[str] = []
+    for root, protos in roots():
+        stale += build(root, protos, check=options.check)
     sys.stdout.writelines(f"{line}\n" for line in stale)
     return 1 if options.check and stale else 0
 

@@ -131,7 +131,8 @@ def build_image(repository: str, base: str | None, chosen: str | None) -> str:
     """Write the image's archive, and return its id. The archive's name has the architecture if that was ``chosen``."""
     architecture = chosen or agent_image.NATIVE
     _log(f"Building the image for {architecture}")
-    archive = DIST / f"dragoman-{VERSION}-image{f'-{chosen}' if chosen else ''}.tar"
+    suffix = f"-{chosen}" if chosen else ""
+    archive = DIST / f"dragoman-{VERSION}-image{suffix}.tar"
     label = f"--label=org.opencontainers.image.version={VERSION}"
     return agent_image.build(f"{repository}:{VERSION}", archive, label, base=base, architecture=architecture)
 

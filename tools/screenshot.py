@@ -1,4 +1,4 @@
-"""The README's picture of ``dragoman explain``: its real output for an example dump, as SVG."""
+"""Draws the README's picture of ``dragoman explain`` for ``tools/docs.py``: the real output for an example, as SVG."""
 
 from __future__ import annotations
 
@@ -11,8 +11,12 @@ from pathlib import Path
 
 _EXAMPLES = Path(__file__).resolve().parent.parent / "docs" / "examples"
 _ARGUMENTS = ("explain", "pod/dpdk-2", "-f", "stuck-pod.yaml")
-_STUCK = 3
-_COLUMNS, _CHARACTER_WIDTH, _LINE_HEIGHT, _MARGIN = 100, 8.4, 21, 18
+_STUCK_EXIT_CODE = 3
+_COLUMNS = 100
+# In pixels.
+_CHARACTER_WIDTH, _LINE_HEIGHT, _MARGIN = 8.4, 21, 18
+_BASELINE = 6
+"""How far a line's baseline is above its bottom."""
 _COLOURS = {r"^\$": "#7ee787", r"\bstuck(?!-)": "#ff7b72", "would help:": "#79c0ff"}
 
 
@@ -20,18 +24,19 @@ def explain() -> str:
     """Run the command and draw it in a terminal. Raises ``RuntimeError`` unless it finds the pod stuck."""
     command = [sys.executable, "-m", "dragoman", *_ARGUMENTS]
     done = subprocess.run(command, cwd=_EXAMPLES, capture_output=True, text=True, check=False)  # noqa: S603  # no shell
-    if done.returncode != _STUCK:
+    if done.returncode != _STUCK_EXIT_CODE:
         raise RuntimeError(f"dragoman explain exited with {done.returncode}: {done.stderr}")
     return _terminal([f"$ dragoman {' '.join(_ARGUMENTS)}", *done.stdout.splitlines()])
 
 
 def _terminal(lines: list[str]) -> str:
     rows = [row for line in lines for row in _wrapped(line)]
-    width, height = round(_COLUMNS * _CHARACTER_WIDTH) + 2 * _MARGIN, len(rows) * _LINE_HEIGHT + 2 * _MARGIN
-    texts = (
-        f'<text x="{_MARGIN}" y="{_MARGIN + number * _LINE_HEIGHT - 6}" xml:space="preserve">{_coloured(row)}</text>'
-        for number, row in enumerate(rows, 1)
-    )
+    width = round(_COLUMNS * _CHARACTER_WIDTH) + 2 * _MARGIN
+    height = len(rows) * _LINE_HEIGHT + 2 * _MARGIN
+    texts = []
+    for number, row in enumerate(rows, 1):
+        y = _MARGIN + number * _LINE_HEIGHT - _BASELINE
+        texts.append(f'<text x="{_MARGIN}" y="{y}" xml:space="preserve">{_coloured(row)}</text>')
     return "\n".join(
         [
             f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" viewBox="0 0 {width} {height}">',

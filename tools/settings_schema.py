@@ -57,6 +57,7 @@ def settings_schema() -> JsonObject:
 
     schema = schema_of(Settings)
     installed = [plugin for plugin in descriptors.installed(entries) if not isinstance(plugin, Commands)]
+    # `part` is deviceManagerConfigs or pluginConfigs, and `classes` has the settings class of each plugin in it.
     for part, classes in section_schemas(installed).items():
         sections = {key: schema_of(cls) for key, cls in sorted(classes.items())}
         for section in sections.values():
@@ -67,6 +68,7 @@ def settings_schema() -> JsonObject:
 
 def schema_of(hint: Any) -> JsonObject:
     """Return the schema of a type annotation."""
+    # `annotations_at` splits a union, and `types_at` returns a member's plain type, without its format.
     members = [member for member in annotations_at(hint) if member is not type(None)]
     choices = [_single(*types_at(member)) for member in members]
     if len(choices) > 1:
@@ -82,10 +84,16 @@ def spellings(entry: JsonObject) -> JsonObject:
         return {key: entry[key] for key in ("type", "enum") if key in entry}
     if format_.choices:
         # Not a pattern, because the error for an enum lists what to write.
-        cases = (case(name) for case in (str, str.lower, str.upper, str.capitalize) for name in format_.choices)
-        return {"type": "string", "enum": list(dict.fromkeys(cases))}
-    keywords = {"type": [*format_.types, "string"] if format_.types else "string", "pattern": f"^({format_.pattern})$"}
-    return keywords | ({"minimum": 0, "maximum": 1} if format_ is values.BOOLEAN else {})
+        names: list[str] = []
+        for change_case in (str, str.lower, str.upper, str.capitalize):
+            names += map(change_case, format_.choices)
+        return {"type": "string", "enum": list(dict.fromkeys(names))}
+
+    types = [*format_.types, "string"] if format_.types else "string"
+    keywords: JsonObject = {"type": types, "pattern": f"^({format_.pattern})$"}
+    if format_ is values.BOOLEAN:  # It may be written as 0 or 1.
+        keywords |= {"minimum": 0, "maximum": 1}
+    return keywords
 
 
 def _single(hint: Any) -> JsonObject:
@@ -110,21 +118,29 @@ def _scalar(cls: type) -> str:
 def _object(cls: Any) -> JsonObject:
     """Return the schema of a dataclass, with the docstrings of its fields as descriptions."""
     properties: JsonObject = {}
-    required, descriptions = [], field_docstrings(cls)
+    required = []
+    descriptions = field_docstrings(cls)
     for field in dataclasses.fields(cls):
         key = json_key(field.name)
-        entry = properties[key] = schema_of(field_types(cls)[key])
+        entry = schema_of(field_types(cls)[key])
         if field.name in descriptions:
             entry["description"] = descriptions[field.name]
-        if isinstance(field.default, tuple(_SCALARS)) or (isinstance(field.default, tuple) and field.default):
-            entry["default"] = json.loads(json.dumps(field.default, default=str))
-        elif field.default is field.default_factory is dataclasses.MISSING:
+
+        has_scalar_default = isinstance(field.default, tuple(_SCALARS))
+        has_default_items = isinstance(field.default, tuple) and bool(field.default)
+        if has_scalar_default or has_default_items:
+            entry["default"] = json.loads(json.dumps(field.default, default=str))  # Tuples become lists, paths text.
+        elif field.default is dataclasses.MISSING and field.default_factory is dataclasses.MISSING:
             required.append(key)
+
         if key in host_only_keys(cls):
             entry[HOST_ONLY] = True
+        properties[key] = entry
 
-    described = {"type": "object", "description": one_line(cls.__doc__), "additionalProperties": False}
-    return described | ({"required": required} if required else {}) | {"properties": properties}
+    schema: JsonObject = {"type": "object", "description": one_line(cls.__doc__), "additionalProperties": False}
+    if required:
+        schema["required"] = required
+    return schema | {"properties": properties}
 
 
 def editor_schema() -> str:
@@ -152,31 +168,43 @@ def _with_spellings(entry: JsonObject) -> JsonObject:
 
 def reference() -> str:
     """Return the tables of ``docs/reference/settings.md``."""
-    # The agent's own settings need a restart unless they are ``LIVE``. The pools get a table of their own, and so does
-    # each plugin's section below ``deviceManagerConfigs`` and ``pluginConfigs``. A row begins with its path.
-    live, top = set(map(json_key, LIVE)), settings_schema()["properties"]
-    own = [row for key, entry in top.items() for row in _rows(key, entry, () if key in live else ("restart",))]
-    tables = {"Agent": [row for row in own if "Configs." not in row[0] and not row[0].startswith("`pools[]")]}
-    tables["`pools`"] = [row for row in own if row[0].startswith("`pools[]")]
+    top_level = settings_schema()["properties"]
+    live_keys = set(map(json_key, LIVE))  # The agent's other settings need a restart.
+    tables: dict[str, list[list[str]]] = {"Agent": [], "`pools`": []}
+    for key, entry in top_level.items():
+        for row in _rows(key, entry, notes=() if key in live_keys else ("restart",)):
+            path = row[0]
+            if path.startswith("`pools[]"):
+                tables["`pools`"].append(row)
+            elif "Configs." not in path:
+                tables["Agent"].append(row)
 
+    # Each plugin's section below ``deviceManagerConfigs`` and ``pluginConfigs`` gets a table of its own.
     for part in section_schemas(()):
-        for name, section in top[part]["properties"].items():
-            keys = {key: entry for key, entry in section["properties"].items() if key != "enabled"}
-            tables[f"`{part}.{name}`"] = [row for key, entry in keys.items() for row in _rows(key, entry, ())]
+        for name, section in top_level[part]["properties"].items():
+            tables[f"`{part}.{name}`"] = list(_section_rows(section))
 
+    return "\n".join(_table(title, rows) for title, rows in tables.items() if rows)
+
+
+def _section_rows(section: JsonObject) -> Iterator[list[str]]:
+    for key, entry in section["properties"].items():
+        if key != "enabled":  # Every section has it.
+            yield from _rows(key, entry, notes=())
+
+
+def _table(title: str, rows: list[list[str]]) -> str:
     head = "| key | type | default | notes | meaning |\n|---|---|---|---|---|\n"
-    return "\n".join(
-        f"## {title}\n\n{head}" + "".join(f"| {' | '.join(row)} |\n" for row in rows)
-        for title, rows in tables.items()
-        if rows
-    )
+    return f"## {title}\n\n{head}" + "".join(f"| {' | '.join(row)} |\n" for row in rows)
 
 
 def _rows(path: str, entry: JsonObject, notes: tuple[str, ...], *, required: bool = False) -> Iterator[list[str]]:
     """Yield the table row of a setting, and those of the settings below it."""
     if entry.get(HOST_ONLY) and "host only" not in notes:
         notes = (*notes, "host only")
-    default = f"`{json.dumps(entry['default'])}`" if "default" in entry else "required" if required else ""
+    default = "required" if required else ""
+    if "default" in entry:
+        default = f"`{json.dumps(entry['default'])}`"
     yield [f"`{path}`", _type_name(entry), default, ", ".join(notes), entry.get("description", "").replace("|", r"\|")]
 
     if "items" in entry:

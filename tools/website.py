@@ -61,7 +61,8 @@ def sources(root: Path) -> dict[str, str]:
         path = pending.pop()
         if path not in texts:
             texts[path] = _markdown(root, path)
-            pending += _targets(path, texts[path]) if _has_links(path) else ()
+            if _has_links(path):
+                pending += _targets(path, texts[path])
 
     # Adapt each page for Sphinx, which fails on one that is neither in the navigation nor marked as outside it.
     readme = root / "README.md"
@@ -70,27 +71,37 @@ def sources(root: Path) -> dict[str, str]:
     files = {}
     for path, text in texts.items():
         page = _with_graphs(_relinked(root, path, text)) if _has_links(path) else text
-        files[_name(root, path)] = page if path in listed or path.suffix == ".svg" else _front_matter(path) + page
+        is_outside_navigation = path not in listed and path.suffix != ".svg"
+        files[_name(root, path)] = _front_matter(path) + page if is_outside_navigation else page
 
     # Append the navigation to the first page.
-    with_api = [caption for caption in sections if caption.startswith(_API_SECTION)][-1:]
+    reference_captions = [caption for caption in sections if caption.startswith(_API_SECTION)]
+    api_caption = reference_captions[-1] if reference_captions else None
     for caption, pages in sections.items():
-        files["index.md"] += _toctree(root, caption, pages, with_api=caption in with_api)
+        files["index.md"] += _toctree(root, caption, pages, with_api=caption == api_caption)
     return files
 
 
 def navigation(readme: Path, text: str) -> dict[str, dict[Path, str]]:
-    """Return the pages of each group that the README lists, with their titles. Contributor pages come last."""
+    """Return the navigation: the pages that the README lists, with their titles, by the caption of their group."""
     # Each "###" heading below "## Documentation", with the text up to the next heading.
-    parts = re.findall(r"^### (.*)\n((?s:.*?))(?=^#|\Z)", text.partition("## Documentation")[2], re.MULTILINE)
-    groups = [group for part in parts for group in _groups(*part)]
-    # The pattern skips links with a "#", because a section of a page gets no entry of its own.
-    sections = {
-        caption: {_target(readme, link): title for title, link in re.findall(r"\[([^]]*)\]\(([^)#]*)\)", links)}
-        for caption, links in groups
-    }
+    documentation = text.partition("## Documentation")[2]
+    parts = re.findall(r"^### (.*)\n((?s:.*?))(?=^#|\Z)", documentation, re.MULTILINE)
+    groups = []
+    for heading, body in parts:
+        groups += _groups(heading, body)
+
+    sections = {}
+    for caption, group_text in groups:
+        # The pattern skips links with a "#", because a section of a page gets no entry of its own.
+        links = re.findall(r"\[([^]]*)\]\(([^)#]*)\)", group_text)
+        sections[caption] = {_target(readme, link): title for title, link in links}
+
+    # The pages for contributors that the README does not list join the last group.
     for page in sorted(readme.parent.glob("docs/development/*.md")):
-        sections[groups[-1][0]].setdefault(page, page.read_text("utf-8").partition("\n")[0].removeprefix("# "))
+        last_caption, _ = groups[-1]
+        first_line = page.read_text("utf-8").partition("\n")[0]
+        sections[last_caption].setdefault(page, first_line.removeprefix("# "))
     return sections
 
 
@@ -194,7 +205,8 @@ def _with_graphs(text: str) -> str:
 
 def _toctree(root: Path, caption: str, pages: Mapping[Path, str], *, with_api: bool) -> str:
     entries = [f"{title} <{_name(root, page)}>" for page, title in pages.items()]
-    entries += ["api/index"] if with_api else []
+    if with_api:
+        entries.append("api/index")
     return "\n".join(["\n```{toctree}", ":hidden:", f":caption: {caption}", "", *entries, "```\n"])
 
 

@@ -20,6 +20,7 @@ from dragoman.model import standard_plugins
 from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, LinkPlugin
 
 _WITH_IMAGE_TAG = ("README.md", "docs/**/*.md", "docs/**/Dockerfile", "deploy/Dockerfile", "deploy/manifests/**/*.yaml")
+# The template of the module `dragoman.model.standard_plugins`.
 _STANDARD_PLUGINS = '''\
 """Names of the plugins that ship with Dragoman, for misspellings and advice where one is not installed.
 
