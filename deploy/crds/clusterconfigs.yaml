@@ -1600,9 +1600,9 @@ spec:
                     maximum: 1
                     x-kubernetes-preserve-unknown-fields: true
                     description: Publish the devices of different resources, entries and pools in turns instead of by name,
-                      which saves the scheduler most of its work for a pod with many VFs. A selector without `has()` can then
-                      fail on a device that it never met before. A request for two devices from several pools or entries gets
-                      two cards where it got one, unless the claim has a `matchAttribute` constraint.
+                      which makes pods with many VFs cheaper to schedule. A selector without `has()` can then fail on a device
+                      that it never met before. A request for two devices from several pools or entries gets two cards where
+                      it got one, unless the claim has a `matchAttribute` constraint.
                     nullable: true
                   singleCdiSpec:
                     pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$

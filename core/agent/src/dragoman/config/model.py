@@ -239,8 +239,8 @@ class Settings:
     pools: tuple[PoolConfig, ...] = ()
     """Which devices are published, under which ``pool`` attribute. Without pools, every device is published."""
     interleave_devices: bool = False
-    """Publish the devices of different resources, entries and pools in turns instead of by name, which saves the
-    scheduler most of its work for a pod with many VFs. A selector without ``has()`` can then fail on a device that it
+    """Publish the devices of different resources, entries and pools in turns instead of by name, which makes
+    pods with many VFs cheaper to schedule. A selector without ``has()`` can then fail on a device that it
     never met before. A request for two devices from several pools or entries gets two cards where it got one, unless
     the claim has a ``matchAttribute`` constraint."""
     single_cdi_spec: bool = True
