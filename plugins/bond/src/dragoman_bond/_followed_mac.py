@@ -42,7 +42,7 @@ def restore(record: Record) -> None:
 
 
 def problems(parameters: Parameters, bond: LinkInfo) -> Iterator[Problem]:
-    """Yield a warning if a working bond has another MAC, as one from an earlier release does."""
+    """Yield a warning if a working bond has another MAC. Earlier releases did not set the MAC at a bond's creation."""
     mac = _wanted(parameters)
     if mac and bond.carrier and bond.mac != mac:
         yield Problem(
@@ -54,6 +54,7 @@ def problems(parameters: Parameters, bond: LinkInfo) -> Iterator[Problem]:
 
 def _wanted(parameters: Parameters) -> str:
     """Return the MAC that the parameters ask for with ``failOverMac: follow``, else ""."""
+    # ``own`` returns the parameters that the bond plugin adds to the common ones.
     return (parameters.mac or "").lower() if own(parameters).fail_over_mac == "follow" else ""
 
 

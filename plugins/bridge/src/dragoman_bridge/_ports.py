@@ -25,11 +25,11 @@ class PortSpec:
     """The wanted configuration of a port."""
 
     tag: str
-    """The tag of the link at the other end."""
+    """The tag that marks the link at the other end as Dragoman's. It is no VLAN tag."""
     vlan: int = 0
     """The VLAN of the port's untagged frames. 0 stands for the bridge's default VLAN."""
     trunk: tuple[int | str, ...] = ()
-    """The VLANs that pass with their tags: IDs, or ranges such as "10-20"."""
+    """The VLANs whose frames keep their 802.1Q header: IDs, or ranges such as "10-20"."""
     keep_default_vlan: bool = False
     """Whether the port stays a member of the bridge's default VLAN although it has a ``vlan``."""
     hairpin: bool = False
@@ -69,7 +69,10 @@ def port_name(tag: str) -> str:
 
 
 def serves_a_veth(name: str) -> bool:
-    """Return whether a port is named like ours or like those of the CNI bridge plugin, which may share a bridge."""
+    """Return whether a port's name shows that it is one end of a veth pair, as opposed to an uplink, for example.
+
+    The patterns are ours and that of the CNI bridge plugin, which may share a bridge.
+    """
     return re.fullmatch("drp[0-9a-f]{12}|veth[0-9a-f]{8}", name) is not None
 
 
@@ -107,7 +110,10 @@ def differences(
 
 
 def connect(netlink: Netlink, proc: Path, spec: PortSpec, link: LinkInfo, bridge: LinkInfo) -> None:
-    """Put the port ``link`` into the bridge, and configure it before it comes up. Raises ``OSError``."""
+    """Put a port into the bridge, and configure it before it comes up. Raises ``OSError``.
+
+    Here ``link`` is the port itself, not the other end of its pair.
+    """
     if link.master != bridge.index:
         # A smaller MTU would lower the bridge's, and so the node's.
         netlink.set_link(link.index, up=False, mtu=max(link.mtu, bridge.mtu))

@@ -1,8 +1,9 @@
 """Creates and removes node links. A node link is the node's own macvlan or ipvlan link on a parent.
 
 The kernel passes no traffic between a parent and the links on it. So the node reaches all its pods on that parent
-through the node link, which has no address but a route to each pod. Each route's metric identifies the pod link that
-needs the route, so all state is in the kernel, and none in the plugin. Methods raise ``OSError`` or ``DeviceError``.
+through the node link, which has no address but a route to each pod. The caller derives each route's metric from the id
+of the pod link that needs the route. So all state is in the kernel, and none in the plugin. Methods raise ``OSError``
+or ``DeviceError``.
 
 An *exemption* is a set of nftables rules that keeps the node from masquerading its connections over a node link. A
 *tag* is the text that marks a link as this plugin's, and names its parent.
@@ -24,11 +25,13 @@ _PREFIX = "drgnode"
 """How the names of node links begin."""
 _NOARP, _MULTICAST = 0x80, 0x1000  # the link flags IFF_NOARP and IFF_MULTICAST
 _MTU_WITHOUT_IPV6 = 68
-"""The least MTU of Ethernet. The kernel does not start IPv6 on a link whose MTU is below 1280."""
+"""The MTU of a new node link, Ethernet's least. Below 1280 the kernel starts no IPv6, which must wait until
+``ensure`` has turned multicast off."""
 _IPVLAN_L2 = 0
 
 # The node link's sysctls. It never answers ARP (arp_ignore 8), and gets no link-local address (addr_gen_mode 1).
-# On a link without an address, even the loose rp_filter (2) admits only the sources that are routed over that link.
+# rp_filter 2 is the loose mode, but it acts as the strict one on a link without an address: a packet is accepted only
+# if its source is routed over this link.
 _IPV4 = {"arp_ignore": "8", "rp_filter": "2", "forwarding": "0"}
 _IPV6 = {"addr_gen_mode": "1", "accept_ra": "0", "disable_ipv6": "0"}
 
@@ -47,6 +50,7 @@ class NodeLinks:
         link = netlink.link(_name(tag))
         if link and identity.tag_of(link) == tag:
             return link
+        # The link is missing or was renamed, so search all links for the tag.
         return identity.find(host_links(netlink), identity.of_tag(tag))
 
     def mac(self, parent: LinkInfo, kind: str) -> str | None:
@@ -135,6 +139,7 @@ def is_ready(link: LinkInfo, parent: LinkInfo, mac: str | None) -> bool:
 
 def add_route(netlink: Netlink, index: int, route: NodeRoute) -> None:
     """Add a route over a node link, or change its source."""
+    # ``index`` replaces ``route.link``, which is None if the route was planned before the node link existed.
     netlink.add_route(_entry(route) | {"oif": index, "prefsrc": str(route.source)}, replace=True)
 
 

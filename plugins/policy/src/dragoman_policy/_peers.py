@@ -23,7 +23,7 @@ from dragoman_kit.labels import LabelSelector
 DRIVER_LABEL: Final = "policy.dragoman.dev/driver"
 QUERY_LABEL: Final = "policy.dragoman.dev/query"
 EXCLUDED: Final = "excluded"
-"""The key in a PeerSet's spec that the CRD of 0.1.2 lacks."""
+"""The key of ``Answer.excluded`` in a PeerSet's spec. The CRD of release 0.1.2 lacks it."""
 
 
 class PortName(NamedTuple):
@@ -105,7 +105,8 @@ class Answer:
     excluded: Mapping[str, Set[Member]] = field(default_factory=dict)
     """By network, the members that do not count on its links, because the address belongs to another pod there.
 
-    That happens because two networks can use the same range.
+    That happens because two networks can use the same range. For example, a selected pod has 10.0.0.5 on the network
+    red, and a pod that is not selected has 10.0.0.5 on blue. The address is then a member, but excluded for blue.
     """
 
     @classmethod

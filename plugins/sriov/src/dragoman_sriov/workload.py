@@ -1,4 +1,8 @@
-"""Builds what a container learns of its VFs: device nodes, the SR-IOV device plugin's variables, and metadata."""
+"""Builds what a container learns of its VFs: device nodes, the SR-IOV device plugin's variables, and metadata.
+
+A ``Holding`` is a VF that a claim holds. Its ``plan`` says which VF that is. ``prepared`` is the result of the VF's
+setup, and ``state`` is what the manager has noted in that result, such as the driver and the MAC.
+"""
 
 from __future__ import annotations
 
@@ -13,18 +17,24 @@ from dragoman_sriov.holdings import Holding
 def container_edits(context: Context, held: Holding, others: Iterable[Holding]) -> ContainerEdits:
     """Return the device nodes and variables for the claimed VF ``held``.
 
-    ``others`` are all claimed VFs of the node. The variables also list those that belong to the same claim.
+    ``others`` are the node's claimed VFs, with or without ``held``. The variables list ``held`` and the other VFs of
+    its claim.
     """
     of_claim = [other for other in others if other.allocation.claim_uid == held.allocation.claim_uid]
     needs_rdma = any(holding.has_rdma for holding in (held, *of_claim))
     rdma_devices = rdma.instances(context.host.sys) if needs_rdma else []
+    # Despite its module's name, this serves any PCI function, whether under vfio or not.
     return vfio.container_edits(
         context, _pci_function(held, rdma_devices), [_pci_function(holding, rdma_devices) for holding in of_claim]
     )
 
 
 def metadata(context: Context, held: Holding) -> Metadata:
-    """Return which VF a share got, and each published attribute that the claim, a reboot or a rebind can change."""
+    """Return the VF's present attributes, which replace the published ones in the container's metadata.
+
+    The published attributes may be out of date, because the claim's parameters, a reboot or a rebind can change them.
+    And a shared device does not publish which of its VFs a claim gets.
+    """
     plan, state, common = held.plan, held.state, held.allocation.parameters
     target = held.prepared.target if held.prepared else None
     names = rdma.names_of(context.host.sys, plan.address) if held.has_rdma else []
@@ -51,14 +61,14 @@ def metadata(context: Context, held: Holding) -> Metadata:
 
 def _pci_function(held: Holding, known: Sequence[rdma.Instance]) -> vfio.Function:
     """Describe a claimed VF for the kit, which builds the edits. ``known`` are the node's RDMA devices."""
-    own = parameters.own(held.allocation.parameters)
-    vhost_net = own.need_vhost_net
-    if vhost_net is None:
+    sriov_parameters = parameters.own(held.allocation.parameters)
+    vhost_net = sriov_parameters.need_vhost_net
+    if vhost_net is None:  # Use the default of the VF's group in the setting ``groups``.
         vhost_net = _groups.defaults(held.allocation).get("needVhostNet")
     return vfio.Function(
         allocation=held.allocation,
         address=held.plan.address,
-        resource_name=own.resource_name,
+        resource_name=sriov_parameters.resource_name,
         group_node=held.state.vfio_group,
         rdma_devices=tuple(device.name for device in known if held.has_rdma and device.parent == held.plan.address),
         vhost_net=bool(vhost_net),

@@ -64,6 +64,7 @@ class Vlan(StackedManager[Iface]):
 
     def devices(self, iface: Iface, parent: LinkInfo, links: Sequence[LinkInfo]) -> Iterator[Device]:
         """Yield the shared device, or one for each VLAN. A VLAN that the host uses is unhealthy."""
+        # The base class's ``device`` builds one device, whose name ends in the given suffix.
         if iface.shared:
             yield self.device(iface, "-vlan")
             return
@@ -115,9 +116,9 @@ plugin = DeviceManager(
     settings_key="vlan",
     settings=VlanSettings,
     create=Vlan,
-    applies=LINK_PARAMETERS | {"vlan"},
+    applies=LINK_PARAMETERS | {"vlan"},  # the common parameters that these devices accept
     parameters=StackedParameters,
-    concurrent=16,  # An attach may wait for DHCP.
+    concurrent=16,  # How many hook calls may overlap. An attach may wait for DHCP.
     attributes=STACKED_ATTRIBUTES | {"vlan"},
-    device_nodes=StackedParameters.device_nodes,
+    device_nodes=StackedParameters.device_nodes,  # the parent's RDMA devices, with the parameter parentRdma
 )

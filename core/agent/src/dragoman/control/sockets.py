@@ -37,7 +37,7 @@ class Listening:
 def listen(path: Path) -> Listening:
     """Listen at a path, atomically replacing any socket there. Raises ``SocketError``.
 
-    The caller holds the node lock, so no other agent does the same concurrently.
+    The caller holds the lock that admits one agent per node, so no other agent does the same concurrently.
     """
     new = path.with_name(path.name + ".new")
     if len(os.fsencode(new)) > LONGEST:

@@ -11,7 +11,8 @@ from dragoman.aio.threads import DaemonThreads
 class GroupCommit:
     """Counts writes, and calls ``sync`` for those that are not durable yet.
 
-    ``sync`` runs on one of the ``threads``. Without any it blocks the event loop, as tests in virtual time require.
+    ``sync`` runs on one of the ``threads``. If ``threads`` is None, ``sync`` blocks the event loop, as tests in virtual
+    time require.
     """
 
     def __init__(self, sync: Callable[[], None], threads: DaemonThreads | None) -> None:

@@ -25,14 +25,14 @@ class _Device(Struct):
 
 @cache
 def _environment(release: str) -> Environment:
-    return Environment(Features.of(None, release))  # the release's default feature gates
+    return Environment(Features.of(None, release))  # The release decides which CEL functions exist.
 
 
 def answer(line: Line) -> JsonObject:
     """Answer with ``compileError``, ``runtimeError`` or ``result``.
 
-    Feature gates do not affect the expression, because the scheduler accepts whatever the API server has stored. Raises
-    ``InvalidInput`` for an invalid device.
+    The line's release affects the expression, but feature gates do not, because the scheduler accepts whatever the API
+    server has stored. Raises ``InvalidInput`` for an invalid device.
     """
     expression = line.text("expression")
     described = line.typed("device", _Device, default=_Device())

@@ -5,6 +5,9 @@ part is then compiled and evaluated on its own.
 
 For example, if ``a && (b || c)`` is false although ``a`` is true, the parts are ``b`` and ``c``. Inside
 ``cel.bind(name, value, body)``, a part may use ``name``, so it is wrapped in the same bindings when it is compiled.
+
+An ``_Operand`` is a run of tokens while it is being split. The result is a tree of ``_Node``, and a node that is to
+blame is returned as a ``Part``. Their field ``program`` is CEL source text.
 """
 
 from __future__ import annotations
@@ -30,7 +33,7 @@ _DEEPEST: Final = 32
 _OPENING: Final = ("(", "[", "{")
 _CLOSING: Final = (")", "]", "}")
 _LONGEST_CHAIN: Final = 15
-"""Enough tokens for what follows ``device`` in the longest chain, ``device.attributes[?"DOMAIN"][?"NAME"]``."""
+"""How many tokens after ``device`` are read. The longest chain, ``.attributes[?"DOMAIN"][?"NAME"]``, has fewer."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,7 +145,7 @@ class _Evaluation:
         if node.operator == "?":
             condition, then, otherwise = node.operands
             condition_verdict = self._verdict(condition)
-            branch = then if condition_verdict else otherwise
+            branch = then if condition_verdict else otherwise  # not used if the condition is an error
             # Blame the condition if it is an error, or in ``a ? b : false``, which is another spelling of ``a && b``.
             is_error = isinstance(condition_verdict, str)
             is_guard = condition_verdict is False and branch.text == "false"
@@ -151,7 +154,7 @@ class _Evaluation:
             # An error beside a false operand of && is ignored, so only operands with the node's own outcome count.
             for cause in causes:
                 yield from self.failing(cause)
-        else:
+        else:  # A leaf, or a node whose outcome none of its operands shares.
             values = {name: shown for name, program in node.reads if (shown := self._shown(program))}
             error = verdict if isinstance(verdict, str) else ""
             yield Part(node.text, error, values, node.program)
@@ -215,11 +218,14 @@ def _operands(operand: _Operand) -> tuple[str, list[_Operand]]:
         name, value, body = arguments.split(",")
         return "", [_Operand(body.tokens, (*operand.bindings, (name.text, value.text)))]
     inner = operand.inside("(")
-    return "", [inner] if inner else []
+    return "", [inner] if inner else []  # No operator, and one operand if there were brackets to remove.
 
 
 def _reads(operand: _Operand) -> Iterator[tuple[str, str]]:
-    """Yield the last name and the text of each chain of fields and keys that starts at the device or a bound name."""
+    """Yield the last name and the text of each chain of fields and keys that starts at the device or a bound name.
+
+    For ``device.attributes["example.com"].mtu > 1500``, these are ``mtu`` and the text before the ``>``.
+    """
     roots = {"device", *(name for name, _ in operand.bindings)}
     for start, root in enumerate(operand.tokens):
         is_field = start > 0 and operand.tokens[start - 1].kind == "."
@@ -230,6 +236,7 @@ def _reads(operand: _Operand) -> Iterator[tuple[str, str]]:
         following = operand.tokens[start + 1 : start + 1 + _LONGEST_CHAIN]
         rest = [token for token in following if token.kind != "?"]
         name = path = root.text
+        # Extend the chain by one ``.field`` or ``["key"]`` at a time.
         while length := _step_length(rest):
             name = rest[1].text.strip("\"'`")  # the token after the dot or the bracket
             path += "".join(token.text for token in rest[:length])

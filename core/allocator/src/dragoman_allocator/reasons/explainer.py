@@ -4,10 +4,12 @@ If the allocator's search fails, the explainer goes through these steps:
 
 1. ``Survey`` checks every device for every request on its own. Each check that a device fails is a *finding*.
 2. ``faults`` lists the node's unusable pools.
-3. ``Core`` narrows the claims down to a *conflict*: a smallest set of requests and constraints that does not fit.
-4. ``Remedies``, if asked for, tries single changes that would make the claims fit, such as releasing another claim.
+3. ``Core``, as in "unsatisfiable core", narrows the claims down to a *conflict*: a smallest set of requests and
+   constraints that does not fit.
+4. One more search for the conflict records the *refusals*: the checks for which the search rejects each device.
+5. ``Remedies``, if asked for, tries single changes that would make the claims fit, such as releasing another claim.
 
-The last two steps run *trials*: further searches with changed claims, which share a budget of search steps.
+The last three steps run *trials*: further searches with changed claims, which share a budget of search steps.
 """
 
 from __future__ import annotations
@@ -134,13 +136,14 @@ class Explainer:
     def _refusals(self, core: Core, trials: Trials) -> Refusals:
         """Search once more for the conflict's requests, and record why each device is rejected."""
         kept = core.kept()
+        # By claim and request, and then by device: how often each check has refused the device.
         refusals: defaultdict[tuple[str, str], defaultdict[DeviceId, Counter[Check]]]
         refusals = defaultdict(lambda: defaultdict(Counter))
 
         def observe(claim: int, request: str, device: DeviceId, check: Check) -> None:
             refusals[claim_name(kept[claim]), request][device][check] += 1
 
-        trials.verdict(kept, observe)
+        trials.verdict(kept, observe)  # Only the calls of ``observe`` matter, not the verdict.
         return refusals
 
     def _view(self, node: Node) -> NodeView | None:
@@ -153,7 +156,7 @@ class Explainer:
 
 
 def _refused(request: RequestReasons, refusals: Refusals) -> RequestReasons:
-    """Return the request with the search's rejections added to those of its devices that fit on their own."""
+    """Return the request with the search's refusals added to those of its devices that fit on their own."""
     by_device = refusals.get((request.claim, request.request), {})
     return replace(
         request, devices=[_refused_device(device, by_device.get(device.device, {})) for device in request.devices]

@@ -69,6 +69,8 @@ def table(
     column, so that it does not push the other rows off the screen.
     """
     header = [re.sub(r"(?<=[a-z])(?=[A-Z])", " ", column).upper() for column in columns]
+
+    # Turn the rows into columns, to filter and measure them. The last line turns them back into rows.
     all_columns = zip(header, *(map(_cell, row) for row in rows), strict=True)  # each with its heading first
     shown = [column for column in all_columns if not (omit_empty and set(column[1:]) == {_EMPTY})]
     widths = [max((len(cell) for cell in column if len(cell) <= max_width), default=0) for column in shown]

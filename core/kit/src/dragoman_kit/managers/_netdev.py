@@ -1,9 +1,16 @@
 """``NetdevManager``: base of device managers whose devices are links that go into pods.
 
 A *record* is what the ledger has stored about one prepared device. Its *snapshot* is the link's state on the host, from
-which the link is restored when it returns. A link's *identity*, such as its PCI address, finds it under any name.
-A *tag* is a text in the alias of a created link that names its manager and allocation. A *companion* is a device that
-goes into the pod together with a link, such as its RDMA device.
+which the link is restored when it returns. The agent stores the snapshot just before an attach, and drops it after the
+detach. So a record with a snapshot means that the link may be in a pod.
+
+A link's *identity*, such as its PCI address, finds it under any name. A *tag* is a text in the alias of a created link
+that names its manager and allocation. A *companion* is a device that goes into the pod together with a link, such as
+its RDMA device.
+
+In a *recovery*, for example after a restart or a reboot, the agent passes records to ``recover_devices``, and the
+manager makes the host match them again. A *complete* recovery has all prepared records of this manager, so it also
+deletes the created links that are left over.
 """
 
 from __future__ import annotations
@@ -65,7 +72,7 @@ class NetdevManager(Generic[S]):
     deleted at free; it carries a tag in its alias, and no link without that tag is ever deleted. For a device without
     a link the hooks do nothing.
 
-    ``type`` must be the type in the manager's descriptor. It is part of the tag.
+    ``type`` must be the type in the plugin's ``DeviceManager``, its descriptor. It is part of the tag.
     """
 
     # Plugins subclass this, and may already use any name that is not defined here. To avoid a clash, a new member must
@@ -80,11 +87,16 @@ class NetdevManager(Generic[S]):
         self.settings = settings
         self._owner = tags.owner(context.driver_name, self.type)
         self._set_up: set[str] = set()
-        """The tags of the created links that are in use. A complete recovery deletes this manager's other links."""
-        self.__recorded: set[str] = set()
-        """The tags of the records that ``recover_devices`` got.
+        """The tags in use. A complete recovery deletes every link that this manager has created with another tag.
 
-        A tag that is only in ``_set_up`` may belong to a setup that is too new to have a record.
+        A tag is added when its link is set up, or when a complete recovery gets its record.
+        """
+        self.__recorded: set[str] = set()
+        """The tags for which a recovery has seen a record. They show which tags in use have become stale.
+
+        If a complete recovery gets no record for a tag in use, there are two cases. A tag in this set had a record and
+        has lost it, so its link is deleted. Any other tag may belong to a setup that is too new to have a record, so
+        its link is kept.
         """
         self.__movers = movers
         self.__leases = Leases(context.state_dir / "dhcp-leases", context.logger, wait=1.0)
@@ -128,6 +140,7 @@ class NetdevManager(Generic[S]):
     @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
         """Check the common parameters, also for callers other than the agent."""
+        # A device that exists only for the VLANs of Multus definitions is refused to all other classes.
         if error := foreign_class_error(request):
             return error
         faults = check_parameters(request.allocation.parameters)
@@ -158,6 +171,7 @@ class NetdevManager(Generic[S]):
         prepared = _prepared(record)
         assert isinstance(prepared.target, Link)
         host, companions = self.context.host, Companions(self.context.host, self.__movers)
+        # The agent passes the snapshot that it has stored. Take one now if the caller has none.
         snapshot = as_snapshot(record.snapshot or take_snapshot(prepared.target, host))
         snapshot = companions.before_move_in(record, snapshot, request.netns)
 
@@ -179,9 +193,11 @@ class NetdevManager(Generic[S]):
         """Return the link to the host. ``gone`` in the state means that it was destroyed with the pod."""
         record, host = request.record, self.context.host
         state = {key: value for key, value in _prepared(record).state.items() if key != "gone"}
-        if record.snapshot is None:
+        if record.snapshot is None:  # The link has not left the host.
             return state
 
+        # The function ``move_back`` returns only the link, given its snapshot. The method of ``Companions`` returns the
+        # companions first, and then calls that function.
         move_link = partial(
             move_back,
             target=request.netns,
@@ -214,12 +230,14 @@ class NetdevManager(Generic[S]):
         record_tags = {tags.tag(self._owner, record.allocation) for record in request.records}
         self.__recorded |= record_tags
         if request.complete:
-            # Forget the tags whose records have disappeared without ``free_device``. That happens when the agent drops
-            # a record because another claim's pod now has the same device.
+            # 1. Drop the stale tags: those that had a record in an earlier recovery, and have none now. The agent drops
+            # a record without ``free_device`` when another claim's pod has got the same device.
             self._set_up -= self.__recorded - record_tags
+            # 2. Every present record is in use, also one from before a restart. A host link's tag matches no link.
             self._set_up |= record_tags
             self.__recorded = record_tags
-            # Pass the live set, not a copy: a concurrent setup adds to it before it creates its link.
+            # 3. Delete the created links whose tags are not in use. Pass the live set, not a copy: a concurrent setup
+            # adds to it before it creates its link.
             for name in created_links.prune(self._owner, self._set_up):
                 self.context.logger.warning("link %s of a claim that is no longer known was deleted", name)
 
@@ -234,7 +252,8 @@ class NetdevManager(Generic[S]):
         """Report a link's new addresses, an ended lease, a route that could not be used, and changed RDMA devices."""
         results = []
         for record in request.records:
-            # ``attached`` is None unless DHCP or IPv6 autoconfiguration has changed the link's addresses.
+            # ``attached`` is an update of ``record.attached``, or None if the link's addresses have not changed.
+            # ``current`` looks for a change of the DHCP lease, and ``updated`` adds those by IPv6 autoconfiguration.
             attached = _autoconfigured.updated(record, _links.current(record, self.__leases))
             problems = (*lease_problems(record, self.__leases), *route_problems(record))
             results.append(Verified(attached=attached, problems=problems))
@@ -253,6 +272,7 @@ class NetdevManager(Generic[S]):
         if device.effective_link_source is LinkSource.HOST:
             return _host_link.prepare(device, Companions(self.context.host, self.__movers)), False
 
+        # The agent always passes a plan, but another caller may have skipped ``plan_device``.
         plan = plan or self.plan_device(PlanDevice(allocation=allocation))
         name, tag = plan["name"], plan["tag"]
         self._set_up.add(tag)
@@ -262,23 +282,32 @@ class NetdevManager(Generic[S]):
         return Prepared(state=plan, target=Link(name=name, identity=identity.of_tag(tag))), was_created
 
     def _recover(self, record: Record, present: Mapping[str, LinkInfo]) -> Recovered:
-        """Prepare a record's device again if it needs that. ``present`` are the host's links by name."""
+        """Prepare a record's device again if it needs that. ``present`` are the host's links by name.
+
+        There are three cases:
+
+        1. Nothing to do: the link may be in a pod, the device has no link, or its created link is on the host.
+        2. A host link is on the host under its prepared name. Its MAC and its companions are read again.
+        3. The link is not known to be there, as after a reboot or a rename. The setup is repeated, which recreates a
+           created link, and searches for a host link by its identity.
+
+        Cases 2 and 3 end as LOST if they fail, as RESTORED if they have changed something, and otherwise as INTACT.
+        """
         # A link in a pod cannot be seen from the host's namespace. The agent verifies such links itself.
         may_be_in_pod = record.attached is not None or record.snapshot is not None
         device = record.allocation.device
         has_no_link = device.effective_link_source is LinkSource.NONE
         is_on_host = _is_on_host(record, present)
         created_link_exists = is_on_host and _is_created(device)
-        if may_be_in_pod or has_no_link or created_link_exists:
+        if may_be_in_pod or has_no_link or created_link_exists:  # case 1
             return Recovered(outcome=Recovery.INTACT)
 
         try:
-            if record.prepared and is_on_host:
-                # A host link is still there, but its MAC or its companions may have changed.
+            if record.prepared and is_on_host:  # case 2: only a host link gets here
                 companions = Companions(self.context.host, self.__movers)
                 prepared = _host_link.refresh(device, record.prepared, present, companions)
                 was_created = False
-            else:
+            else:  # case 3
                 prepared, was_created = self._prepare(record.allocation, record.plan)
         except DeviceError as error:
             return Recovered(outcome=Recovery.LOST, message=str(error))

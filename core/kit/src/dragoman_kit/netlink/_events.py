@@ -32,12 +32,13 @@ def watch_links(
     """Call ``changed()`` after links of the calling thread's namespace changed, until ``stopped`` is set.
 
     With ``default_route``, changes of default routes count too. ``poll`` reads what causes no event: it is called
-    every two seconds, and a new result counts as a change. Events that the kernel could not deliver count as one too.
+    every two seconds, and a new result counts as a change, as does a first result other than None. Events that the
+    kernel could not deliver count as a change too.
 
     A burst becomes one call: after ``quiet`` seconds without a change, or ``longest`` seconds after the first one.
     Raises ``OSError`` when the socket fails.
     """
-    groups = _RTMGRP_LINK | DEFAULT_ROUTE_GROUPS if default_route else _RTMGRP_LINK
+    groups = (_RTMGRP_LINK | DEFAULT_ROUTE_GROUPS) if default_route else _RTMGRP_LINK
     last_result = None
     poll_at = 0.0
     with Rtnl(groups) as socket:
@@ -65,8 +66,8 @@ def watch_links(
 def may_move_default_route(event: bytes) -> bool:
     """Return whether an event may have changed a default route.
 
-    That is any event except a new address and a route that is not a default; a CNI plugin causes those all the time.
-    Events of links and of deleted addresses count, because an IPv4 route disappears with them without its own event.
+    Events of default routes count. So do events of links and of deleted addresses, because an IPv4 route disappears
+    with them without its own event. New addresses and other routes do not count; a CNI plugin adds them all the time.
     """
     type_ = int.from_bytes(event[4:6], sys.byteorder)
     return is_default_route(event) if type_ in (_RTM_NEWROUTE, _RTM_DELROUTE) else type_ != _RTM_NEWADDR

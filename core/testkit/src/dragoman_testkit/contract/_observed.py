@@ -2,6 +2,8 @@
 
 A manager describes a device with the hooks ``container_edits`` and ``device_metadata``. A plugin's test class reads the
 hardware without the manager, and returns an ``ObservedDevice``. ``assert_described`` compares the two.
+
+A ``Bench`` calls the hooks of one manager, as the agent would.
 """
 
 from __future__ import annotations
@@ -31,7 +33,10 @@ class ObservedDevice:
     attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
     """The attributes that a boot or a rebind can change."""
     settings: object = None
-    """Any comparable value for what a pod can change besides its link, such as ethtool settings or an XDP program."""
+    """Any comparable value for what a pod can change besides its link, such as ethtool settings or an XDP program.
+
+    ``assert_described`` ignores it. The life cycle tests compare it between one pod and the next.
+    """
 
 
 def is_created_in_pod(record: Record) -> bool:
@@ -70,7 +75,9 @@ def describe(bench: Bench, record: Record) -> tuple[ContainerEdits, Metadata]:
 
 @contextlib.contextmanager
 def recovered(bench: Bench, record: Record, answer: Recovered) -> Iterator[Record]:
-    """Yield the record as the agent would store it after the recovery's ``answer``, and check that it can be described.
+    """Yield the record as the agent would store it after a recovery, and check that it can be described.
+
+    ``answer`` is the manager's result of ``recover_devices`` for this record.
 
     A common mistake is a recovery that drops keys of the device's state. So if the block fails, a note that names the
     dropped keys is added to the error.

@@ -16,5 +16,6 @@ def has_expired(report: JsonObject, cluster: ClusterState) -> bool:
 
 def clock_caveat(report: JsonObject, cluster: ClusterState) -> str:
     """Return what to append to a message about an expired report, if its age comes from two machines' clocks."""
+    # ``store.server_time`` is the API server's time when the objects were read, or None if that is unknown.
     is_certain = cluster.store.server_time and Heartbeat.of(report, "status").is_server_time
     return "" if is_certain else ", or a clock is off"

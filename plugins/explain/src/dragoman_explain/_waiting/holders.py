@@ -1,8 +1,8 @@
 """Describes the claims that hold the devices which a subject needs: whether their pods exist, and how to free them.
 
-A *subject* is a pod, claim or template that the user asks ``dragoman explain`` about. Subjects are answered in turn,
-and ``cluster.planned`` has the claims that an earlier subject has taken in that simulation. A *remedy* is a change that
-the allocator suggests; one of the kind ``release`` names a claim to free.
+A *subject* is a pod, claim or template that the user asks ``dragoman explain`` about. The command simulates scheduling
+the subjects in turn, and ``cluster.planned`` has the claims that it has allocated for earlier subjects. A *remedy* is a
+change that the allocator suggests; one of the kind ``release`` names a claim to free.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ def notes(cluster: ClusterState, claim: ResourceClaim) -> Iterator[str]:
 
 def advice(cluster: ClusterState, remedy: Remedy) -> Remedy:
     """Return a remedy of the allocator as the step that has this effect in a cluster."""
-    if remedy.kind != "release":
+    if remedy.kind != "release":  # The allocator's other remedies, such as a toleration, change the claim's spec.
         return replace(remedy, text=f"{remedy.text} (recreate the claim or template: its spec is immutable)")
 
     name = remedy.data["claim"]
@@ -105,6 +105,8 @@ def named_in(reports: Iterable[Report]) -> set[Key]:
     """Return the claims that hold the devices which these subjects lack."""
     names: set[str] = set()
     for node in (node for report in reports for node in report.nodes):
+        # ``node.short`` are the requests that lack devices. A finding is a check that a device fails, and may name the
+        # claims that hold the device.
         for device in (device for request in node.short for device in request.devices):
             names.update(holder["claim"] for finding in device.findings for holder in finding.data.get("holders", ()))
         remedies = node.reasons.remedies if node.reasons else ()

@@ -20,14 +20,14 @@ from dragoman_multus._definition.network import FlowChanged, Network, NetworkNam
 
 _API_VERSION: Final = "k8s.cni.cncf.io/v1"
 _MAX_WRITES: Final = 3
-"""How often the same status is written as an annotation that gets removed again, before events are used instead."""
+"""How many times the same status is written as an annotation that gets removed again, before events are used."""
 _RENEW_SECONDS: Final = 1800
-"""How often the event with the status is written again: half of the time for which the API server keeps an event."""
+"""The interval at which the event with the status is renewed: half of the time for which the API server keeps it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outcome:
-    """The result of reconciling a definition."""
+    """The result of reconciling a definition. It gives the status, and is also read when pods ask for the network."""
 
     network: Network | None = None
     """Set if pods may use the network."""
@@ -43,7 +43,7 @@ class Outcome:
 
     @property
     def text(self) -> str:
-        """The status, or "" for a definition that no served namespace may use."""
+        """The status, or "" if no namespace in the chart value ``multus.namespaces`` may use the definition."""
         if self.refusal:
             state = NetworkState.LEFT_TO_MULTUS if self.foreign else NetworkState.REFUSED
             return str(NetworkStatus(state, self.refusal))
@@ -111,7 +111,7 @@ class StatusWriter:
         if attempts.count < _MAX_WRITES and self._annotate(definition, text, attempts):
             return None
 
-        # The annotation does not stay, so fall back to an event.
+        # The annotation does not stay, so fall back to an event. Setting the count stops further annotations.
         attempts.count = _MAX_WRITES
         if not text:
             return None
@@ -142,7 +142,8 @@ class StatusWriter:
             stored = self._cluster.update(path, annotated(definition.body, STATUS_ANNOTATION, text))
         except ApiRefused as error:
             if error.status in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
-                return True  # the watch brings the change
+                # The definition has changed or is gone. The watch will report that, so no fallback is needed.
+                return True
             if is_transient(error):
                 raise
             self._context.logger.warning("cannot annotate %s: %s", name, error)

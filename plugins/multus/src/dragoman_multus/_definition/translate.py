@@ -6,6 +6,7 @@ the definition's annotations, and then checks the result as the agent and the AP
 The *main plugin* is the first CNI plugin of the configuration, which creates the link. Those after it are *chained*.
 The configuration is read through ``Fields``, which remembers the keys that were read and records what is amiss in one
 shared ``Findings``. An *error* refuses the definition. A *note* only informs its author, for example of an ignored key.
+``findings.check()`` raises the errors so far as ``InvalidConfig``. If there are none, it returns the notes.
 """
 
 from __future__ import annotations
@@ -90,12 +91,13 @@ def translate(
 
     # Start with the main plugin's network, and let each chained plugin change it.
     network = _main(main, name, _annotation(annotations, RESOURCE_ANNOTATION), config.text("name") or name.name)
-    network = persistent_ips.read(config, main, network)
+    network = persistent_ips.read(config, main, network)  # whether guests keep their addresses in IPAMClaims
     for plugin in later_plugins:
         kind = plugin.text("type")
         network = chained.READERS[kind](plugin, network)
         # The prefix "cnv-" only marks OpenShift Virtualization's copy of a plugin.
         network = replace(network, chained=(*network.chained, kind.removeprefix("cnv-")))
+    # A bond that takes the MAC of its active member would ignore a configured MAC, so drop that.
     network = bonds.without_ignored_mac(main, network)
 
     # Warn of routes that send the link's own subnet to a router.
@@ -108,12 +110,13 @@ def translate(
     # Add notes on traffic that will take another path than under Multus.
     findings.notes += changed_flows.of_definition(network)
 
-    notes = findings.check()  # raises the errors so far, if there are any
+    notes = findings.check()
     network = replace(network, notes=notes, node_label=_node_label(annotations))
 
     # If the link's routes would take traffic to Services and DNS away from eth0, prevent that or add a note.
     network = cluster_routes.decide(
         network,
+        # The key that such a note points at:
         main.path("isDefaultGateway") if network.is_default_gateway else main.section("ipam").path("routes"),
         annotated=_flag(annotations, KEEP_ROUTES_ANNOTATION),
         default=keep_cluster_routes,
@@ -140,7 +143,7 @@ def located(fault: Fault) -> Fault:
     """
     if fault.path.partition(".")[0] in ("", "spec", "metadata"):
         return fault
-    is_annotation = "/" in fault.path
+    is_annotation = "/" in fault.path  # An annotation's key has a prefix, as in k8s.v1.cni.cncf.io/resourceName.
     return replace(fault, location=f"{'metadata.annotations' if is_annotation else 'spec.config'}.{fault.path}")
 
 
@@ -233,51 +236,51 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
     ``resource`` is the extended resource in the definition's annotation, or "". ``config_name`` is the CNI
     configuration's own name.
     """
-    main = main_plugins.READERS[plugin.text("type")](plugin, resource)
+    parsed = main_plugins.READERS[plugin.text("type")](plugin, resource)
     report = {"name": str(name)} | _dns(plugin)
     ipam = read_ipam(plugin.section("ipam"), config_name)
 
-    # The resource can be a pool of devices from which the link comes. Or it is a *marker*: KubeVirt advertises one for
-    # each bridge of a node, so that pods go to nodes with that bridge. A marker for the link's own parent needs no
-    # note. Any other resource is not translated, so a pod that needs it must list it in ``resources.limits``.
+    # A *marker* is a resource that KubeVirt advertises for each bridge of a node, so that pods go to nodes with it.
     marker = resource if resource.startswith(main_plugins.BRIDGE_RESOURCE) else ""
-    if main.link.resource_name:
+    if parsed.link.resource_name:
+        # The resource is the pool of devices from which the link comes, so its name must be valid.
         plugin.findings.errors += (
             Fault(RESOURCE_ANNOTATION, fault.message) for fault in vfio.resource_name_faults(resource)
         )
-    elif resource not in ("", main_plugins.BRIDGE_RESOURCE + main.link.parent):
+    elif resource not in ("", main_plugins.BRIDGE_RESOURCE + parsed.link.parent):
+        # There is a resource, and it is not the marker of the link's own parent. It is not translated, so add a note.
         message = "does not choose this link; a pod that needs it, as for shared RDMA, must have its limit"
-        if marker:
-            message = f"ignored: pods go to the nodes that have {main.link.parent or 'a default route'}"
+        if marker:  # the marker of another bridge
+            message = f"ignored: pods go to the nodes that have {parsed.link.parent or 'a default route'}"
         plugin.findings.notes.append(Fault(RESOURCE_ANNOTATION, message))
 
     # The optional keys of a pod's networks annotation that this plugin acts on.
     accepts = {
-        "mac": main.takes_mac,
+        "mac": parsed.takes_mac,
         "ips": chained.has_capability(plugin, "ips"),
-        "infiniband-guid": main.link.plugin == "ib-sriov" and chained.has_capability(plugin, "infinibandGUID"),
+        "infiniband-guid": parsed.link.plugin == "ib-sriov" and chained.has_capability(plugin, "infinibandGUID"),
     }
-    parameters = {key: value for key, value in main.parameters.items() if value is not None}
+    parameters = {key: value for key, value in parsed.parameters.items() if value is not None}
 
-    if parameters.get("leaveDown") and ipam.plugin:
+    if parameters.get("leaveDown") and ipam.plugin:  # ``leaveDown`` is the translation of disableContainerInterface.
         plugin.error("disableContainerInterface", "cannot be combined with ipam")
-    if main.is_gateway and ipam.is_external:
+    if parsed.is_gateway and ipam.is_external:
         message = "with dhcp, the bridge would take the address of the network's router; remove this key"
         if ipam.plugin == nv_ipam.NAME:
             message = "the bridge cannot take its address from nv-ipam; give it one on each node, and remove this key"
-        plugin.error("isDefaultGateway" if main.is_default_gateway else "isGateway", message)
-    if main.is_gateway:
+        plugin.error("isDefaultGateway" if parsed.is_default_gateway else "isGateway", message)
+    if parsed.is_gateway:
         for subnet, gateway in ipam.gateways:
             if gateway and gateway.version != subnet.version:
                 plugin.error("ipam", f"the gateway {gateway} and its subnet {subnet} are of different IP families")
 
     return Network(
         name=name,
-        link=main.link,
+        link=parsed.link,
         parameters=parameters | {"reportAs": report},
         ipam=_with_arguments(plugin, ipam),
-        is_gateway=main.is_gateway and bool(ipam.plugin),
-        is_default_gateway=main.is_default_gateway and bool(ipam.plugin),
+        is_gateway=parsed.is_gateway and bool(ipam.plugin),
+        is_default_gateway=parsed.is_default_gateway and bool(ipam.plugin),
         accepts=frozenset(key for key, accepted in accepts.items() if accepted),
         marker=marker,
     )

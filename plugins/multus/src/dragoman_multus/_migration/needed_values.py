@@ -19,12 +19,17 @@ _DEFAULTS = MultusSettings()
 
 
 def needed_values(networks: Sequence[Network], users: Mapping[NetworkName, Set[str]]) -> dict[NetworkName, list[Fault]]:
-    """Return each network's notes. ``users`` has the namespaces of its workloads.
+    """Return, for each network, notes that name the chart values it needs. A note is a ``Fault`` without a path.
 
-    A namespace has one rule, so all its networks name the same one, which allows them all.
+    ``users`` has, for each network, the namespaces of the workloads that use it. A namespace has only one rule. So the
+    notes of all its networks suggest the same rule, which allows all of those networks. The suggestion extends the
+    default rule, and so fits only an administrator who has set no rule yet.
     """
     notes: dict[NetworkName, list[Fault]] = defaultdict(list)
-    options = {owner: rule_option(_DEFAULTS, owner, added) for owner, added in _additions(networks, users).items()}
+    # By namespace, the argument of Helm's ``--set-json`` that sets its rule.
+    options = {
+        namespace: rule_option(_DEFAULTS, namespace, added) for namespace, added in _additions(networks, users).items()
+    }
     for network in networks:
         name = network.name
         if resource := network.link.resource_name:
@@ -36,7 +41,10 @@ def needed_values(networks: Sequence[Network], users: Mapping[NetworkName, Set[s
 
 def needed_rules(networks: Sequence[Network], users: Mapping[NetworkName, Set[str]]) -> JsonObject:
     """Return the chart value ``multus.rules``."""
-    return {owner: extended_rule(_DEFAULTS, owner, added) for owner, added in _additions(networks, users).items()}
+    return {
+        namespace: extended_rule(_DEFAULTS, namespace, added)
+        for namespace, added in _additions(networks, users).items()
+    }
 
 
 def _additions(
@@ -51,9 +59,9 @@ def _additions(
 
 
 def _missing(network: Network, users: Set[str]) -> Iterator[tuple[str, Iterable[int | str]]]:
-    owner = network.name.namespace
-    rule = _DEFAULTS.rule(owner) or NamespaceRule()
+    namespace = network.name.namespace
+    rule = _DEFAULTS.rule(namespace) or NamespaceRule()
     yield from missing_entries(network, rule).items()
-    other_users = users - {owner}
+    other_users = users - {namespace}
     if other_users and ALL not in rule.usable_by:
         yield "usable_by", sorted(other_users)

@@ -42,14 +42,16 @@ def of_files(files: Sequence[Path], options: Options, form: str | None) -> Outpu
     """Convert manifests. Raises ``DragomanError`` if they cannot be read, or have nothing to convert."""
     inputs = repository.read(files, quiet=False)
     originals = inputs.objects
-    with manifests.within_limits("the input"):
+    with manifests.within_limits("the input"):  # reports running out of stack or memory as an error of the input
         converted = convert(originals, options)
-        # Undo the conversion of definitions that something in the input still names.
+        # A converted definition leaves the output, which would break whatever still refers to it by name. So undo its
+        # conversion in that case. Chart values (``others``) and unparsed files (``unread``) can refer to it too.
         results = kept.keep_named(converted, [*inputs.others, *inputs.unread])
         # Several inputs can generate the same object, which is printed once.
-        objects = list({json.dumps(body): body for result in results for body in result.objects}.values())
-        text = _manifests(objects, form)
+        bodies = list({json.dumps(body): body for result in results for body in result.objects}.values())
+        text = _manifests(bodies, form)
         other_notes = [*policy_notes.of_files(originals, options.namespace), *daemon_notes.of_files(originals)]
+        # The advice for Kueue covers all conversions, including those that were undone.
         kueue_row = kueue.of_files(converted, options.namespace)
 
     relevant = [result for result in results if result.concerns_multus]
@@ -88,20 +90,20 @@ def of_cluster(cluster: Cluster, options: Options, form: str | None, namespace: 
     """Report on a cluster, or on one namespace of it. Raises ``DragomanError``."""
     survey = cluster_objects.Survey(cluster)
     results = convert(list(cluster_objects.read(survey, namespace)), options)
-    objects = [_row(result) for result in results if result.concerns_multus]
-    objects = [row for row in objects if namespace in (None, row.namespace)]
+    object_rows = [_row(result) for result in results if result.concerns_multus]
+    object_rows = [row for row in object_rows if namespace in (None, row.namespace)]
 
     affected = list(programs.find(survey, namespace))
     if kueue_row := kueue.of_cluster(survey, results):
         affected.append(kueue_row)
-    rows = [*objects, *affected]
+    rows = [*object_rows, *affected]
 
     if form:
         listed = [row.to_json() for row in rows]
         text = json.dumps(listed, indent=2) if form == "json" else to_yaml(listed)
     else:
         to_apply = [*kueue.section(kueue_row), *_quota_section(affected, namespace)]
-        text = "\n\n".join([_table(objects), *_paragraphs(affected), *to_apply])
+        text = "\n\n".join([_table(object_rows), *_paragraphs(affected), *to_apply])
     complete = not survey.denied and not any(row.errors for row in rows)
     return Output(text=text, messages=_denials(survey), complete=complete)
 
@@ -140,17 +142,17 @@ def _table(rows: Sequence[Row]) -> str:
 
 def _paragraphs(rows: Sequence[Row]) -> Iterator[str]:
     """Yield a heading, the objects and the advice. Objects with the same advice share a paragraph."""
-    groups: dict[tuple[str, ...], list[str]] = {}
+    titles_by_text: dict[tuple[str, ...], list[str]] = {}  # a key is the heading, followed by the lines of advice
     for row in rows:
         heading = f"{row.program} (blocks the move)" if row.errors else row.program
         name = "/".join(filter(None, (row.namespace, row.name)))
-        groups.setdefault((heading, *row.errors, *row.notes), []).append(f"{row.kind} {name}")
+        titles_by_text.setdefault((heading, *row.errors, *row.notes), []).append(f"{row.kind} {name}")
 
     width = max(min(shutil.get_terminal_size().columns, _MAX_WIDTH), _MIN_WIDTH)
     wrapper = textwrap.TextWrapper(
         width, initial_indent="  - ", subsequent_indent="    ", break_long_words=False, break_on_hyphens=False
     )
-    for (heading, *advice), titles in groups.items():
+    for (heading, *advice), titles in titles_by_text.items():
         texts = (f"Found: {', '.join(titles)}", *advice)
         yield "\n".join([heading, *(wrapper.fill(printable(text)) for text in texts)])
 

@@ -2,6 +2,8 @@
 
 Linux accepts packets and answers ARP for each of a pod's addresses on every link. The nftables rules that enforce a
 link's network policies need these addresses, so that a second link is no way around those policies.
+
+The module also announces a pod's addresses, to correct neighbours that have learnt one with the wrong link's MAC.
 """
 
 from __future__ import annotations
@@ -34,7 +36,7 @@ class Addresses:
     own: frozenset[Address] = frozenset()
     """The addresses that only this link has."""
     others: frozenset[Address] = frozenset()
-    """The IPv4 addresses that only other links have."""
+    """The IPv4 addresses that only other links have. They serve only to filter ARP, so IPv6 is left out."""
 
 
 def read_addresses(link: Attachment) -> Addresses:
@@ -67,13 +69,13 @@ def read_addresses(link: Attachment) -> Addresses:
 def announce_addresses(namespace: Netns, interfaces: Iterable[str]) -> None:
     """Send gratuitous ARP on these links, because a neighbour may have learnt one link's address with another's MAC."""
     with contextlib.suppress(OSError), netns.opened(namespace) as handle, Netlink.inside(handle) as netlink:
-        for link in filter(None, map(netlink.link, interfaces)):
+        for info in filter(None, map(netlink.link, interfaces)):
             ipv4 = [
-                str(_address(entry)) for entry in netlink.addresses(link.index) if entry["family"] == socket.AF_INET
+                str(_address(entry)) for entry in netlink.addresses(info.index) if entry["family"] == socket.AF_INET
             ]
-            is_ethernet = (link.mac or "").count(":") == 5  # a MAC of six bytes
-            if link.up and is_ethernet:
-                announce(namespace, link, ipv4)
+            is_ethernet = (info.mac or "").count(":") == 5  # a MAC of six bytes
+            if info.up and is_ethernet:
+                announce(namespace, info, ipv4)
 
 
 def _has_arp(link: LinkInfo) -> bool:

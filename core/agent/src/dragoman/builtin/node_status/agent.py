@@ -24,9 +24,11 @@ def extend_agent(agent: Components) -> object:
 
 @hookimpl
 async def start_failed(local: LocalLayers, error: DragomanError) -> None:
+    """Report why the agent does not start. ``local`` loads the settings from the node's files and environment."""
     with contextlib.suppress(DragomanError):  # without settings there is no way to the API server
-        # The last NodeConfig may have set the driver name. If the name has changed, the cluster knows the previous one.
+        # Load the settings with the saved copy of the last NodeConfig on top, since that may set the driver name.
         settings = last_applied.load_with(local.load).settings
+        # If that name has changed, the cluster knows the previous one. "" means the name in the settings.
         await report_exit(settings, error, driver=error.previous if isinstance(error, DriverChanged) else "")
 
 
@@ -49,7 +51,10 @@ class NodeStatus:
         self._writer.refresh()
 
     def node_config_seen(self, node_config: JsonObject | None) -> None:
-        """Record the node's NodeConfig as it was read, with its status; None if there is none."""
+        """Record the node's NodeConfig as it was read, with its status; None if there is none.
+
+        This is no hook: the built-in that watches the NodeConfig calls it directly.
+        """
         self._writer.node_config = node_config
         self._writer.refresh()
 
@@ -59,4 +64,5 @@ class NodeStatus:
 
     @hookimpl
     def own_problem(self) -> Problem | None:
+        """Return what is wrong with this built-in itself: that it cannot write the NodeReport."""
         return self._writer.report.problem

@@ -91,6 +91,7 @@ class ApiError(ApiRefused):
         what: str = "",
     ) -> None:
         """``what`` names the request if the server's message does not."""
+        # The text is "WHAT: the API server answered STATUS REASON: MESSAGE", without the parts that are empty.
         answered = " ".join(["the API server answered", str(status), *filter(None, [reason])])
         super().__init__(": ".join(filter(None, [what, answered, message])), status=status)
         self.reason = reason
@@ -143,7 +144,7 @@ def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> 
     if status == HTTPStatus.UNAUTHORIZED:
         message = f"{message} ({_UNAUTHORIZED})".lstrip()
     kind = details.kind or ""
-    # If the status has a kind, the server's message names the object. Otherwise add the request to the message.
+    # If the ``Status`` body has a kind, the server's message names the object. Otherwise add the request to it.
     subject = "" if kind else what
     return ApiError(status, parsed.reason or "", message, tuple(details.causes or ()), kind=kind, what=subject)
 

@@ -48,12 +48,16 @@ class _Status(msgspec.Struct, rename="camel"):
 
 
 def run(entry: JsonObject, cluster: JsonObject) -> tuple[JsonObject, float]:
-    """Return the credentials as the keys of a kubeconfig user, and when they expire. Raises ``AccessError``."""
+    """Return the credentials as the keys of a kubeconfig user, and when they expire. Raises ``AccessError``.
+
+    ``entry`` is the ``exec`` section of the kubeconfig's user, and ``cluster`` is the section of its cluster.
+    """
     plugin = convert(entry, _Plugin, "exec")
+    # None is the working directory, so the plugin runs in that of this process.
     provider: Any = ExecProvider(ConfigNode("exec", entry), None, ConfigNode("cluster", cluster))
 
-    # The official client lets the plugin prompt only if stdout is a terminal. That would hide a login prompt behind
-    # `... -o json | jq`.
+    # The official client lets the plugin prompt only if ``sys.stdout`` is a terminal, which would hide a login prompt
+    # in `... -o json | jq`. So if only stderr is a terminal, it stands in for stdout during the call.
     is_piped = sys.stderr.isatty() and not sys.stdout.isatty()
     try:
         with contextlib.redirect_stdout(sys.stderr) if is_piped else contextlib.nullcontext():

@@ -56,16 +56,17 @@ class WatchTiming:
     def is_on_time(self) -> bool:
         """Whether the request lasted as long as it asked for.
 
-        An early end, even a clean one, can mean that the server has shut down. A late end can mean the same, if this
-        process was frozen meanwhile.
+        An early end, even a clean one, can mean that the server has shut down. A late end can hide an early one: if
+        this process was frozen, it notices the end only when it runs again.
         """
         return self.seconds * _CLOCK_RATE <= self.duration <= self.seconds + END_TOLERANCE
 
     @property
     def silence_before_cut(self) -> float:
-        """The seconds without data before the request's end, if an idle timeout of that length could have ended it.
+        """The seconds without data before the request's end, which may be a load balancer's idle timeout.
 
-        Otherwise 0: the request has lasted its full time, or has survived a clearly longer silence.
+        The result is 0 if no idle timeout can have ended the request: it has lasted its full time, or has survived a
+        clearly longer silence. Two silences count as alike if they differ by at most 10% or 0.75 seconds.
         """
         silence = self._silence
         has_survived_more = self._longest_silence > silence and not are_alike(self._longest_silence, silence)

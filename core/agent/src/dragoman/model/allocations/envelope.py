@@ -1,13 +1,27 @@
 """Stores a copy of each device's ledger rows in its claim's status, so that a lost ledger can be rebuilt.
 
-This copy, the *envelope*, is the value of ``status.devices[].data``. ``codec`` converts a row to JSON with its own
-field names, which is called a *document* here. The *entry* is the envelope as it is written. It differs from the
-document in two ways: its keys are those that the status publishes, and what the claim itself says is left out. The
-tables below map the one to the other. Decoding ignores unknown keys, and refuses another ``apiVersion``.
+The copy for one device is its *entry*: the JSON object in ``status.devices[].data``, and the parameter ``data`` here.
+``encode`` builds an entry from the rows. ``decode`` returns the rows again, in an ``Envelope``. A shortened entry, with
+the source of each part::
 
-A row's ``target`` is what gets attached to the pod: a link, or an interface that the pod already has (``inPlace``).
+    manager: host-device                        # the row's fields: _ROW, _ROW_IF_SET
+    config: {podIfName: net1}
+    identity: "mac:02:00:00:00:00:01"           # row.device: _DEVICE, _UNPUBLISHED
+    hostLink: eth1
+    advertised: {attributes: {...}}             # row.device, as in its ResourceSlice: _ADVERTISED
+    device: {...}                               # row.prepared.state, the manager's own state; not row.device
+    target: {link: eth1, identity: ...}         # row.prepared.target: _LINK
+    attachment: {podName: web, bootID: ...}     # the attachment row, while the device is in a pod: _ATTACHMENT
+    snapshot: {name: eth1, mtu: 1500}           # from that row too: the link's state before it left the host
 
-Only the rebuild decodes the envelope here. Other code reads it with ``dragoman_kit.claims.StatusData``.
+The ``target`` is what gets attached to the pod: a link, or an interface that the pod already has (``inPlace``).
+
+Both directions pass through a *document*: a row as JSON with its Python field names, which ``codec`` writes and reads.
+Each table below maps a document's field names to the entry's keys. An entry's size is limited, so it omits most empty
+values, which decode to their defaults. It also omits what the claim says itself, such as the device's name and class.
+
+Decoding ignores unknown keys, and refuses another ``apiVersion``. Only the rebuild of the ledger uses ``decode``. Other
+code reads entries with ``dragoman_kit.claims.StatusData``.
 """
 
 from __future__ import annotations
@@ -28,18 +42,17 @@ from dragoman_hookspecs import Device, DragomanError, JsonObject, json_key
 from dragoman_kit.claims import StatusData
 
 VERSION = StatusData.VERSION
-"""``apiVersion`` of the envelope."""
+"""``apiVersion`` of an entry."""
 
 DISPENSABLE = ("config", "advertised", "snapshot")
-"""Parts to drop, in this order, if the entry is too large.
+"""The keys that ``status_json.bounded_data`` cuts, in this order, from an entry that is too large for the API server.
 
 A rebuild can approximate them from the claim, the inventory and the kernel, respectively.
 """
 
 CUT = "truncated"
-"""Key that lists the parts that were cut."""
+"""The key under which ``bounded_data`` lists the keys that it has cut."""
 
-# From the codec's field names to the entry's keys.
 _ROW = {
     "manager": "manager",
     "distribution": "distribution",
@@ -47,14 +60,19 @@ _ROW = {
     "plan": "plan",
     "parameters": "config",
 }
+"""Fields of the row that ``encode`` always writes, at the entry's top level."""
 _ROW_IF_SET = {"addresses": "addresses", "logical_pool": "pool", "single_spec": "singleCdiSpec"}
-"""Fields of the row that the entry has only if they are set."""
+"""Fields of the row that are at the top level unless they are None or False."""
 _DEVICE = {"identity": "identity", "link": "hostLink"}
+"""Fields of ``row.device`` that are always at the top level."""
 _UNPUBLISHED = {
     name: json_key(name)
     for name in ("link_source", "takes_over", "depends_on", "private", "selected_by_name", "pool_attributes")
 }
-"""Fields of the device that no ResourceSlice has. They are never cut, because hooks and ``host_links`` need them."""
+"""Fields of ``row.device`` that no ResourceSlice has. They are at the top level if they are set.
+
+They stay outside ``advertised``, which may be cut, because hooks and ``host_links`` need them.
+"""
 _ADVERTISED = {
     name: json_key(name)
     for name in (
@@ -67,10 +85,11 @@ _ADVERTISED = {
         "binding_failure_conditions",
     )
 }
-"""Fields of the device that its ResourceSlice has too. The entry has them under ``advertised``."""
+"""Fields of ``row.device`` that its ResourceSlice has too. They are under ``advertised`` if they are set."""
 _LINK = {"name": "link"} | {
     name: json_key(name) for name in ("identity", "companions", "created_in_pod", "redundant_ports")
 }
+"""Fields of a target that is a link. They are under ``target``."""
 _ATTACHMENT = {
     "pod_uid": "podUID",
     "pod_namespace": "podNamespace",
@@ -79,85 +98,89 @@ _ATTACHMENT = {
     "netns_cookie": "netnsCookie",
     "attached": "attached",
 }
+"""Fields of the attachment row. They are under ``attachment``."""
 
 
 class BadEnvelope(DragomanError):
-    """A status entry cannot be decoded."""
+    """An entry cannot be decoded."""
 
 
 class UnknownVersion(BadEnvelope):
-    """A status entry has a format version that this release does not know."""
+    """An entry has a format version that this release does not know."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Envelope:
-    """A decoded status entry: the rows that it was written for."""
+    """The result of ``decode``: the rows that an entry was written for."""
 
     row: AllocationRow
     attachment: AttachmentRow | None = None
     boot_id: str = ""
     """The node's boot in which the device was attached."""
     cut: frozenset[str] = frozenset()
-    """The dispensable parts that were dropped because the entry was too large."""
+    """The keys of ``DISPENSABLE`` that were cut because the entry was too large."""
 
 
 def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id: str = "") -> JsonObject:
-    """Return the envelope of a row. ``attachment`` is given if the device is in a pod."""
-    document = msgspec.json.decode(codec.dump(row))
-    device = document["device"]
+    """Return the entry of a row. ``attachment`` is given if the device is in a pod."""
+    row_document = msgspec.json.decode(codec.dump(row))
+    device_document = row_document["device"]
     attributes = {name: attribute_json(value) for name, value in row.device.attributes.items()}
-    data = {"apiVersion": VERSION, **_to_entry(document, _ROW), **_to_entry(device, _DEVICE)}
-    data |= {key: value for key, value in _to_entry(document, _ROW_IF_SET).items() if value not in (None, False)}
-    data |= _if_set(_to_entry(device, _UNPUBLISHED))
-    advertised = _without_empty(_to_entry(device, _ADVERTISED))
-    data["advertised"] = _if_set({"attributes": attributes, **advertised})
+    entry = {"apiVersion": VERSION, **_to_entry(row_document, _ROW), **_to_entry(device_document, _DEVICE)}
+    entry |= {key: value for key, value in _to_entry(row_document, _ROW_IF_SET).items() if value not in (None, False)}
+    entry |= _if_set(_to_entry(device_document, _UNPUBLISHED))
+    advertised = _without_empty(_to_entry(device_document, _ADVERTISED))
+    entry["advertised"] = _if_set({"attributes": attributes, **advertised})
 
-    if prepared := document["prepared"]:
-        data |= {"device": prepared["state"], "target": _flat_target(prepared["target"])}
+    # ``decode`` requires these two keys. The agent writes a claim's status only once all of its rows are prepared.
+    if prepared := row_document["prepared"]:
+        entry |= {"device": prepared["state"], "target": _flat_target(prepared["target"])}
+    # These two keys only repeat the claim's allocation, from which ``decode`` takes the values.
     if row.key.share_id:
-        data |= {"shareID": row.key.share_id, "consumedCapacity": document["consumed_capacity"]}
+        entry |= {"shareID": row.key.share_id, "consumedCapacity": row_document["consumed_capacity"]}
 
     if attachment is not None:
         attachment_document = msgspec.json.decode(codec.dump(attachment, without=("snapshot",)))
         fields = _to_entry(attachment_document, _ATTACHMENT)
-        data["attachment"] = {"bootID": boot_id, "sandbox": attachment.key.sandbox_id, **fields}
+        entry["attachment"] = {"bootID": boot_id, "sandbox": attachment.key.sandbox_id, **fields}
         if attachment.link_plans:
-            data["attachment"]["linkPlugins"] = msgspec.to_builtins(list(attachment.link_plans))
+            entry["attachment"]["linkPlugins"] = msgspec.to_builtins(list(attachment.link_plans))
+        # The snapshot is at the top level, because only keys of that level can be cut.
         if attachment.snapshot is not None:
-            data["snapshot"] = attachment.snapshot
-    return data
+            entry["snapshot"] = attachment.snapshot
+    return entry
 
 
 def decode(data: object, claim: Claim, result: AllocationResult, position: int) -> Envelope:
-    """Decode the entry of one allocation result. ``position`` is the device's place among those of the claim.
+    """Decode ``data``, the entry of one allocation result. ``position`` is the device's place in the claim.
 
     Raises ``UnknownVersion``, or ``BadEnvelope`` if it is malformed, or lacks a part that nothing else can supply.
     """
-    device = result.device
+    device_name = result.device
     try:
         return _decode(_checked(data, JsonObject), claim, result, position)
     except (msgspec.ValidationError, KeyError, TypeError, ValueError) as error:
         reason = f"{error} is missing" if isinstance(error, KeyError) else error
-        raise BadEnvelope(f"the status entry of device {device} is malformed: {reason}") from error
+        raise BadEnvelope(f"the status entry of device {device_name} is malformed: {reason}") from error
 
 
 def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: int) -> Envelope:
-    device = result.device
+    device_name = result.device
     if data.get("apiVersion") != VERSION:
         raise UnknownVersion(
-            f"the status entry of device {device} has version {data.get('apiVersion')}, and this release knows "
+            f"the status entry of device {device_name} has version {data.get('apiVersion')}, and this release knows "
             f"{VERSION}: start the release that wrote it"
         )
     cut = frozenset(_checked(data.get(CUT, []), list[str]))
     if lost := cut.difference(DISPENSABLE):
-        raise BadEnvelope(f"the status entry of device {device} was too large and lost {', '.join(sorted(lost))}")
+        raise BadEnvelope(f"the status entry of device {device_name} was too large and lost {', '.join(sorted(lost))}")
 
-    # ``codec.load`` decodes the document, and takes the keyword arguments as further fields that are already decoded.
     prepared = {"state": data["device"], "target": _nested_target(_checked(data["target"], JsonObject | None))}
-    document = _from_entry(data, _ROW | _ROW_IF_SET, required=("manager", "distribution", "pluginVersion", "plan"))
+    row_document = _from_entry(data, _ROW | _ROW_IF_SET, required=("manager", "distribution", "pluginVersion", "plan"))
+    # ``codec.load`` decodes the document, and takes the keyword arguments as further fields that are already decoded.
     row = codec.load(
         AllocationRow,
-        document | {"prepared": prepared},
+        row_document | {"prepared": prepared},
         key=key_of(claim, result),
         claim=claim.ref,
         position=position,
@@ -167,7 +190,7 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
         device_class=result.device_class,
         reserved_for=claim.reserved_for,
         pod_claim_name=claim.pod_claim_name,
-        device=_device(data, device),
+        device=_device(data, device_name),
     )
 
     if (stored := _checked(data.get("attachment"), JsonObject | None)) is None:
@@ -186,6 +209,7 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
 
 
 def _device(data: JsonObject, name: str) -> Device:
+    """Rebuild ``row.device`` from the entry's top level and its ``advertised``."""
     advertised = _checked(data.get("advertised", {}), JsonObject)
     attributes = _checked(advertised.get("attributes", {}), dict[str, JsonObject])
     document = _from_entry(data, _DEVICE | _UNPUBLISHED, required=_DEVICE.values())
@@ -219,6 +243,7 @@ def _flat_target(target: JsonObject | None) -> JsonObject | None:
 
 
 def _flat_link(link: JsonObject) -> JsonObject:
+    """Return the ``target`` of a link, without the fields that are None, an empty list or False."""
     return {key: value for key, value in _without_empty(_to_entry(link, _LINK)).items() if value is not False}
 
 
@@ -232,6 +257,7 @@ def _nested_target(target: JsonObject | None) -> JsonObject | None:
 
 
 def _if_set(values: JsonObject) -> JsonObject:
+    """Remove the keys with any false value, from the top level only: deeper down, a 0 or False may be a real value."""
     return {key: value for key, value in values.items() if value}
 
 

@@ -58,7 +58,11 @@ def selector(key: str, network: Subnet) -> Entry:
 
 
 def changed(route: Entry, **changes: object) -> Entry:
-    """Return the entry that adds a listed route with some changes. It keeps the gateway, its flags and the MTU."""
+    """Return a copy of a listed route with some changes, in a form that can be sent back to the kernel.
+
+    The copy keeps the gateway, its flags and the MTU. It drops ``cacheinfo``, which is only the kernel's report, and
+    ``nh_id``, because the kernel refuses a request that has both a nexthop object and a gateway or link.
+    """
     return {key: value for key, value in route.items() if key not in ("cacheinfo", "nh_id")} | changes
 
 
@@ -70,12 +74,13 @@ def routes_of(inside: Netlink, index: int) -> list[Entry]:
 
 def delete_route(inside: Netlink, route: Entry) -> None:
     """Delete a listed route, unless it has gone with its address or link meanwhile."""
-    with contextlib.suppress(ProcessLookupError):
+    with contextlib.suppress(ProcessLookupError):  # ESRCH: there is no such route
+        # The listed flags include states such as "linkdown", and are not needed to identify the route.
         inside.delete_route(changed(route, flags=0))
 
 
 def lookup(family: int, table: int, **more: object) -> Entry:
-    """Return a rule that leads to a table, just before the main table's."""
+    """Build the rule that ``ip rule`` shows as ``lookup TABLE``, with a priority just before the main table's."""
     return {"family": family, "action": _ACTION_LOOKUP, "table": table, "priority": BEFORE_MAIN, "flags": 0} | more
 
 
@@ -86,7 +91,11 @@ def rules_of(inside: Netlink, protocol: int) -> list[Entry]:
 
 
 def add_rule_entry(inside: Netlink, entry: Entry) -> None:
-    """Add a rule unless it exists. One without addresses is skipped if the kernel lacks IPv6. Raises ``OSError``."""
+    """Add a rule unless it exists. Raises ``OSError``.
+
+    Callers add a rule without addresses for both IP families, so its IPv6 copy is skipped if the kernel lacks IPv6. A
+    rule with IPv6 addresses is really needed, so it fails on such a kernel.
+    """
     try:
         _configure.add_rule(inside, entry)
     except OSError as error:

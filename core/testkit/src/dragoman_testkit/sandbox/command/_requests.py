@@ -17,7 +17,11 @@ from dragoman_testkit.sandbox.node import SandboxNode
 
 
 class Requests:
-    """One handler for each subcommand. ``admit`` returns a pod as it is to be stored, or raises ``DragomanError``."""
+    """One handler for each subcommand.
+
+    An applied object passes two checks. The module ``_admission`` refuses what an API server would. ``admit`` stands
+    for the plugins' webhooks: it returns a pod as it is to be stored, or raises ``DragomanError``.
+    """
 
     def __init__(self, node: SandboxNode, admit: Callable[[JsonObject], JsonObject] = lambda pod: pod) -> None:
         self._node = node
@@ -44,6 +48,8 @@ class Requests:
         for obj in objects:
             if errors := _admission.errors(obj) or self._pod_errors(obj):
                 raise RequestFailed(f"{_admission.describe(obj)} is refused: {'; '.join(errors)}")
+
+        # ``_put`` writes an object, and returns its line of the output.
         return [
             *map(self._put, objects),
             *(f"{_admission.describe(obj)} skipped: not in the sandbox" for obj in skipped),
@@ -53,7 +59,7 @@ class Requests:
         kind, name = by_name(call.params["kind"]), call.params["name"]
         plural = kind.plural
         namespace = call.params["namespace"] if kind.namespaced else ""
-        # One plural may name kinds of several API groups. Take the first that has an object of this name.
+        # One plural may name kinds of several API groups. Take the first with an object of this name, in any namespace.
         full_name = next((candidate for candidate in full_names(plural) if self._objects(candidate, name)), plural)
         try:
             uid = self._node.api.get(full_name, name, namespace)["metadata"]["uid"]
@@ -103,7 +109,7 @@ class Requests:
             return "\n".join(agent.log_tail(40))
 
         if action == "start":
-            if agent.pid is not None:
+            if agent.pid is not None:  # It was running already.
                 raise RequestFailed(f"the agent runs, as process {agent.pid}")
             await agent.start()
             return f"the agent runs, as process {agent.pid}"
@@ -131,7 +137,11 @@ class Requests:
         return f"{subject} is {_view.phase(pod)}: {reason}; see 'dragoman explain pod/{namespace}/{name}'"
 
     def _pod_errors(self, obj: JsonObject) -> Sequence[str]:
-        """Return why a plugin would refuse the object's pods. For a Deployment, nothing would show that later."""
+        """Return why a plugin would refuse the object's pods.
+
+        This is checked now, because no later step would report a refusal for a workload such as a Deployment. A
+        ``partial`` template is skipped: it was recognized only by its shape, and its controller may add to it.
+        """
         try:
             for pod in (template.body for template in pod_templates(obj) if not template.partial):
                 metadata = (pod.get("metadata") or {}) | {"namespace": obj["metadata"].get("namespace")}
