@@ -21,7 +21,7 @@ NO_WARNINGS = {
     "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool NotYetStable "
     "KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
     "steps of the chain": "NotConfigured NotFound NotInstalled NotLoaded NotPublished SettingsRejected",
-    "only in conditions": "Applied AttachFailed FewUnclaimed Healthy Low NotAttached Ready Stalled",
+    "only in conditions": "Applied AttachFailed FewUnclaimed Healthy Low NodeProblems NotAttached Ready Stalled",
     "not reasons": "AreYouThere DeviceClass InfiniBand NetworkAttachmentDefinition NoExecute NoSchedule PeerSet Pod "
     "ResourceClaim Warning",
 }

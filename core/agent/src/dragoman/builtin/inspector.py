@@ -185,22 +185,22 @@ class Inspector:
         # An agent that is still asking another for the node has not tried the kubelet or the runtime yet.
         handover = self.agent.handover
         if handover.state is State.ASKING:
-            yield _unready("NotActive", handover.reason)
+            yield _readiness_problem("NotActive", handover.reason)
             return
 
         # An old agent that *stands by* has handed over, but stays ready in case the new one fails.
         if handover.reason and not handover.stands_by:
-            yield _unready("NotActive", handover.reason)
+            yield _readiness_problem("NotActive", handover.reason)
         for reason in self._recovery_reasons():
-            yield _unready("Recovering", reason)
+            yield _readiness_problem("Recovering", reason)
 
         registration, nri = self.agent.kubelet.registration.value, self.agent.nri.state
         if not registration.registered:
             message = f"{_NOT_REGISTERED.message}: {registration.reason}"
-            yield _unready(_NOT_REGISTERED.reason, message, _NOT_REGISTERED.advice)
+            yield _readiness_problem(_NOT_REGISTERED.reason, message, _NOT_REGISTERED.advice)
         if not nri.connected:
             advice = "check that NRI is enabled and paths.nriSocket is its socket"
-            yield _unready("RuntimeDisconnected", f"not connected to the runtime: {nri.reason}", advice)
+            yield _readiness_problem("RuntimeDisconnected", f"not connected to the runtime: {nri.reason}", advice)
 
     def _recovery_reasons(self) -> list[str]:
         """Return why the rebuild of a lost ledger, and the recovery of the devices, have not finished."""
@@ -238,5 +238,5 @@ class Inspector:
             yield Problem(reason="PluginFailed", message=f"plugin {name}: {reason}", advice=advice)
 
 
-def _unready(reason: str, message: str, advice: str = "") -> Problem:
+def _readiness_problem(reason: str, message: str, advice: str = "") -> Problem:
     return Problem(reason=reason, message=message, advice=advice, blocks_readiness=True)
