@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import subprocess
 import sys
 from pathlib import Path
@@ -37,10 +38,10 @@ def kubeconfig(user: str = "{token: t}", server: str = '"http://127.0.0.1:1"') -
     )
 
 
-def exec_plugin(script: str) -> str:
+def exec_plugin(script: str, arguments: str = "") -> str:
     return (
         "{exec: {apiVersion: client.authentication.k8s.io/v1, interactiveMode: Never, command: sh, "
-        f"args: [-c, '{script}']}}}}"
+        f"args: [-c, '{script}', {arguments}]}}}}"
     )
 
 
@@ -84,6 +85,34 @@ async def test_a_failed_exec_plugin_does_not_fall_back_to_anonymous_access(
 ) -> None:
     assert why in await refusal(tmp_path, kubeconfig(exec_plugin(script)))
     assert not caplog.records
+
+
+@pytest.mark.parametrize(
+    ("arguments", "shown"),
+    [
+        ("--profile, dev", "--profile dev"),
+        (f"--client-secret, {SECRET}", "--client-secret [redacted]"),
+        (f"--client-secret={SECRET}", "--client-secret=[redacted]"),
+        (f"--client-secret, --{SECRET}", "--client-secret [redacted]"),
+    ],
+)
+async def test_a_login_hint_keeps_the_names_of_options_and_hides_their_values(arguments, shown, tmp_path):
+    plugin = exec_plugin('echo run login "$@" >&2; exit 1', f"sh, {arguments}")
+    assert f"run login {shown}: " in await refusal(tmp_path, kubeconfig(plugin))
+
+
+@pytest.mark.parametrize(
+    ("names", "ending"),
+    [
+        ([], ""),
+        (["test", "dev"], " (it has 'dev', 'test')"),
+        (["a", "b", "c", "d", "production"], " (it has 'production', 'a', 'b' and 2 more)"),
+    ],
+)
+async def test_an_unknown_context_is_refused_with_the_known_ones_and_the_most_similar_first(names, ending, tmp_path):
+    contexts = [{"name": name, "context": {"cluster": "c"}} for name in names]
+    message = await refusal(tmp_path, json.dumps({"current-context": "prodution", "contexts": contexts}))
+    assert f"the kubeconfig has no context 'prodution'{ending}: " in message
 
 
 async def test_a_server_without_a_scheme_is_refused(tmp_path: Path) -> None:

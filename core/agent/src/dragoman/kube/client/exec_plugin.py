@@ -11,6 +11,7 @@ import datetime as dt
 import math
 import re
 import sys
+from collections.abc import Iterator
 from typing import Any
 
 import msgspec
@@ -24,6 +25,7 @@ from dragoman_hookspecs import JsonObject
 
 _TOKEN_LIKE = re.compile(r"[\w+=.-]{32,}|[A-Za-z0-9+/=]{40,}")
 """Text that may be a token or a key: a long run of the characters of a JWT, or of base64."""
+_OPTION_NAME = re.compile(r"--[a-z]+(-[a-z]+)*")
 _STDERR_CHARACTERS = 1000
 
 
@@ -86,10 +88,17 @@ def _failure(plugin: _Plugin, message: str) -> str:
     if not (exited := re.fullmatch(r"exec: process returned (-?\d+)\.? ?(.*)", message, re.DOTALL)):
         return f"printed no ExecCredential ({message.removeprefix('exec: ')})"
     exit_code, stderr = exited.groups()
-    # Any variable or argument of the plugin may be a secret. Of ``--name=value``, only the value counts.
-    secrets = [
-        *(variable.value for variable in plugin.env or ()),
-        *(arg.partition("=")[2] or arg for arg in plugin.args or ()),
-    ]
-    stderr = _TOKEN_LIKE.sub(REDACTED, redact(stderr.encode(), secrets).decode())
+    stderr = _TOKEN_LIKE.sub(REDACTED, redact(stderr.encode(), _possible_secrets(plugin)).decode())
     return f"exited with {exit_code}. {stderr[-_STDERR_CHARACTERS:]}"
+
+
+def _possible_secrets(plugin: _Plugin) -> Iterator[str]:
+    """Yield the values of the plugin's variables and arguments.
+
+    The names of options are left out, because a plugin repeats them in its advice: ``aws sso login --profile dev``.
+    """
+    for variable in plugin.env or ():
+        yield variable.value
+    for argument in plugin.args or ():
+        if not _OPTION_NAME.fullmatch(argument):
+            yield argument.partition("=")[2] or argument

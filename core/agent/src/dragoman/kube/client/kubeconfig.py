@@ -18,6 +18,7 @@ import yaml
 
 from dragoman.kube.client.errors import AccessError
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.wording import similar_names, some
 
 T = TypeVar("T")
 
@@ -100,7 +101,7 @@ def _select(files: Sequence[_File], name: str | None) -> Context:
         raise AccessError("the kubeconfig has no current-context")
     context, _ = _find(files, "context", name)
     if not context:
-        raise AccessError(f"the kubeconfig has no context {name!r}")
+        raise AccessError(f"the kubeconfig has no context {name!r}{_other_contexts(files, name)}")
 
     cluster, _ = _find(files, "cluster", context["cluster"])
     if not cluster:
@@ -113,6 +114,17 @@ def _select(files: Sequence[_File], name: str | None) -> Context:
             # A public OIDC client has no secret, but the official Python client needs this key to renew a token.
             config.setdefault("client-secret", "")
     return Context(cluster, user, user_file.save if user_file else None, str(context.get("namespace", "default")))
+
+
+def _other_contexts(files: Sequence[_File], missing: str) -> str:
+    """Return a clause that lists the kubeconfig's contexts, beginning with those that resemble the missing one."""
+    names = {str(named["name"]) for file in files for named in file.content.get("contexts") or ()} - {missing}
+    if not names:
+        return ""
+
+    similar = similar_names(missing, sorted(names))
+    others = sorted(names.difference(similar))
+    return f" (it has {some([repr(name) for name in (*similar, *others)])})"
 
 
 def _find(files: Sequence[_File], section: str, name: str) -> tuple[JsonObject, _File | None]:
