@@ -59,7 +59,7 @@ class Requests:
         kind, name = by_name(call.params["kind"]), call.params["name"]
         plural = kind.plural
         namespace = call.params["namespace"] if kind.namespaced else ""
-        # One plural may name kinds of several API groups. Take the first with an object of this name, in any namespace.
+        # Two API groups have ResourcePoolStatusRequests, which are cluster-wide. Take the first that has the object.
         full_name = next((candidate for candidate in full_names(plural) if self._objects(candidate, name)), plural)
         try:
             uid = self._node.api.get(full_name, name, namespace)["metadata"]["uid"]
