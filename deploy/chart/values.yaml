@@ -19,7 +19,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# To change it, uninstall the release first.
+# To change it, uninstall the release first, with crds.keep=true.
 driverName: net.dragoman.dev
 
 # The settings file of every agent and of the controller (docs/reference/settings.md).
