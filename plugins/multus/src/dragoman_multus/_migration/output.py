@@ -51,7 +51,7 @@ def of_files(files: Sequence[Path], options: Options, form: str | None) -> Outpu
         bodies = list({json.dumps(body): body for result in results for body in result.objects}.values())
         text = _manifests(bodies, form)
         other_notes = [*policy_notes.of_files(originals, options.namespace), *daemon_notes.of_files(originals)]
-        # The advice for Kueue covers all conversions, including those that were undone.
+        # Undone conversions count too: once Dragoman serves their annotations, those pods also have claims.
         kueue_row = kueue.of_files(converted, options.namespace)
 
     relevant = [result for result in results if result.concerns_multus]
