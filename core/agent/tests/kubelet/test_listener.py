@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from dragoman.kubelet._proto import registration_pb2 as messages
-from dragoman.kubelet.listener import Listener
+from dragoman.kubelet.listener import KEPT_SERVERS, Listener
 from dragoman.kubelet.rpc import call, service
 from dragoman.kubelet.sockets import SocketFailed, temporary_socket
 from tests.fakes.clock import VirtualClock
@@ -112,11 +112,17 @@ async def test_a_socket_that_cannot_be_created_now_is_created_once_it_can(rig: A
 async def test_servers_of_lost_sockets_do_not_pile_up(rig: Any, root: Path) -> None:
     path = root / "x.sock"
     listener = listener_at(path)
-    async with rig.channel(path) as first:
-        for _ in range(8):
-            path.unlink(missing_ok=True)
+    await listener.open()
+    async with rig.channel(path) as connected:
+        await call(connected, messages.DESCRIPTOR, "Registration.GetInfo")(messages.InfoRequest())
+        for _ in range(2 * KEPT_SERVERS):
+            path.unlink()
             await listener.open()
-            await call(first, messages.DESCRIPTOR, "Registration.GetInfo")(messages.InfoRequest(), wait_for_ready=True)
+
+        # gRPC closes the sockets of a stopped server in threads of its own.
+        async with asyncio.timeout(60):
+            while len(bound_in(root)) != KEPT_SERVERS:  # noqa: ASYNC110 - the kernel has no event for this
+                await asyncio.sleep(0.01)
     assert await answers(rig, path)
     await listener.close(0)
     assert names_in(root) == []
