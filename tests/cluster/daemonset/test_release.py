@@ -106,6 +106,27 @@ def test_helm_3_also_refuses_to_uninstall_while_a_claim_is_prepared(case):
     helm_3("rollback", helm.NAME, str(json.loads(helm_3("status", helm.NAME, "-ojson"))["version"]))
 
 
+@pytest.mark.extended
+def test_after_an_uninstall_without_hooks_a_pod_keeps_its_link_and_terminates_only_with_an_agent(case):
+    case.create(witness.nic(), witness.pod(case, "holder"))
+    case.running("holder")
+    case.agent.installed = None
+    case.agent.helm("uninstall", helm.NAME, "--no-hooks", "--wait")
+    case.until(lambda: not case.api.within(helm.NAME).list("Pod"), "the release's pods are gone")
+    assert "net1" in case.exec("holder", "ip", "link")
+
+    def failed_to_unprepare():
+        log = case.node.parts["kubelet"].tail(500)
+        return [line for line in log if f"{case.namespace}/holder" in line and "is not registered" in line]
+
+    case.api.delete("Pod", "holder")
+    case.until(failed_to_unprepare, "the kubelet misses the agent")
+    assert "deletionTimestamp" in case.pod("holder")["metadata"]
+
+    case.agent.start()
+    case.delete("holder")
+
+
 def test_uninstall_refuses_while_a_claim_is_prepared_and_then_leaves_nothing(case):
     links = case.node.run("ls", "/sys/class/net").split()
     case.create(witness.nic(), witness.pod(case, "holder"))

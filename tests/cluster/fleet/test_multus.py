@@ -185,6 +185,53 @@ def test_the_json_form_sets_names_addresses_macs_and_the_default_route(cluster, 
 
 
 @pytest.mark.extended
+def test_a_converted_stateful_set_keeps_its_address_beside_annotated_pods_of_the_same_range(cluster, case):
+    """Follows "Stable addresses for a StatefulSet" in docs/workloads/multus.md."""
+    cluster.api.create(definition("lan", LAN))
+    case.create(annotated("peer", "default/lan"))
+    case.running("peer")
+
+    pod = annotated("db", "db-lan", labels={"app": "db"})
+    del pod["metadata"]["name"]
+    template = {"metadata": pod["metadata"], "spec": pod["spec"]}
+    spec = {"selector": {"matchLabels": {"app": "db"}}, "template": template}
+    stateful_set = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec}
+    convert = (sys.executable, "-m", "dragoman", "multus", "convert", "-n", case.namespace, "-f", "-")
+    printed = cluster.control_plane.run(*convert, stdin=yaml.safe_dump_all([definition("db-lan", LAN), stateful_set]))
+    native = {body["kind"]: body for body in yaml.safe_load_all(printed)}
+    native["AddressPool"]["spec"]["stable"] = True
+    native_file = yaml.safe_dump_all(native.values())
+    cluster.kubectl("apply", f"--namespace={case.namespace}", "--filename=-", stdin=native_file)
+    case.until(lambda: case.api.get("Pod", "db-0"), "the replica exists")
+    first_pod = case.running("db-0")
+    before = link(case, "db-0")
+    assert before[1] != link(case, "peer")[1]
+
+    # On another node, an ordinary pool would assign from another block.
+    first_node = first_pod["spec"]["nodeName"]
+    cluster.kubectl("cordon", first_node)
+    case.api.delete("Pod", "db-0")
+
+    def moved():
+        replica = case.api.get("Pod", "db-0")
+        return replica and replica["spec"].get("nodeName", first_node) != first_node
+
+    case.until(moved, "the replica is on another node")
+    cluster.kubectl("uncordon", first_node)
+    case.running("db-0")
+    assert link(case, "db-0") == before
+    ping(case, "peer", before[1])
+
+    case.api.delete("StatefulSet", "db")
+    case.delete("db-0", "peer")
+    case.until(lambda: not cluster.api.list("AddressReservation"), "the stable address is freed")
+    pool_name = native["AddressPool"]["metadata"]["name"]
+    cluster.api.patch("AddressPool", pool_name, {"metadata": {"annotations": {"dragoman.dev/allow-delete": "true"}}})
+    cluster.kubectl("delete", "--ignore-not-found", f"--namespace={case.namespace}", "--filename=-", stdin=native_file)
+    cluster.api.delete("NetworkAttachmentDefinition", "lan")
+
+
+@pytest.mark.extended
 def test_pods_outlive_their_definition_their_namespaces_entry_and_a_reboot(cluster, case):
     first, second, third = (node.name for node in cluster.nodes)
     cluster.api.create(definition("lan", LAN))
