@@ -3,6 +3,7 @@
 import itertools
 import json
 import sys
+from operator import itemgetter
 
 import pytest
 import yaml
@@ -185,9 +186,13 @@ def test_the_json_form_sets_names_addresses_macs_and_the_default_route(cluster, 
 
 
 @pytest.mark.extended
-def test_a_converted_stateful_set_keeps_its_address_beside_annotated_pods_of_the_same_range(cluster, case):
+@pytest.mark.parametrize(
+    "ipam", [LAN["ipam"], {"type": "host-local", "subnet": "198.18.0.0/24"}], ids=itemgetter("type")
+)
+def test_a_converted_stateful_set_keeps_its_address_beside_annotated_pods_of_the_same_range(cluster, case, ipam):
     """Follows "Stable addresses for a StatefulSet" in docs/workloads/multus.md."""
-    cluster.api.create(definition("lan", LAN))
+    config = LAN | {"name": "lan", "ipam": ipam}
+    cluster.api.create(definition("lan", config))
     case.create(annotated("peer", "default/lan"))
     case.running("peer")
 
@@ -197,7 +202,9 @@ def test_a_converted_stateful_set_keeps_its_address_beside_annotated_pods_of_the
     spec = {"selector": {"matchLabels": {"app": "db"}}, "template": template}
     stateful_set = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec}
     convert = (sys.executable, "-m", "dragoman", "multus", "convert", "-n", case.namespace, "-f", "-")
-    printed = cluster.control_plane.run(*convert, stdin=yaml.safe_dump_all([definition("db-lan", LAN), stateful_set]))
+    printed = cluster.control_plane.run(
+        *convert, stdin=yaml.safe_dump_all([definition("db-lan", config), stateful_set])
+    )
     native = {body["kind"]: body for body in yaml.safe_load_all(printed)}
     native["AddressPool"]["spec"]["stable"] = True
     native_file = yaml.safe_dump_all(native.values())
@@ -206,6 +213,7 @@ def test_a_converted_stateful_set_keeps_its_address_beside_annotated_pods_of_the
     first_pod = case.running("db-0")
     before = link(case, "db-0")
     assert before[1] != link(case, "peer")[1]
+    assert len({pool["spec"].get("network") for pool in cluster.api.list("AddressPool")}) == 1
 
     # On another node, an ordinary pool would assign from another block.
     first_node = first_pod["spec"]["nodeName"]
