@@ -11,6 +11,8 @@ from dragoman.reconcile.decide import Action, ClaimState, DeviceState, Goal, Pre
 A, B = (AllocationKey(claim_uid="u", request="r", driver="d", pool="p", device=name) for name in "ab")
 IN_POD = {"attachment": AttachmentState.ATTACHED, "presence": Presence.PRESENT, "guard_open": True}
 HIDDEN = IN_POD | {"presence": Presence.NAMESPACE_HIDDEN, "guard_open": None}
+UNPROTECTED = IN_POD | {"unprotected": True}
+GUEST_LINK_GONE = IN_POD | {"presence": Presence.GUEST_LINK_GONE}
 HALF_MOVED = {"attachment": AttachmentState.ATTACHING, "presence": Presence.UNCHECKED}
 FREEING = {"allocation": AllocationState.FREEING}
 RUNNING = {"has_sandbox": True}
@@ -46,6 +48,12 @@ TABLE = {
     "stale guard": ({}, {"guard_open": None}, "close guard"),
     "lost redundant port": ({}, {"redundant": True, "guard_open": True}, None),
     "lost redundant port after a restart": ({}, {"redundant": True, "guard_open": None}, "open guard"),
+    "unprotected link": (RUNNING, UNPROTECTED, "close guard"),
+    "unprotected link after a restart": (RUNNING, UNPROTECTED | {"guard_open": None}, "close guard"),
+    "unprotected link, guarded": (RUNNING, UNPROTECTED | {"guard_open": False}, None),
+    "lost link of a guest": (RUNNING, GUEST_LINK_GONE, "close guard"),
+    "lost link of a guest after a restart": (RUNNING, GUEST_LINK_GONE | {"guard_open": None}, "close guard"),
+    "lost link of a guest, guarded": (RUNNING, GUEST_LINK_GONE | {"guard_open": False}, None),
     "link deleted": (RUNNING, IN_POD | {"presence": Presence.LINK_GONE}, "detach"),
     "namespace ended": ({}, IN_POD | {"presence": Presence.NAMESPACE_GONE}, "detach"),
     "sandbox stopped": ({}, IN_POD | {"misplaced": True}, "detach"),
