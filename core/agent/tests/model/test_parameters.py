@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from dragoman.model.claims.claim import OpaqueConfig
-from dragoman.model.claims.parameters import COMMON_KEYS, Kind, applicable, decode, effective, merge
+from dragoman.model.claims.parameters import COMMON_KEYS, Kind, applicable, covers, decode, effective, merge
 from dragoman_hookspecs import COMMON_PARAMETERS, LINK_PARAMETERS, InvalidConfig, Route
 
 DRIVER = "net.dragoman.dev"
@@ -245,3 +245,10 @@ def test_a_plugins_class_may_have_the_name_of_the_common_one() -> None:
     kind = Kind(type="x", applies=COMMON_PARAMETERS, own=own)
     decoded = effective([entry({"depth": 4, "mtu": 1400})], DRIVER, "net", kind)[1]
     assert (decoded.mtu, decoded.own.depth) == (1400, 4)
+
+
+@pytest.mark.parametrize("source", ["FromClass", "FromClaim"])
+def test_an_entry_of_either_source_covers_only_its_requests(source):
+    config = entry({"mtu": 1400}, "net", source=source)
+    assert covers(config, "net/fast")
+    assert not covers(config, "other")
