@@ -37,6 +37,8 @@ AREAS = {
             "core/kit/tests/host/test_host_use.py",
             "core/kit/tests/netlink/test_nexthops.py",
             "core/kit/tests/host/test_uplinks.py",
+            "core/kit/tests/host/test_view.py",
+            *("-k", "not test_after_random_changes"),
         ),
         survivors=13,
     ),

@@ -64,6 +64,12 @@ def test_taking_and_needing_a_link_exclude_each_other(taker, user):
     assert reason(a, a) == reason(b, b) == ""
 
 
+def test_a_conflict_says_that_the_other_device_is_in_use_only_if_that_device_needs_the_link():
+    taker, user = device("a", link="eth1"), device("b", depends_on=("eth1",))
+    assert reason(taker, user).endswith("device b, which is in use")
+    assert "in use" not in reason(user, taker)
+
+
 def test_many_devices_may_depend_on_one_link_even_an_uplink():
     assert conflict(device("a", depends_on=("eth0",)), [device("b", depends_on=("eth0",))], HOST) == ""
 
@@ -159,3 +165,15 @@ def test_the_advice_for_a_vlan_without_carrier_names_the_port_below_it():
     links = HostLink("eth1", carrier=False), HostLink("storage", carrier=False, built_on=("eth1",))
     cause = dependency_problem(device(depends_on=("storage",)), Topology(links={each.name: each for each in links}))
     assert (cause.reason, cause.links, cause.advice.endswith("port of eth1")) == ("NoCarrier", ("eth1",), True)
+
+
+def test_a_vlan_on_a_bond_without_carrier_names_only_the_ports_that_do_not_work():
+    links = [
+        HostLink("working"),
+        HostLink("unplugged", carrier=False),
+        HostLink("down", up=False),
+        HostLink("bond0", carrier=False, built_on=("working", "unplugged", "down", "missing")),
+        HostLink("storage", carrier=False, built_on=("bond0",)),
+    ]
+    cause = dependency_problem(device(depends_on=("storage",)), Topology(links={link.name: link for link in links}))
+    assert sorted(cause.links) == ["down", "unplugged"]

@@ -9,7 +9,17 @@ from pathlib import Path
 import pytest
 
 from dragoman_kit import netns
-from dragoman_kit.host import HostView, _host_routes, _uppers, _view, host_addresses, host_links, host_use, subnet_use
+from dragoman_kit.host import (
+    HostView,
+    _host_routes,
+    _uplinks,
+    _uppers,
+    _view,
+    host_addresses,
+    host_links,
+    host_use,
+    subnet_use,
+)
 from dragoman_kit.netlink import Netlink, gateway_of
 from dragoman_testkit import descriptors
 
@@ -169,6 +179,36 @@ def test_a_view_that_has_missed_an_event_does_not_hide_the_route_in_use(host, ot
     assert host_use(host, host.links())["eth1"].essential
 
 
+@pytest.mark.parametrize("table", [254, 7])
+def test_a_view_that_has_missed_the_move_of_a_default_route_follows_it(host, other, table):
+    ip(f"route add default via 10.0.0.1 table {table}", "rule add table 7")
+    assert list(host_use(host, host.links())) == ["eth0"]
+    ip(f"route replace default via 10.0.1.1 table {table}")
+    assert list(_view.of(host).default_routes._events.pending())
+    assert list(host_use(host, host.links())) == ["eth1"]
+
+
+def test_a_view_that_has_missed_the_removal_of_the_only_ipv6_default_route_frees_its_link(host, other):
+    ip("route add default via fd00:1::1")
+    assert list(host_use(host, host.links())) == ["eth1"]
+    ip("route del default via fd00:1::1")
+    assert list(_view.of(host).default_routes._events.pending())
+    assert not host_use(host, host.links())
+
+
+def test_a_view_that_has_missed_an_address_still_finds_its_link(host, other):
+    assert _uplinks.holders(host, "10.9.0.1") == []
+    ip("addr add 10.9.0.1/32 dev eth1")
+    assert list(_view.of(host).addresses._events.pending())
+    assert _uplinks.holders(host, "10.9.0.1") == [host.link("eth1").index]
+
+
+@pytest.mark.parametrize("route", ["10.9.0.1/32 dev eth1", "local 10.9.0.0/24 dev eth1"])
+def test_a_route_to_an_address_does_not_make_its_link_a_holder(host, other, route):
+    ip(f"route add {route}")
+    assert _uplinks.holders(host, "10.9.0.1") == []
+
+
 def test_changes_are_seen_after_more_events_than_the_queue_holds(host, other):
     before = answers(host, _view.of(host))
     overflow()
@@ -199,6 +239,16 @@ def test_the_links_addresses_and_routes_of_another_pod_cause_no_dump(host, other
         assert list(host_use(netlink, host_links(netlink))) == ["eth0"]
         assert subnet_use(netlink, ip_interface("172.30.0.1/24")).addresses == ()
         _host_routes.withdraw(netlink, netlink.link("eth1"), {"routes": []})
+        assert netlink.dumps == 0
+
+
+@pytest.mark.parametrize("table", [7, 1000])
+def test_a_default_route_that_a_rule_chooses_causes_no_dump(host, other, table):
+    ip("route add default via 10.0.0.1", f"route add default via 10.0.1.1 table {table}", f"rule add table {table}")
+    with CountingNetlink() as netlink:
+        host_use(netlink, host_links(netlink))
+        netlink.dumps = 0
+        assert sorted(host_use(netlink, host_links(netlink))) == ["eth0", "eth1"]
         assert netlink.dumps == 0
 
 

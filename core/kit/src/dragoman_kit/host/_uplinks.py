@@ -27,6 +27,8 @@ _TYPE_LOCAL = 2
 _TABLE_MAIN = 254
 _PROTO_RA = 9
 _RTM_GETROUTE = 26
+_RTM_F_LOOKUP_TABLE = 0x1000
+"""Makes an IPv4 lookup name the table that has the route. Without this flag, the reply always names the main table."""
 _RTM_F_FIB_MATCH = 0x2000
 """Makes a lookup return the whole matching route, with all its hops, instead of only the hop that was chosen."""
 _DEAD, _LINK_DOWN = 0x1, 0x10
@@ -304,6 +306,9 @@ def _look_up(netlink: Netlink, destination: str, port: int, source: str = "", *,
     if source:
         request |= {"src": source, "src_len": length}
     request["flags"] = _RTM_F_FIB_MATCH if all_hops else 0
+    if request["family"] == socket.AF_INET:  # IPv6 always names the table, and refuses the flag.
+        request["flags"] |= _RTM_F_LOOKUP_TABLE
+
     try:
         replies = netlink.request(wire.ROUTE, _RTM_GETROUTE, request)
     except OSError as error:
