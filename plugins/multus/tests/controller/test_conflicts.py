@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from dragoman_kit.commands.manifests import Manifest
-from dragoman_multus._controller.conflicts import ParentTaken, conflicts, footprint
+from dragoman_multus._controller.conflicts import ParentTaken, conflicts, footprint, is_contested
 from dragoman_multus._definition.address_spans import Span, overlap, without
 from dragoman_multus._definition.translate import translate
 from dragoman_multus._migration.convert import Options, convert
@@ -17,8 +17,8 @@ VLAN, BRIDGE = {"type": "vlan", "master": "eth1", "vlanId": 5}, {"type": "bridge
 HOST_DEVICE, VF = {"type": "host-device", "device": "eth1"}, {"type": "sriov"}
 
 
-def found(*configs, annotations=()):
-    """Return the conflicts of each definition, as an index by wire finds them. The first is the oldest."""
+def footprints(*configs, annotations=()):
+    """Return the footprint of each definition. The first is the oldest."""
     prints = []
     for index, config in enumerate(configs):
         own = {"k8s.v1.cni.cncf.io/resourceName": "example.com/vf"} if config["type"] == "sriov" else {}
@@ -30,6 +30,12 @@ def found(*configs, annotations=()):
         }
         body = {"metadata": metadata, "spec": {"config": json.dumps(config)}}
         prints.append(footprint(translate(body), body))
+    return prints
+
+
+def found(*configs, annotations=()):
+    """Return the conflicts of each definition, as an index by wire finds them. The first is the oldest."""
+    prints = footprints(*configs, annotations=annotations)
     return [conflicts(own, [each for wire in own.wires for each in prints if wire in each.wires]) for own in prints]
 
 
@@ -157,6 +163,12 @@ def test_definitions_conflict_only_on_the_nodes_that_both_select(selectors, wher
     address = static("10.0.0.5/24")
     _, newer = found(MACVLAN | address, IPVLAN | address, annotations=on(*selectors))
     assert (len(newer) == 2 and where in newer[0].message) if where else newer == ()
+
+
+@pytest.mark.parametrize(("selectors", "contested"), [(("zone=a", "zone=b"), False), (("zone=a", "rack=1"), True)])
+def test_a_parent_is_contested_for_both_definitions_only_if_a_node_can_match_both(selectors, contested):
+    prints = footprints(MACVLAN, IPVLAN, annotations=on(*selectors))
+    assert [is_contested(own, prints) for own in prints] == [contested, contested]
 
 
 def test_a_definition_that_lost_the_parent_on_some_nodes_keeps_it_on_the_others():

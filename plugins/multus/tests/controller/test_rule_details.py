@@ -6,8 +6,8 @@ import pytest
 
 from dragoman_kit.schema import decode
 from dragoman_multus._controller.conflicts import conflicts, footprint, with_precedence
-from dragoman_multus._controller.rules import violations
-from dragoman_multus._controller.settings import MultusSettings
+from dragoman_multus._controller.rules import missing_entries, violations
+from dragoman_multus._controller.settings import MultusSettings, NamespaceRule
 from dragoman_multus._definition.translate import translate
 
 MACVLAN, IPVLAN = {"type": "macvlan", "master": "eth1"}, {"type": "ipvlan", "master": "eth1"}
@@ -50,6 +50,33 @@ def test_a_refusal_names_exactly_the_vlans_outside_the_rule(config, refused):
     rule = {"parents": ["*"], "bridges": ["*"], "privileged": ["*"], "vlans": [100]}
     (message,) = refusals(config, team=rule)
     assert message.startswith(f"namespace team may not use {refused};")
+
+
+@pytest.mark.parametrize(
+    ("config", "missing"),
+    [
+        (MACVLAN, [0]),
+        (VLAN, [5]),
+        (BRIDGE | {"vlan": 100, "vlanTrunk": [{"minID": 99, "maxID": 102}]}, [99, "101-102"]),
+    ],
+)
+def test_the_advice_adds_exactly_the_missing_vlans(config, missing):
+    rule = NamespaceRule(parents=("*",), bridges=("*",), privileged=("*",), vlans=(100,))
+    assert missing_entries(translate(definition(config)), rule) == {"vlans": missing}
+
+
+@pytest.mark.parametrize(
+    ("ipam", "subnet"),
+    [
+        (STATIC["ipam"], "10.0.0.5/32"),
+        ({"type": "whereabouts", "range": "10.0.0.8-10.0.0.15/24"}, "10.0.0.8/29"),
+        ({"type": "whereabouts", "range": "10.0.0.7-10.0.0.8/24"}, "10.0.0.0/28"),
+        ({"type": "whereabouts", "range": "fd00::5:1-fd00::5:ffff/64"}, "fd00::5:0/112"),
+    ],
+)
+def test_the_advice_adds_the_smallest_subnet_that_has_the_missing_addresses(ipam, subnet):
+    rule = NamespaceRule(parents=("*",), subnets=("10.1.0.0/16",))
+    assert missing_entries(translate(definition(MACVLAN | {"ipam": ipam})), rule) == {"subnets": [subnet]}
 
 
 @pytest.mark.parametrize(

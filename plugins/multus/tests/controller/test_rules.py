@@ -17,7 +17,8 @@ RULE = {"parents": ["eth1"], "bridges": ["br?"], "resources": [VF], "vlans": [0,
 
 
 def refusal(config, namespace="team", rule=RULE, resources=(VF,), rule_for="team"):
-    annotations = {"k8s.v1.cni.cncf.io/resourceName": VF} if config.get("type") == "sriov" else {}
+    by_resource = config.get("type") == "sriov" and "deviceID" not in config
+    annotations = {"k8s.v1.cni.cncf.io/resourceName": VF} if by_resource else {}
     metadata = {"name": "net", "namespace": namespace, "annotations": annotations}
     settings = decode(MultusSettings, {"namespaces": ["*"], "resources": list(resources), "rules": {rule_for: rule}})
     found = evaluate({"metadata": metadata, "spec": {"config": json.dumps(config)}}, settings, "net.dragoman.dev")
@@ -125,6 +126,18 @@ def test_the_advice_for_a_vlan_link_opens_no_untagged_network(config):
     assert refusal(config, "default") == ""
 
 
+@pytest.mark.parametrize("vlans", [[], [1], [200]])
+def test_a_rule_without_the_untagged_network_permits_moving_a_vlan_link_only_by_its_full_name(vlans):
+    config = {"type": "host-device", "device": "eth2.200"}
+    assert "may not use device eth2.200;" in refusal(config, rule={"devices": ["eth2*"], "vlans": vlans})
+    assert refusal(config, rule={"devices": ["eth2.200"], "vlans": vlans}) == ""
+
+
+def test_a_wildcard_permits_a_vf_in_a_rule_without_the_untagged_network():
+    config = {"type": "sriov", "deviceID": "0000:3b:00.1", "vlan": 100}
+    assert refusal(config, rule={"devices": ["0000:3b:*"], "vlans": [100]}) == ""
+
+
 def test_a_name_with_a_dot_exempts_neither_a_bridge_nor_a_second_tag():
     rule = {"parents": ["*"], "bridges": ["*"], "vlans": [200]}
     assert "untagged" in refusal(BRIDGE | {"bridge": "br0.200"}, rule=rule)
@@ -205,6 +218,7 @@ def host_local(subnet, first=None, last=None, **keys):
         (host_local("10.4.5.0/24", gateway="10.9.9.1") | {"isGateway": True}, "gateway address 10.9.9.1 for the node"),
         (whereabouts("10.4.5.0/24", gateway="10.9.9.1") | {"isDefaultGateway": True}, "gateway address 10.9.9.1"),
         (host_local("10.4.0.0/16", "10.4.5.2", "10.4.5.9") | {"isGateway": True}, "gateway address 10.4.0.1"),
+        (static("10.4.5.9/24", "fd00::5:9/64") | {"isGateway": True}, "gateway address fd00::1"),
         (static("10.4.5.9/8") | {"isGateway": True}, "gateway address 10.0.0.1"),
         (whereabouts("10.4.5.2-10.4.5.9/8", gateway="10.4.5.1") | {"isGateway": True}, "route all of 10.0.0.0/8"),
     ],
@@ -263,6 +277,12 @@ def test_a_refusal_mentions_a_misspelt_key():
 
 def test_a_resource_whose_limit_would_stay_is_refused():
     assert "add it to the chart value multus.resources" in refusal(SRIOV, "kube-system", resources=())
+
+
+def test_a_namespace_without_a_rule_is_refused_for_that_alone():
+    message = refusal(SRIOV, "other", resources=())
+    assert "may not define networks" in message
+    assert "multus.resources" not in message
 
 
 def test_a_definition_serves_its_own_namespace_and_those_of_its_rule():
