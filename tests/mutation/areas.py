@@ -77,10 +77,11 @@ AREAS = {
             for name in ("_controller/rules", "_controller/conflicts", "_definition/address_spans")
         ),
         tests=tuple(
-            f"plugins/multus/tests/controller/test_{name}.py" for name in ("rules", "conflicts", "rule_details")
+            f"plugins/multus/tests/controller/test_{name}.py"
+            for name in ("rules", "conflicts", "rule_details", "source_check")
         ),
-        # Most change a starting value that sorts before every address.
-        survivors=12,
+        # Most change a starting value that sorts before every address. The others only add or skip comparisons.
+        survivors=14,
     ),
     "bridge": Area(
         sources=("dragoman_bridge/_[!_]*.py",),
