@@ -28,7 +28,7 @@ AREAS = {
             for name in ("parameters", "tenant_policy", "link_plugin_parameters")
         ),
         # Six are in a cached function, which mutmut never runs again.
-        survivors=35,
+        survivors=28,
     ),
     "host-links": Area(
         sources=("dragoman/model/devices/host_links.py", "dragoman_kit/host/_uplinks.py"),

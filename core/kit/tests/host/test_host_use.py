@@ -129,6 +129,20 @@ def test_the_only_default_route_is_essential_while_the_node_has_no_address(host)
     assert "not known whether the cluster uses" in reason(host, "eth1")
 
 
+def test_the_only_default_route_is_not_essential_if_the_node_and_the_api_server_have_the_other_family(host):
+    ip("route add default via fd00:1::1")
+    set_node_endpoints(NodeEndpoints(addresses=("10.0.0.2",), api_servers=(("10.0.0.9", 6443),)))
+    assert uses(host) == ({"eth0"}, {"eth1"})
+    # 1024 is the kernel's default metric for IPv6.
+    assert reason(host, "eth1") == "link eth1 carries a default route with metric 1024 (IPv6)"
+
+
+def test_an_ipv4_default_route_without_a_metric_is_reported_with_metric_0(host):
+    ip("route add default via 10.0.1.1")
+    set_node_endpoints(NodeEndpoints(addresses=("fd00::2",), api_servers=(("fd00::9", 6443),)))
+    assert reason(host, "eth1") == "link eth1 carries a default route with metric 0 (IPv4)"
+
+
 def test_the_reason_has_the_evidence_and_a_way_out_unless_the_node_needs_the_link_anyway(host):
     ip("route add default via 10.0.0.1", "route add default via fe80::1 dev eth1 proto ra")
     set_node_endpoints(NodeEndpoints(addresses=("10.0.0.2", "fd00::2"), api_servers=(("10.0.0.9", 6443),)))
