@@ -207,6 +207,7 @@ def test_a_converted_stateful_set_keeps_its_address_beside_annotated_pods_of_the
     )
     native = {body["kind"]: body for body in yaml.safe_load_all(printed)}
     native["AddressPool"]["spec"]["stable"] = True
+    native["DeviceClass"]["spec"]["config"][0]["opaque"]["parameters"]["namespaces"] = [case.namespace]
     native_file = yaml.safe_dump_all(native.values())
     cluster.kubectl("apply", f"--namespace={case.namespace}", "--filename=-", stdin=native_file)
     case.until(lambda: case.api.get("Pod", "db-0"), "the replica exists")
