@@ -171,11 +171,17 @@ def test_a_default_route_that_the_kernel_removes_without_an_event_leaves_the_vie
     assert bool(host_use(host, host.links())) == bool(host.default_routes())
 
 
+def change_unseen(part, command):
+    """Run an ``ip`` command, and discard its events before this part of the view reads them."""
+    with part._lock:  # keeps out the view's thread, which also reads the events
+        ip(command)
+        assert list(part._events.pending())
+
+
 def test_a_view_that_has_missed_an_event_does_not_hide_the_route_in_use(host, other):
     ip("route add default via 10.0.0.1 metric 1", "route add default via 10.0.1.1 metric 2")
     assert not host_use(host, host.links())["eth1"].essential
-    ip("route del default via 10.0.0.1")
-    assert list(_view.of(host).default_routes._events.pending())
+    change_unseen(_view.of(host).default_routes, "route del default via 10.0.0.1")
     assert host_use(host, host.links())["eth1"].essential
 
 
@@ -183,23 +189,20 @@ def test_a_view_that_has_missed_an_event_does_not_hide_the_route_in_use(host, ot
 def test_a_view_that_has_missed_the_move_of_a_default_route_follows_it(host, other, table):
     ip(f"route add default via 10.0.0.1 table {table}", "rule add table 7")
     assert list(host_use(host, host.links())) == ["eth0"]
-    ip(f"route replace default via 10.0.1.1 table {table}")
-    assert list(_view.of(host).default_routes._events.pending())
+    change_unseen(_view.of(host).default_routes, f"route replace default via 10.0.1.1 table {table}")
     assert list(host_use(host, host.links())) == ["eth1"]
 
 
 def test_a_view_that_has_missed_the_removal_of_the_only_ipv6_default_route_frees_its_link(host, other):
     ip("route add default via fd00:1::1")
     assert list(host_use(host, host.links())) == ["eth1"]
-    ip("route del default via fd00:1::1")
-    assert list(_view.of(host).default_routes._events.pending())
+    change_unseen(_view.of(host).default_routes, "route del default via fd00:1::1")
     assert not host_use(host, host.links())
 
 
 def test_a_view_that_has_missed_an_address_still_finds_its_link(host, other):
     assert _uplinks.holders(host, "10.9.0.1") == []
-    ip("addr add 10.9.0.1/32 dev eth1")
-    assert list(_view.of(host).addresses._events.pending())
+    change_unseen(_view.of(host).addresses, "addr add 10.9.0.1/32 dev eth1")
     assert _uplinks.holders(host, "10.9.0.1") == [host.link("eth1").index]
 
 
