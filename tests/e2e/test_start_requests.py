@@ -81,8 +81,16 @@ async def start_node(make_trial, folder, network):
     trial.start_pod("earlier", request=objects.request("net", "dummy"))
     await trial.running("earlier")
     await trial.attached("earlier")
+
+    # A fragment's devices are published after the others. Until then the pod would wait for the scheduler.
+    if any(body["kind"] == "ConfigFragment" for body in network):
+        await trial.until(lambda: any(map(is_macvlan, trial.published().values())), "the fragment is applied")
     await trial.settled()
     return trial
+
+
+def is_macvlan(device):
+    return device["attributes"]["deviceManager"] == {"string": "macvlan"}
 
 
 def answer_only(trial, requests):
