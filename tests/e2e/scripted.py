@@ -67,6 +67,7 @@ class Scripted(NetdevManager[ScriptedSettings]):
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
         netlink.add_link(name, self.settings.link_kind)
+        self._play("make_link")  # after its work, so that a test can stop the agent before the link has its tag
 
     @hookimpl
     def start(self) -> None:

@@ -220,6 +220,35 @@ async def test_an_old_state_folder_leaves_no_link_of_a_claim_whose_device_has_a_
 
 
 @pytest.mark.variation
+@pytest.mark.parametrize("state_folder", ["lost", "old"])
+async def test_a_crash_before_a_link_has_its_tag_leaves_no_link_even_without_its_row(
+    make_trial, tmp_path, state_folder
+):
+    trial = await make_trial()
+    slow = trial.script("slow")
+    await trial.start()
+    on_host = trial.host_links()
+    shutil.copytree(trial.node.state_dir, tmp_path / "copy")
+
+    slow.play(make_link="block")
+    trial.start_pod("web", request=objects.request(device_class_name="slow"))
+    await eventually(lambda: slow.calls("make_link") == 1, "the link exists")
+    await trial.agent.kill()
+    (untagged,) = trial.host_links() - on_host
+    shutil.rmtree(trial.node.state_dir)
+    if state_folder == "old":
+        shutil.copytree(tmp_path / "copy", trial.node.state_dir)
+
+    # The pod goes, so that no second prepare of its claim finds the link by its name.
+    trial.api.delete("pods", "web", "default", grace_seconds=0)
+    slow.play()
+    await trial.start()
+
+    assert trial.host_links() == on_host
+    assert f"link {untagged} was deleted" in trial.agent.log.read_text()
+
+
+@pytest.mark.variation
 async def test_a_ledger_of_a_newer_release_is_refused(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info"})
     Ledger.open(trial.node.state_dir, "boot").close()

@@ -26,6 +26,7 @@ from dragoman.app.reload.reloader import Reloader
 from dragoman.config import Settings
 from dragoman.handover.state import State
 from dragoman.kube.client.rest import KubeClient
+from dragoman.linux.abandoned_links import delete_abandoned_links
 from dragoman.model.errors import Unavailable
 from dragoman.model.installed import Installed
 from dragoman.plugins import PluginSet
@@ -95,7 +96,8 @@ class Agent:
         parts.current.set(parts.build_engine(ledger))
 
     async def recover(self) -> None:
-        """Start the plugins and reconcile every claim in the ledger."""
+        """Delete what a crash has left of new links, start the plugins and reconcile every claim in the ledger."""
+        await asyncio.to_thread(delete_abandoned_links)
         await self._parts.hooks.start()
         await self._parts.current.engine.recovery.recover()
 

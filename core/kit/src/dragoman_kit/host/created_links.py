@@ -3,7 +3,8 @@
 Each has a *tag* in its alias, which names the manager that owns it and its allocation (``tags``).
 
 A link is created under a staging name derived from its tag, then tagged and renamed in one step. After a crash in
-between, the next attempt recognises it by that name.
+between, the next attempt recognises it by that name. No attempt follows if the ledger was lost too, so a starting agent
+also deletes all such links.
 """
 
 from __future__ import annotations
