@@ -40,7 +40,7 @@ AREAS = {
             "core/kit/tests/host/test_view.py",
             *("-k", "not test_after_random_changes"),
         ),
-        survivors=13,
+        survivors=11,
     ),
     "addresses": Area(
         sources=("dragoman_addresses/ipset.py", "dragoman_addresses/pool/*"),

@@ -216,6 +216,13 @@ def test_the_route_to_the_api_server_from_the_nodes_address_of_that_family_is_es
     assert uses(host) == ({"eth0", "eth1", "eth2"}, set())
 
 
+def test_the_route_that_chooses_the_source_for_an_ipv6_api_server_is_essential(host):
+    ip("route add 2001:db8::/32 via fd00:1::1", "route add 2001:db8::/32 via fd00:2::1 table 7")
+    subprocess.run(["ip", "-6", "rule", "add", "from", "fd00:1::2", "table", "7"], check=True)
+    set_node_endpoints(NodeEndpoints(api_servers=(("2001:db8::1", 6443),)))
+    assert uses(host) == ({"eth1", "eth2"}, set())
+
+
 @pytest.mark.parametrize("compatible", [0, 1])
 def test_every_member_of_a_nexthop_group_is_essential(host, compatible):
     subprocess.run(["sh", "-c", f"echo {compatible} > /proc/sys/net/ipv4/nexthop_compat_mode"], check=True)

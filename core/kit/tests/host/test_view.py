@@ -178,8 +178,9 @@ def change_unseen(part, command):
         assert list(part._events.pending())
 
 
-def test_a_view_that_has_missed_an_event_does_not_hide_the_route_in_use(host, other):
-    ip("route add default via 10.0.0.1 metric 1", "route add default via 10.0.1.1 metric 2")
+@pytest.mark.parametrize("more", [[], ["route add 128.0.0.0/1 via 10.0.0.1"]], ids=["alone", "behind half a default"])
+def test_a_view_that_has_missed_an_event_does_not_hide_the_route_in_use(host, other, more):
+    ip("route add default via 10.0.0.1 metric 1", "route add default via 10.0.1.1 metric 2", *more)
     assert not host_use(host, host.links())["eth1"].essential
     change_unseen(_view.of(host).default_routes, "route del default via 10.0.0.1")
     assert host_use(host, host.links())["eth1"].essential
