@@ -69,7 +69,7 @@ AREAS = {
         sources=("dragoman_endpoints/_[!_]*.py",),
         tests=("plugins/endpoints/tests",),
         # Each changes the length of a name or message, or only saves a pass or a request.
-        survivors=16,
+        survivors=13,
     ),
     "multus-rules": Area(
         sources=tuple(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_endpoints._checks import check_services
+from dragoman_endpoints._checks import check_services, references
 from dragoman_hookspecs import ConfigWarning
 
 from .objects import service
@@ -49,3 +49,31 @@ def test_a_key_that_the_controller_would_not_see_is_a_warning(metadata, words):
     ((fault,),) = check_services([{"metadata": metadata}])
     assert words in fault.message
     assert isinstance(fault, ConfigWarning)
+
+
+def targets(body):
+    return [(reference.name, reference.kinds, reference.namespace) for reference in references(body)]
+
+
+@pytest.mark.parametrize(
+    ("network", "target"),
+    [
+        ("storage", ("storage", ("DeviceClass", "NetworkAttachmentDefinition"), "shop")),
+        ("infra/storage", ("storage", ("NetworkAttachmentDefinition",), "infra")),
+    ],
+)
+def test_a_service_refers_to_its_network_and_to_the_labels_that_it_selects(network, target):
+    assert targets(service(network)) == [target, ("db", ("app label",), "shop")]
+
+
+@pytest.mark.parametrize(
+    ("kind", "claims", "expected"),
+    [
+        ("StatefulSet", [{"name": "net"}], [("db", ("Service",), "shop")]),
+        ("StatefulSet", [], []),
+        ("Deployment", [{"name": "net"}], []),
+    ],
+)
+def test_only_a_stateful_set_with_claims_refers_to_its_service(kind, claims, expected):
+    spec = {"serviceName": "db", "template": {"spec": {"resourceClaims": claims}}}
+    assert targets({"kind": kind, "metadata": {"namespace": "shop"}, "spec": spec}) == expected

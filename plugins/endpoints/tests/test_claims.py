@@ -95,6 +95,11 @@ def test_objects_in_the_configs_of_a_class_merge_as_on_the_node():
     assert [link.definition for link in read_links(body, DRIVER)] == ["shop/lan"]
 
 
+def test_inherited_addresses_count_in_both_ip_versions():
+    body = claim(DB, V4, V6, assigned={}, of_class={"inherit": ["addresses"]})
+    assert published(body) == ["192.0.2.7", "2001:db8::7"]
+
+
 def test_dhcp_vouches_only_for_ipv4():
     assert published(claim(DB, V4, V6, assigned={}, of_claim={"dhcp": True})) == ["192.0.2.7"]
 

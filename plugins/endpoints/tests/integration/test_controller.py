@@ -122,3 +122,19 @@ async def test_a_pod_that_ends_is_removed_also_beside_invalid_services(server):
     await server.until(lambda: len(server.list("events", "shop")) == 2)
     server.delete("pods", "db-0", "shop")
     await server.until(lambda: not published(server))
+
+
+@pytest.mark.parametrize(("before", "after", "expected"), [("db", "quarantined", []), ("new", "db", ["192.0.2.2"])])
+async def test_a_pod_leaves_or_joins_a_service_when_its_label_changes(server, before, after, expected):
+    start(server, pod("db-0"), "192.0.2.1/24")
+    start(server, pod("db-1", app=before), "192.0.2.2/24")
+    server.create(service())
+    await server.until(lambda: published(server))
+    invalid = service(selector="")  # By its event, the pass that the new slice caused is over.
+    server.create(invalid | {"metadata": invalid["metadata"] | {"name": "later"}})
+    await server.until(lambda: server.list("events", "shop"))
+
+    body = server.get("pods", "db-1", "shop")
+    server.update(body | {"metadata": body["metadata"] | {"labels": {"app": after}}})
+
+    await server.until(lambda: published(server) == ["192.0.2.1", *expected])
