@@ -138,6 +138,37 @@ def test_a_forward_chain_that_drops_is_reported_until_it_accepts_the_bridge(site
     assert (site.problems(), sources_seen(site.client, site.server, SERVER)) == ((), CLIENT)
 
 
+def chain(name, hook, policy, rule=""):
+    return f"chain {name} {{ type filter hook {hook} priority 0; policy {policy}; {rule}\n}}\n"
+
+
+ALLOWED = "chain allowed { iifname br0 accept\n}\n"
+CHAINS = {
+    "the policy accepts": ("ip", chain("main", "forward", "accept"), True),
+    "only to the node": ("ip", chain("main", "input", "drop"), True),
+    "after an open chain": ("ip", chain("open", "forward", "accept") + chain("main", "forward", "drop"), False),
+    "only IPv6": ("ip6", chain("main", "forward", "drop"), False),
+    "behind a verdict map": (
+        "ip",
+        ALLOWED + chain("main", "forward", "drop", "meta l4proto vmap { tcp : jump allowed }"),
+        True,
+    ),
+    "in a chain that nothing jumps to": ("ip", ALLOWED + chain("main", "forward", "drop", "counter"), False),
+}
+
+
+@pytest.mark.parametrize(("family", "chains", "passes"), CHAINS.values(), ids=CHAINS)
+def test_a_bridge_is_reported_exactly_if_a_chain_drops_its_packets(site, family, chains, passes):
+    site.start_pods()
+    nft(f"table {family} filter {{\n{chains}}}")
+    server = SERVER[1] if family == "ip6" else SERVER[0]
+    with contextlib.nullcontext() if passes else pytest.raises(TimeoutError):
+        source_seen(site.client.netns, site.server.netns, server, timeout=30 if passes else 0.1)
+
+    reported = [f"{family} filter main" in problem.message for problem in site.problems()]
+    assert reported == ([] if passes else [True])
+
+
 BRIDGED = "-m physdev --physdev-is-bridged"
 FORWARD_RULES = {
     "all bridged packets": (True, [f"FORWARD {BRIDGED} -m comment --comment bridges -j ACCEPT"]),

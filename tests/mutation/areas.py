@@ -85,7 +85,12 @@ AREAS = {
     ),
     "bridge": Area(
         sources=("dragoman_bridge/_[!_]*.py",),
-        tests=("plugins/bridge/tests", "-k", "not TestCreatedBridge"),
+        tests=(
+            "plugins/bridge/tests",
+            "tests/e2e/test_bridge_netfilter.py",
+            # The last two run the plugin in an agent, whose process mutmut does not reach.
+            *("-k", "not (TestCreatedBridge or test_a_policy_sees_the_client or test_explain_names_the_chain)"),
+        ),
         # Half need what only tests/lab has: a bridge that filters VLANs. Most others change an unused field of a
         # BPF instruction, a guard against None, or a condition that only saves a read.
         survivors=111,

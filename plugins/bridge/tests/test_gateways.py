@@ -169,3 +169,33 @@ def test_two_networks_on_one_bridge_may_each_have_a_gateway_in_one_subnet(host, 
     for number, gateway in enumerate(("10.1.0.1/24", "10.1.0.254/24")):
         bench.prepare(claim(bench, number, gateway_addresses=(gateway,)))
     assert addresses("br0") == ["10.1.0.1/24", "10.1.0.254/24"]
+
+
+def test_a_single_address_beside_a_gateway_does_not_keep_out_another_gateway(host, tmp_path):
+    bench = manager(tmp_path, create=True)
+    bench.prepare(claim(bench, gateway_addresses=("10.1.0.1/24",)))
+    change("address add 10.1.0.200/32 dev br0")
+    bench.prepare(claim(bench, 1, gateway_addresses=("10.1.0.254/24",)))
+    assert "10.1.0.254/24" in addresses("br0")
+
+
+def test_an_address_of_the_node_is_found_behind_a_gateway_and_a_single_address(host, tmp_path):
+    bench = manager(tmp_path, create=True)
+    bench.prepare(claim(bench, gateway_addresses=("10.1.0.1/24",)))
+    change("address add 10.2.0.200/32 dev br0; address add 10.2.0.10/24 dev br0")
+    with pytest.raises(DeviceError, match=r"overlaps the node's address 10\.2\.0\.10/24 on br0"):
+        bench.prepare(claim(bench, 1, gateway_addresses=("10.2.0.1/24",)))
+
+
+def test_an_ipv4_link_local_address_of_the_node_claims_its_subnet(routed, tmp_path):
+    change("address add 169.254.7.10/24 dev eth0")
+    bench = manager(tmp_path)
+    with pytest.raises(DeviceError, match=r"overlaps the node's address 169\.254\.7\.10/24 on eth0"):
+        bench.prepare(claim(bench, gateway_addresses=("169.254.7.1/24",)))
+
+
+def test_the_last_pod_of_one_bridge_leaves_the_gateway_of_another(node_bridge, tmp_path):
+    one, other = manager(tmp_path), manager(tmp_path, if_name="br1", create=True)
+    other.prepare(claim(other, 1, gateway_addresses=("10.1.0.1/24",)))
+    one.free(one.prepare(claim(one, gateway_addresses=GATEWAYS)))
+    assert (addresses("br0"), addresses("br1")) == (["192.0.2.10/24"], ["10.1.0.1/24"])

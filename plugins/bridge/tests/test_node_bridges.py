@@ -230,3 +230,35 @@ def test_an_uplink_that_was_added_to_a_created_bridge_counts_too(host, tmp_path)
     bench.prepare(claim(bench))
     change(f"{wired('uplink0')}; link set w-uplink0 down")
     assert health(bench) == "bridge br0 has no working uplink: uplink0 has no carrier"
+
+
+def test_an_empty_bridge_of_the_node_stays_after_its_last_pod(host, tmp_path):
+    change("link add br0 up type bridge")
+    bench = manager(tmp_path, create=True)
+    bench.free(bench.prepare(claim(bench)))
+    assert "br0" in host_links()
+
+
+def test_a_claim_is_freed_while_its_bridge_is_gone(node_bridge, tmp_path):
+    bench = manager(tmp_path)
+    record = bench.prepare(claim(bench))
+    change("link delete br0")
+    bench.free(record)
+    assert set(host_links()) == {"lo", "eth1", "switch"}
+
+
+@pytest.mark.parametrize("creator", ["node", "Dragoman"])
+def test_the_attribute_has_uplink_follows_the_ports(host, tmp_path, creator):
+    def has_uplink():
+        (device,) = bench.scan().devices
+        return device.attributes["hasUplink"]
+
+    if creator == "node":
+        change("link add br0 up type bridge")
+    bench = manager(tmp_path, create=True)
+    bench.prepare(claim(bench))
+    assert has_uplink() is False
+    change("link add eth1 master br0 up type veth peer name switch")
+    assert has_uplink() is True
+    change("link delete eth1")
+    assert has_uplink() is False
