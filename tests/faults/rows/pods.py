@@ -95,6 +95,14 @@ async def parameter_is_locked(node):
     await node.recreate("app", "strict")
 
 
+@not_prepared("is not among the namespaces of the device class", naming=["namespace default"])
+async def class_is_for_another_namespace(node):
+    node.apply(objects.device_class("storage", objects.manager_is("dummy"), {"namespaces": ["storage"]}))
+    node.pod("app", "storage")
+    yield
+    node.delete_pod("app")
+
+
 @not_prepared("no link plugin of this name is installed", naming=["linkPlugins.firewall"])
 async def link_plugin_is_missing(node):
     node.pod("app", "dummy", linkPlugins={"firewall": {}})
