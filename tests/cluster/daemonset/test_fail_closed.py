@@ -123,6 +123,26 @@ def test_a_sandbox_that_is_remade_while_the_agent_is_dead_is_no_way_past_the_gua
     witness.saw(stand, "job", times=2)
 
 
+@pytest.mark.extended
+def test_while_the_agent_is_dead_a_container_restarts_and_a_deleted_pod_stays(stand: Case) -> None:
+    exits_on_request = "trap 'exit 0' TERM; until test -e /exit; do sleep 0.2; done; sleep 1"
+    stand.create(witness.pod(stand, "restarted", then=exits_on_request), witness.pod(stand, "deleted"))
+    stand.running("restarted", "deleted")
+    witness.saw(stand, "restarted", "deleted")
+    deleted = stand.pod("deleted")
+    stand.agent.kill()
+
+    stand.api.delete("Pod", "deleted")
+    stand.until(lambda: not witness.sandboxes(stand, deleted), "the deleted pod's sandbox has stopped")
+    stand.exec("restarted", "touch", "/exit")
+    witness.saw(stand, "restarted", times=2)
+    time.sleep(10)  # time for the kubelet to remove the pod, if it could
+    assert stand.api.get("Pod", "deleted") is not None
+
+    stand.agent.start()
+    stand.until(lambda: stand.api.get("Pod", "deleted") is None, "the deleted pod is gone")
+
+
 def test_with_the_agent_dead_a_second_pod_can_start_without_the_exclusive_device_of_its_claim(stand: Case) -> None:
     """The limit that the first page names. The runtime's guard of the claim is open for the first pod."""
     request = objects.request("nic", "lab")
