@@ -1,13 +1,17 @@
 """Each kind of device that needs hardware or kernel modules, with a real kubelet and real containers."""
 
 import json
+import re
+from pathlib import Path
 
 import pytest
+import yaml
 
 from tests.cluster.harness import objects
 from tests.cluster.sriov.objects import pool_of, template
 from tests.cluster.sriov.site import SRIOV_POOL, example, tools_pod
 
+README = Path(__file__).parents[3] / "plugins" / "sriov" / "README.md"
 USER = 1000
 NOT_ROOT = {"runAsUser": USER, "runAsGroup": USER, "capabilities": {"drop": ["ALL"]}}
 CAP_IPC_LOCK = 14
@@ -71,6 +75,24 @@ def test_the_rx_queue_example_leases_the_highest_queue(site):
         lambda: '"physicalQueueID": 7' in json.dumps(site.case.claim_of("rx-queue-app", "queue")["status"]),
         "the claim names the last of the eight queues",
     )
+
+
+@pytest.mark.extended
+def test_the_example_runs_on_the_vfs_of_the_readmes_fragment(site):
+    blocks = re.findall(r"(?s)```\w+\n(.*?)```", README.read_text("utf-8"))
+    fragment = yaml.safe_load(next(block for block in blocks if "kind: ConfigFragment" in block))
+    fragment["spec"]["nodeSelector"]["matchLabels"] = {"kubernetes.io/hostname": site.guest.name}
+    [group] = fragment["spec"]["spec"]["deviceManagerConfigs"]["sriov"]["groups"]
+    group |= {"pfs": [{"ifNames": ["pf0"]}], "vfCount": 4}
+    device_class = yaml.safe_load(next(block for block in blocks if "kind: DeviceClass" in block))
+    workload = [each for each in example("sriov") if each["kind"] != "DeviceClass"]
+    site.configure()
+
+    site.apply(fragment, device_class, *workload)
+    site.running("sriov-left", "sriov-right")
+
+    site.ping("sriov-left", "192.0.2.2")
+    assert site.vlans_of_vfs("pf0") == [0, 0, 100, 100]
 
 
 @pytest.mark.extended
