@@ -1,7 +1,7 @@
 # Every replica gets a second interface in VLAN 100, with an address of its own.
 # Requires: VLAN 100 on eth1 of each node, and a kernel with 802.1Q.
 apiVersion: dragoman.dev/v1alpha1
-kind: ClusterConfig
+kind: ConfigFragment
 metadata:
   name: storage-vlan
 spec:
@@ -9,11 +9,7 @@ spec:
     deviceManagerConfigs:
       macvlan:
         ifaces:
-          - {parentIfName: eth1, shared: true, count: 110, vlans: [100]}
-    pools:
-      - name: storage
-        filter:
-          parentIfNames: [eth1]
+          - {name: storage-vlan, parentIfName: eth1, shared: true, count: 110, vlans: [100]}
 ---
 apiVersion: dragoman.dev/v1alpha1
 kind: AddressPool
@@ -32,9 +28,7 @@ spec:
     - cel:
         expression: >-
           device.driver == "net.dragoman.dev" &&
-          has(device.attributes["net.dragoman.dev"].pool) && device.attributes["net.dragoman.dev"].pool == "storage" &&
-          has(device.attributes["net.dragoman.dev"].parentIfName) &&
-          device.attributes["net.dragoman.dev"].parentIfName == "eth1" && device.allowMultipleAllocations
+          has(device.attributes["net.dragoman.dev"].entry) && device.attributes["net.dragoman.dev"].entry == "storage-vlan"
   config:
     - opaque:
         driver: net.dragoman.dev

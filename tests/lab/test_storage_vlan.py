@@ -11,7 +11,7 @@ EXAMPLE = Path(__file__).parents[2] / "deploy" / "examples" / "storage-vlan.yaml
 
 @pytest.mark.extended
 async def test_replicas_reach_the_gateway_in_the_vlan_from_their_own_addresses(lab):
-    config, pool, device_class, template, deployment = yaml.safe_load_all(EXAMPLE.read_text())
+    fragment, pool, device_class, template, deployment = yaml.safe_load_all(EXAMPLE.read_text())
     await lab.sh(
         """
         ip link add eth1 type veth peer name switch
@@ -22,9 +22,10 @@ async def test_replicas_reach_the_gateway_in_the_vlan_from_their_own_addresses(l
         ip link set gateway up
         """
     )
-    await lab.offer("eth1-mv", **config["spec"]["spec"])
+    own = {"parentIfName": "eth1", "shared": True, "count": 4}
+    await lab.offer("eth1-mv", deviceManagerConfigs={"macvlan": {"ifaces": [own]}})
     template["metadata"]["namespace"] = "default"
-    lab.apply(pool, device_class, template)
+    lab.apply(fragment, pool, device_class, template)
     names = ("backup-0", "backup-1")
     for name in names:
         metadata = {"name": name, "namespace": "default"}
@@ -34,4 +35,6 @@ async def test_replicas_reach_the_gateway_in_the_vlan_from_their_own_addresses(l
     addresses = {ipaddress.ip_interface(each) for name in names for each in lab.pod_links(name)["storage0"].addresses}
     assert [str(each.network) for each in addresses] == ["192.0.2.0/24"] * 2
     assert [await lab.pings(name, "192.0.2.1") for name in names] == [True, True]
+    assert "eth1-mv" in lab.published(), "the node's own device stays"
     lab.api.delete("addresspools", "storage")
+    lab.api.delete("configfragments", "storage-vlan")
