@@ -79,7 +79,7 @@ def test_the_rx_queue_example_leases_the_highest_queue(site):
 
 @pytest.mark.extended
 def test_the_example_runs_on_the_vfs_of_the_readmes_fragment(site):
-    blocks = re.findall(r"(?s)```\w+\n(.*?)```", README.read_text("utf-8"))
+    blocks = re.findall(r"(?s)```yaml\n(.*?)```", README.read_text("utf-8"))
     fragment = yaml.safe_load(next(block for block in blocks if "kind: ConfigFragment" in block))
     fragment["spec"]["nodeSelector"]["matchLabels"] = {"kubernetes.io/hostname": site.guest.name}
     [group] = fragment["spec"]["spec"]["deviceManagerConfigs"]["sriov"]["groups"]
