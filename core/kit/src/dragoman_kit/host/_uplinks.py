@@ -12,7 +12,6 @@ All functions look at the calling thread's namespace. If the kernel cannot be re
 
 from __future__ import annotations
 
-import errno
 import ipaddress
 import socket
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -20,14 +19,13 @@ from dataclasses import dataclass
 from functools import partial
 
 from dragoman_kit.host import _cluster_network, _uppers, _view
-from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _nexthops, step, wire
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _nexthops, _route_lookup, step
 from dragoman_kit.netlink._nexthops import outgoing
 
 # Constants of <linux/rtnetlink.h>.
 _TYPE_LOCAL = 2
 _TABLE_MAIN = 254
 _PROTO_RA = 9
-_RTM_GETROUTE = 26
 _RTM_F_LOOKUP_TABLE = 0x1000
 """Makes an IPv4 lookup name the table that has the route. Without this flag, the reply always names the main table."""
 _RTM_F_FIB_MATCH = 0x2000
@@ -36,8 +34,6 @@ _DEAD, _LINK_DOWN = 0x1, 0x10
 """The flags of a hop that cannot be used."""
 _PREFERENCE_RANK = {1: 0, 0: 1, 3: 2}
 """The rank of the kernel's values for high, medium and low router preference (RFC 4191). The lowest rank wins."""
-_NO_ROUTE = (errno.ENETUNREACH, errno.EHOSTUNREACH, errno.EACCES, errno.EINVAL, errno.EAGAIN, errno.EOPNOTSUPP)
-"""The errors of a route lookup if there is no route, if the route rejects or drops, or if the IP family is off."""
 _UNROUTED = ("192.0.0.8", "100:0:0:1::1")
 """Dummy addresses (RFC 7600, RFC 9780), for which the kernel chooses a default route. Nothing is sent to them."""
 
@@ -306,22 +302,15 @@ def _routes_to(netlink: Netlink, server: str, port: int, node_addresses: Sequenc
 
 def _look_up(netlink: Netlink, destination: str, port: int, source: str = "", *, all_hops: bool = False) -> list[Entry]:
     """Ask the kernel for the route of a TCP packet, as ``ip route get`` does. The list is empty if there is none."""
-    length = ipaddress.ip_address(destination).max_prefixlen
-    request: Entry = {"family": _family(destination), "dst": destination, "dst_len": length}
-    request |= {"ip_proto": socket.IPPROTO_TCP, "dport": port}
+    fields: Entry = {"ip_proto": socket.IPPROTO_TCP, "dport": port}
     if source:
-        request |= {"src": source, "src_len": length}
-    request["flags"] = _RTM_F_FIB_MATCH if all_hops else 0
-    if request["family"] == socket.AF_INET:  # IPv6 always names the table, and refuses the flag.
-        request["flags"] |= _RTM_F_LOOKUP_TABLE
+        fields |= {"src": source, "src_len": ipaddress.ip_address(source).max_prefixlen}
+    fields["flags"] = _RTM_F_FIB_MATCH if all_hops else 0
+    if _family(destination) == socket.AF_INET:  # IPv6 always names the table, and refuses the flag.
+        fields["flags"] |= _RTM_F_LOOKUP_TABLE
 
-    try:
-        replies = netlink.request(wire.ROUTE, _RTM_GETROUTE, request)
-    except OSError as error:
-        if error.errno not in _NO_ROUTE:
-            raise
-        return []
-    return [wire.entry_of(wire.ROUTE, reply) for reply in replies]
+    route = _route_lookup.look_up(netlink, destination, fields)
+    return [route] if route else []
 
 
 def _described(link: LinkInfo) -> str:

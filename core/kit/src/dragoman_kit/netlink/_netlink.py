@@ -13,13 +13,11 @@ from typing import Any, Self
 
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
 from dragoman_kit import netns
-from dragoman_kit.netlink import _nexthops, _prefilters, _rtnl, wire
+from dragoman_kit.netlink import _nexthops, _prefilters, _route_lookup, _rtnl, wire
 from dragoman_kit.netlink._linkinfo import LinkInfo, ListingParser, parse_link, parse_sysctls
 from dragoman_kit.netlink._prefilters import Prefilter
 from dragoman_kit.netlink.wire import Entry
 
-_NO_ROUTE = (errno.ENETUNREACH, errno.EHOSTUNREACH, errno.EACCES, errno.EINVAL)
-"""The errors of a lookup that finds no route, or one of type unreachable, prohibit or blackhole."""
 _IFF_UP = 0x1
 _RTM_NEWLINK, _RTM_DELLINK, _RTM_GETLINK, _RTM_SETLINK = 16, 17, 18, 19
 _RTM_NEWADDR, _RTM_DELADDR, _RTM_GETADDR = 20, 21, 22
@@ -150,14 +148,7 @@ class Netlink(_rtnl.Rtnl):
 
         With the index of a ``link``, the packet must leave by that link. The source address is in ``prefsrc``.
         """
-        family, length = (socket.AF_INET6, 128) if ":" in destination else (socket.AF_INET, 32)
-        request = {"family": family, "dst": destination, "dst_len": length} | ({"oif": link} if link else {})
-        try:
-            return wire.entry_of(wire.ROUTE, self.request(wire.ROUTE, _RTM_GETROUTE, request)[0])
-        except OSError as error:
-            if error.errno not in _NO_ROUTE:
-                raise
-            return None
+        return _route_lookup.look_up(self, destination, {"oif": link} if link else {})
 
     def default_routes(self, *, type_: int = 0) -> list[Entry]:
         """List the default routes of all tables; with ``type_``, only those of that type (``RTN_*``)."""

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import asyncio
-import time
-from collections.abc import Awaitable, Callable, Container
+from collections.abc import Awaitable, Callable, Container, Sequence
 from typing import TypeVar
 
 from dragoman.aio.backoff import Backoff, at_least, jittered
-from dragoman.aio.clock import Clock
+from dragoman.aio.clock import Clock, SystemClock
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 
 T = TypeVar("T")
@@ -42,8 +40,19 @@ async def with_retries(clock: Clock, send: Callable[[], Awaitable[T]], retry_sta
 
     ``retry_statuses`` are ``ApiError`` statuses to retry as well. Raises the last error.
     """
+    return await _retried(clock, send, _DELAYS, retry_statuses)
+
+
+async def persistently(send: Callable[[], Awaitable[T]]) -> T:
+    """Try a read up to nine times within 5 s, because its failure would cost the work that came before it."""
+    return await _retried(SystemClock(), send, _PERSISTENT_DELAYS, retry_statuses=())
+
+
+async def _retried(
+    clock: Clock, send: Callable[[], Awaitable[T]], delays: Sequence[float], retry_statuses: Container[int]
+) -> T:
     deadline = clock.monotonic() + _TIMEOUT
-    for delay in _DELAYS:
+    for delay in delays:
         try:
             return await send()
         except ServerUnavailable as error:
@@ -54,17 +63,4 @@ async def with_retries(clock: Clock, send: Callable[[], Awaitable[T]], retry_sta
             if error.status not in retry_statuses:
                 raise
         await clock.sleep(delay)
-    return await send()
-
-
-async def persistently(send: Callable[[], Awaitable[T]]) -> T:
-    """Try a read up to nine times within 5 s, because its failure would cost the work that came before it."""
-    deadline = time.monotonic() + _TIMEOUT
-    for delay in _PERSISTENT_DELAYS:
-        try:
-            return await send()
-        except ServerUnavailable as error:
-            if error.retry_after is not None or time.monotonic() + delay > deadline:
-                raise
-        await asyncio.sleep(delay)
     return await send()
