@@ -2,6 +2,7 @@
 
 import asyncio
 import resource
+import sqlite3
 from contextlib import closing, contextmanager
 from dataclasses import replace
 
@@ -11,7 +12,7 @@ from dragoman.aio.tasks import cancel_and_wait
 from dragoman.app.ledger_monitor import LedgerMonitor
 from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.allocations.states import AllocationState, AttachmentState
-from tests.disks import fill, small_disk
+from tests.disks import fill, small_disk, use_up_inodes
 from tests.e2e.workplace import private_host
 from tests.fakes.clock import VirtualClock
 
@@ -60,6 +61,37 @@ async def test_the_ledgers_own_log_does_not_keep_a_small_disk_full(disk):
     with closing(Ledger.open(disk, "boot")) as ledger:
         for _ in range(2000):  # 8 MB of log
             await ledger.test_write(durable=False)
+
+
+@pytest.mark.kernel
+async def test_the_first_check_finds_a_full_disk_although_the_log_has_room(disk):
+    with closing(Ledger.open(disk, "boot")) as killed:
+        for _ in range(20):
+            await killed.test_write(durable=False)
+        with closing(sqlite3.connect(next(disk.glob("*-wal")).as_posix().removesuffix("-wal"))) as connection:
+            connection.execute("PRAGMA wal_checkpoint")  # the log is then written from its start again
+        fill(disk / "filler")
+
+        with closing(Ledger.open(disk, "boot")) as ledger, pytest.raises(LedgerError, match="the disk is full"):
+            await ledger.test_write(durable=False)
+
+
+@pytest.mark.kernel
+async def test_a_disk_without_inodes_takes_no_new_claim_and_is_named_at_a_start(disk, new_allocation):
+    with closing(Ledger.open(disk, "boot")) as ledger:
+        await ledger.test_write(durable=False)
+        use_up_inodes(disk)
+        with pytest.raises(LedgerError, match="no free inodes"):
+            await ledger.test_write(durable=False)
+        with pytest.raises(LedgerError, match="no free inodes"):
+            ledger.put_allocations([new_allocation()])
+
+        (disk / "empty-0").unlink()
+        ledger.put_allocations([new_allocation()])
+
+    use_up_inodes(disk)
+    with pytest.raises(LedgerError, match="no free inodes"):
+        Ledger.open(disk, "boot")
 
 
 @contextmanager

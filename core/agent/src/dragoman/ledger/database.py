@@ -28,7 +28,8 @@ _DAMAGE = frozenset({sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB})
 _NO_ROOM = frozenset({sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE, sqlite3.SQLITE_IOERR_WRITE})
 """The last two mean that the log's index cannot grow, and, among other causes, that a quota is used up."""
 _HEADROOM = 256 << 10
-"""Bytes that must be free before a disk that was full counts as having room."""
+"""Bytes that must be free beside the reserve, at the start and after the disk was full."""
+_NO_INODES = "the disk has no free inodes"
 _SMALL_LOG = ("PRAGMA wal_autocheckpoint=128", f"PRAGMA journal_size_limit={512 << 10}")
 """Keeps the log at 512 KiB. By default it grows to 4 MiB, and may itself be what fills the disk."""
 
@@ -56,7 +57,7 @@ class Database:
         self._reserve = Reserve(path.with_name(f"{path.name}.reserve"))
         self._has_reserve = False
         self._was_full = False
-        """Whether a write has found the disk full, and ``check_room`` has not found room since."""
+        """Whether the disk was found full, and ``check_room`` has not found room since."""
         with self._translated():
             self._connection = sqlite3.connect(path, isolation_level=None)
 
@@ -125,19 +126,27 @@ class Database:
             raise
 
     def check_room(self) -> None:
-        """Fill the reserve. Raises ``LedgerError`` if the disk has been full, and still has little room."""
+        """Raise ``LedgerError`` if the disk has no room for a new claim.
+
+        The first call fills the reserve, and so does the first one after the disk was full. A write that succeeds does
+        not show that there is room: it needs no inode, and may reuse the log of an agent that was killed.
+        """
+        if _lacks_inodes(self._path.parent):
+            raise self._no_room(_NO_INODES)
         if self._has_reserve and not self._was_full:
             return
         try:
-            self._reserve.fill(_HEADROOM if self._was_full else 0)
+            self._reserve.fill(_HEADROOM)
         except OSError as error:
-            if self._was_full:
-                cause = "the disk is full" if error.errno == errno.ENOSPC else error.strerror
-                failure = LedgerError(f"ledger {self._path} cannot be used: {cause}")
-                self._on_write_failure(failure)
-                raise failure from error
-        else:
-            self._has_reserve, self._was_full = True, False
+            raise self._no_room("the disk is full" if error.errno == errno.ENOSPC else error.strerror) from error
+        self._has_reserve, self._was_full = True, False
+
+    def _no_room(self, cause: str | None) -> LedgerError:
+        """Note and report that the disk has no room, and return the error to raise."""
+        self._was_full = True
+        failure = LedgerError(f"ledger {self._path} cannot be used: {cause}")
+        self._on_write_failure(failure)
+        return failure
 
     def _with_room(self, action: Callable[[], T], *, make_room: bool = True) -> T:
         """Run an action. If the disk is full, make room and run it again."""
@@ -183,8 +192,17 @@ class Database:
             code = getattr(error, "sqlite_errorcode", None)
             if code is not None and (code & _PRIMARY_CODE) in _DAMAGE:
                 raise LedgerDamaged(f"ledger {self._path} is damaged: {error}") from error
-            raise LedgerError(f"ledger {self._path} cannot be used: {error}") from error
+            cause = _NO_INODES if code == sqlite3.SQLITE_CANTOPEN and _lacks_inodes(self._path.parent) else error
+            raise LedgerError(f"ledger {self._path} cannot be used: {cause}") from error
 
 
 def _lacks_room(error: sqlite3.Error) -> bool:
     return getattr(error, "sqlite_errorcode", None) in _NO_ROOM
+
+
+def _lacks_inodes(folder: Path) -> bool:
+    try:
+        usage = os.statvfs(folder)
+    except OSError:
+        return False
+    return usage.f_files > 0 and usage.f_ffree == 0  # btrfs has no fixed number, and reports 0 for both
