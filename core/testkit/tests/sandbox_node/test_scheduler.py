@@ -115,6 +115,14 @@ def test_a_pod_is_scheduled_with_all_of_its_claims_or_none(api: ApiServer) -> No
     assert "status" not in api.get("resourceclaims", "first", "default")
 
 
+def test_a_pod_that_lists_a_claim_twice_is_not_scheduled(api: ApiServer) -> None:
+    publish(api, nic("a0"), nic("a1"))
+    make_class(api, "a", "a")
+    make_claim(api, "first", exactly())
+    with pytest.raises(Unschedulable, match="lists claim first more than once"):
+        schedule(api, "first", "first")
+
+
 def test_an_error_names_its_claim_once(api: ApiServer) -> None:
     make_claim(api, "one", exactly())
     with pytest.raises(Unschedulable) as refused:

@@ -37,6 +37,10 @@ class Scheduler:
 
     def schedule(self, pod: JsonObject, claims: Sequence[JsonObject]) -> None:
         """Allocate and reserve the claims for the pod: all of them, or none. Raises ``Unschedulable``."""
+        for name, count in Counter(claim["metadata"]["name"] for claim in claims).items():
+            if count > 1:  # Kubernetes' scheduler tries to reserve it twice, and fails.
+                raise Unschedulable(f"the pod lists claim {name} more than once")
+
         unallocated = [claim for claim in claims if not _allocation(claim)]
         new_allocations = iter(self._allocations(unallocated))
         chosen = [(claim, _allocation(claim) or next(new_allocations)) for claim in claims]
