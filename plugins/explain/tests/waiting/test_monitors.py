@@ -6,7 +6,18 @@ from pathlib import Path
 import pytest
 import yaml
 
-from plugins.explain.tests.cluster_folder import claim, device, device_class, held, node, request, run, save, slice_
+from plugins.explain.tests.cluster_folder import (
+    DRIVER,
+    claim,
+    device,
+    device_class,
+    held,
+    node,
+    request,
+    run,
+    save,
+    slice_,
+)
 
 PAGE = Path(__file__).parents[4] / "docs/workloads/requests.md"
 FULL = device("d1", allowMultipleAllocations=True, capacity={"links": {"value": "1"}})
@@ -34,6 +45,13 @@ def monitor():
 def test_the_monitor_tolerates_only_an_unhealthy_device(explain, monitor, key, exit_code):
     tainted = device("d1", taints=[{"key": key, "effect": "NoSchedule"}])
     assert explain(monitor, slice_(tainted, device("d2"))).exit_code == exit_code
+
+
+@pytest.mark.parametrize("admin", [True, False])
+def test_only_a_monitor_is_told_to_tolerate_an_unhealthy_device(explain, admin):
+    unhealthy = device("d1", taints=[{"key": f"{DRIVER}/unhealthy", "effect": "NoSchedule"}])
+    text = explain(request(deviceClassName="storage", adminAccess=admin), slice_(unhealthy)).stdout
+    assert (f"toleration for the taint {DRIVER}/unhealthy" in text) is admin
 
 
 def test_a_monitor_of_a_full_device_is_not_told_to_delete_what_it_watches(explain, monitor):

@@ -54,13 +54,17 @@ def describe(
 
     notes = [note for name in held for note in holders.notes(cluster, cluster.claim(name))]
     # Stopping the pods that a monitor is meant to watch is no remedy.
-    monitored = _monitored_claims(wanted, now)
+    monitors = _short_admin_requests(wanted, now)
+    devices_to_monitor = [device for request in monitors for device in request.devices]
+    monitored = {name for device in devices_to_monitor for name in _holders(device)}
     remedies = [remedy for remedy in now.remedies if remedy.kind != "release" or remedy.data["claim"] not in monitored]
     if monitored:
         notes.append(
             "Kubernetes gives no admin access to a device whose capacity is used up; start the monitor before its "
             "other pods, or leave that device out with a selector"
         )
+    for key in sorted(_health_taints(devices_to_monitor)):
+        notes.append(f"to monitor an unhealthy device, give the request a toleration for the taint {key}")
 
     nearest_device = nearest(short[0]) if short else ""
     return NodeReport(
@@ -77,16 +81,26 @@ def describe(
     )
 
 
-def _monitored_claims(wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> set[str]:
-    """Return the claims that keep a request with admin access from its devices."""
+def _short_admin_requests(wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> list[RequestReasons]:
+    """Return the requests with admin access that lack devices."""
     admin_requests = {
         (claim_name(claim), request.name)
         for claim in wanted
         for request in claim.spec.devices.requests or ()
         if request.exactly and request.exactly.admin_access
     }
-    short = [each for each in reasons.requests if each.missing and (each.claim, each.request) in admin_requests]
-    return {name for request in short for device in request.devices for name in _holders(device)}
+    return [each for each in reasons.requests if each.missing and (each.claim, each.request) in admin_requests]
+
+
+def _health_taints(devices: Sequence[DeviceReasons]) -> set[str]:
+    """Return the keys of the taints with which Dragoman marks these devices as unhealthy, and that stop the request."""
+    keys = set()
+    for device in devices:
+        driver, _, _ = device.device
+        taints = {finding.data["taint"].get("key") for finding in device.findings if finding.check is Check.TAINT}
+        if not device.foreign:
+            keys |= taints & {f"{driver}/unhealthy"}
+    return keys
 
 
 def _short_requests(reasons: NodeReasons) -> list[RequestReasons]:
