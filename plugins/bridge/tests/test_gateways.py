@@ -249,12 +249,29 @@ def test_a_deleted_cni0_gets_its_gateway_back_only_after_the_address_of_the_clus
         record = bench.attach(record, pod.netns)
         change("link delete cni0")
         bench.recover(record)
-        lack = "link cni0 lacks the gateway address 198.51.100.1/24; recreate the pod to add it"
-        assert bench.verify(record)[0].drift == (lack,)
+        (lack,) = bench.verify(record)[0].drift
+        assert "lacks the gateway address 198.51.100.1/24, which must not be added before the cluster" in lack
 
         run_flannel()
         bench.recover(record)
         assert (addresses("cni0"), bench.verify(record)[0].drift) == ([FLANNEL, GATEWAYS[0]], ())
+
+
+def test_the_cluster_networks_ipv6_address_does_not_let_an_ipv4_gateway_return_first(host, tmp_path):
+    bench = manager(tmp_path, if_name="cni0", create=True)
+    record = bench.prepare(claim(bench, gateway_addresses=GATEWAYS))
+    run_flannel()
+    change("address add fd00:244:1::1/64 dev cni0 nodad")
+    with netns.pod() as pod:
+        record = bench.attach(record, pod.netns)
+        change(f"address delete {FLANNEL} dev cni0; address flush dev cni0 to 198.51.100.0/24")
+        change(f"address delete {GATEWAYS[1]} dev cni0")
+        bench.recover(record)
+        assert set(addresses("cni0")) == {"fd00:244:1::1/64", GATEWAYS[1]}
+
+        change(f"address add {FLANNEL} dev cni0")
+        bench.recover(record)
+        assert GATEWAYS[0] in addresses("cni0")
 
 
 def test_a_gateway_in_the_pod_range_of_cni0_is_refused_at_the_attach(host, tmp_path):

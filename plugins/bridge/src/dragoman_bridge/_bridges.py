@@ -14,8 +14,9 @@ from __future__ import annotations
 import enum
 import functools
 import threading
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from ipaddress import ip_interface
 from pathlib import Path
 from typing import NamedTuple
 
@@ -184,8 +185,7 @@ class Bridges:
             gateway = self._vlan_gateway(netlink, wanted, bridge) if wanted.gateway_vlan else bridge
             for exemption in self._needed_exemptions(bridge, gateway):
                 self._exemptions.ensure(exemption)
-            if _may_add_gateways(netlink, wanted, bridge):
-                _gateways.add(netlink, self._proc, gateway, wanted.gateways)
+            _gateways.add(netlink, self._proc, gateway, _addable_gateways(netlink, wanted, bridge))
 
             _ports.connect(netlink, self._proc, wanted.port, port, bridge)
 
@@ -302,16 +302,24 @@ def _missing_gateways(
     if wanted.bridge == _CLUSTER_BRIDGE and wanted.stage is Stage.ON_HOST:
         return
     for address in _gateways.missing(netlink, gateway, wanted.gateways):
-        advice = "" if _may_add_gateways(netlink, wanted, bridge) else "; recreate the pod to add it"
-        yield f"link {wanted.gateway_link} lacks the gateway address {address}{advice}"
+        is_held_back = address not in _addable_gateways(netlink, wanted, bridge)
+        why = ", which must not be added before the cluster network's own address" if is_held_back else ""
+        yield f"link {wanted.gateway_link} lacks the gateway address {address}{why}"
 
 
-def _may_add_gateways(netlink: Netlink, wanted: Connection, bridge: LinkInfo) -> bool:
-    """Return whether the gateway addresses cannot get ahead of the cluster network's own address."""
+def _addable_gateways(netlink: Netlink, wanted: Connection, bridge: LinkInfo) -> Sequence[str]:
+    """Return the gateway addresses that cannot get ahead of the cluster network's own address."""
     if wanted.bridge != _CLUSTER_BRIDGE or wanted.stage is Stage.ATTACHING:
-        return True
-    # The bridge may have been deleted and recreated since the attach, and then waits for that address again.
-    return wanted.stage is Stage.IN_POD and any(_gateways.of_the_node(netlink, bridge))
+        return wanted.gateways
+    if wanted.stage is Stage.ON_HOST:
+        return ()
+
+    # The bridge may have lost that address since the attach, and then waits for it again. The CNI plugin refuses any
+    # other IPv4 address, even if its IPv6 address is still there. It accepts IPv6 addresses of other subnets.
+    versions = {address.version for address in _gateways.of_the_node(netlink, bridge)}
+    if 4 in versions:
+        return wanted.gateways
+    return [address for address in wanted.gateways if ip_interface(address).version in versions]
 
 
 def _add_pair(tag: str, mac: str, mtu: int, netlink: Netlink, name: str) -> None:
