@@ -48,6 +48,21 @@ def owned(table):
         yield
 
 
+def echo_over_udp(client_path, server_path, address):
+    """Return the answer of an echo server that is bound to an address."""
+    with at(server_path):
+        server = socket.socket(type=socket.SOCK_DGRAM)
+    with at(client_path):
+        client = socket.socket(type=socket.SOCK_DGRAM)
+    with server, client:
+        server.settimeout(30)
+        client.settimeout(30)
+        server.bind((address, 0))
+        client.sendto(b"?", server.getsockname())
+        server.sendto(*server.recvfrom(1))
+        return client.recv(1)
+
+
 class Site:
     """A pod with node access that routes the cluster's range through the node, and an ordinary pod in that range."""
 
@@ -187,6 +202,7 @@ async def test_replies_leave_by_the_link_if_the_masquerade_takes_the_address_of_
         assert source_seen(site.ordinary, pod, "192.0.2.6") == "203.0.113.1"
         with at(pod):
             assert "dev eth0" in ip("route get 203.0.113.1"), "the pod's own connections keep their way"
+        assert echo_over_udp(site.ordinary, pod, "192.0.2.6") == b"?"
 
         ip("address flush dev lo scope global", "address add 203.0.113.2/32 dev lo")
         assert await asyncio.to_thread(source_seen, site.ordinary, pod, "192.0.2.6") == "203.0.113.2"
