@@ -124,6 +124,7 @@ def test_mistakes_in_a_pool_are_reported_on_the_pool(case):
     assert row(case, "second")[3] == "False"
 
 
+@pytest.mark.extended
 def test_a_named_network_skips_a_static_address_and_the_command_finds_both_holders(case):
     excluded = ["198.18.1.32-198.18.1.39"]
     two = {"cidr": "198.18.1.7/24", "start": "198.18.1.30", "end": "198.18.1.39", "exclude": excluded}
@@ -171,6 +172,7 @@ def test_without_the_controller_a_guest_that_restarts_gets_the_only_address_each
         case.node.kubectl("delete", "addresspools", "guests")
 
 
+@pytest.mark.extended
 def test_pods_with_the_same_static_address_are_warned(case):
     case.create(template({"addresses": ["203.0.113.5/24"]}))
     case.create(*(objects.pod(name, objects.of_template("net")) for name in ("left", "right")))

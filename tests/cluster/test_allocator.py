@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests import extended
 from tests.cluster.harness.case import Case
 from tests.cluster.harness.programs import build
 from tests.cluster.harness.scenarios import worlds
@@ -12,7 +13,7 @@ SCENES, CLAIMS = 8, 25
 
 
 @pytest.mark.skipif(build.minor() < 36, reason="schedulers before 1.36 visit pools in random order")
-@pytest.mark.parametrize("number", range(SCENES))
+@pytest.mark.parametrize("number", extended.unless_in(range(SCENES), ci=[0, 1]))
 def test_the_scheduler_chooses_what_the_library_says(case: Case, number: int) -> None:
     worlds.allow_admin(case)
     scene = worlds.Scene(case, f"node-{number}")

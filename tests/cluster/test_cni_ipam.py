@@ -43,6 +43,7 @@ def dhcp_daemon(node):
     node.run("ip", "-4", "address", "flush", "dev", WIRE)
 
 
+@pytest.mark.extended
 def test_pods_get_and_return_addresses_of_cni_plugins(dhcp_daemon, case):
     plugins, data = runtime.installed() / "cni", case.node.disk / "host-local"
     local = {"subnet": "192.0.2.0/30", "routes": [{"dst": "198.51.100.0/24"}], "dataDir": str(data)}

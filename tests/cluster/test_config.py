@@ -91,6 +91,7 @@ def test_a_node_config_applies_live_and_survives_a_bad_edit_and_a_restart_withou
     assert Counter(each["pool"] for each in case.agent.devices() if each["published"]) == {"lab": 1, "fast": 9}
 
 
+@pytest.mark.extended
 def test_a_cluster_config_through_drift_conflict_a_typo_and_deletion(case, api, controller):
     by_hand = api.apply(manifest("NodeConfig", "not-joined-yet", {}))
     api.apply(cluster_config("first", dummies(3, "one"), {"kubernetes.io/hostname": files.NODE}))

@@ -88,6 +88,7 @@ def test_a_pool_that_grows_whole_is_answered_then(case: Case, controller: Contro
             case.api.delete("ResourceSlice", each["metadata"]["name"])
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "parameters",
     [r'{"text":"\ud800"}', '{"a":' * 1600 + "1" + "}" * 1600],
@@ -159,6 +160,7 @@ def test_metrics_tell_what_pools_have(case: Case, controller: Controller, reques
             case.api.delete("ResourceSlice", _half(number)["metadata"]["name"])
 
 
+@pytest.mark.extended
 @pytest.mark.skipif(build.minor() < 36, reason="the cluster has no requests of its own before 1.36")
 def test_the_clusters_requests_are_left_to_the_cluster_as_long_as_it_answers(
     case: Case, controller: Controller

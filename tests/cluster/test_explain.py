@@ -9,6 +9,7 @@ from dataclasses import replace
 import pytest
 import yaml
 
+from tests import extended
 from tests.cluster.harness import objects
 from tests.cluster.harness.api import Object
 from tests.cluster.harness.case import Case
@@ -16,7 +17,7 @@ from tests.cluster.harness.programs import build
 from tests.cluster.harness.scenarios import stuck
 
 
-@pytest.mark.parametrize("kind", stuck.STUCK)
+@pytest.mark.parametrize("kind", extended.unless_in(stuck.STUCK, ci=["others hold all devices", "capacity is used up"]))
 def test_what_keeps_a_pod_from_its_devices_is_named_and_nothing_else_does(case: Case, kind: str) -> None:
     asked = stuck.STUCK[kind]
     if build.minor() < asked.since:

@@ -102,6 +102,7 @@ def test_a_container_is_told_of_the_requests_that_it_names_only(case: Case) -> N
         requests(case, "red", "none")
 
 
+@pytest.mark.extended
 @pytest.mark.skipif(build.minor() < 36, reason="before 1.36 a scheduler dies of two devices from slices of one")
 def test_devices_of_two_drivers_for_one_request_are_told_together(case: Case) -> None:
     other = Agent(case.node, "other-agent", settings=OTHER)

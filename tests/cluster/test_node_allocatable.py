@@ -11,6 +11,7 @@ from tests.cluster.harness.programs import build
 pytestmark = pytest.mark.skipif(build.minor() < 37, reason="node-allocatable resources need Kubernetes 1.37")
 
 
+@pytest.mark.extended
 def test_only_one_pod_fits_if_its_devices_cost_most_of_the_memory(case):
     memory = case.node.api.get("Node", files.NODE)["status"]["allocatable"]["memory"]
     # Three fifths for each pod: if one kind of cost were ignored, two pods would fit.

@@ -35,6 +35,7 @@ def from_laptop(case):
     case.node.kubectl("delete", CRD)
 
 
+@pytest.mark.extended
 def test_a_laptop_sees_an_allocation_a_fault_and_a_dead_agent(case, from_laptop):
     def healthy():
         return [each["status"]["conditions"][0]["reason"] for each in case.api.list("NodeReport")]

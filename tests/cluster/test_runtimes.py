@@ -2,6 +2,8 @@
 
 import contextlib
 
+import pytest
+
 from dragoman_testkit._dhcp_server import Offer, Received, serving
 from tests.cluster.harness import objects
 from tests.cluster.harness.nodes.container_runtime import RUNTIME, SOCKET
@@ -59,6 +61,7 @@ def test_a_dhcp_lease_is_released(case):
         case.until(lambda: Received("RELEASE", "192.0.2.50") in server.received, "the server gets a release", 30)
 
 
+@pytest.mark.extended
 def test_a_cdi_folder_that_the_runtime_does_not_read_is_reported(case):
     """The runtimes report their folders under different keys."""
     case.agent.settings["paths"] = {"runtimeSocket": SOCKET}

@@ -42,6 +42,7 @@ def documented(case: Case) -> Iterator[Case]:
         case.node.run("ip", "link", "delete", name)
 
 
+@pytest.mark.extended
 def test_the_documented_link_of_a_storage_network_runs_as_it_stands(documented: Case) -> None:
     _create(documented, "storage")
     documented.running("reader")
@@ -52,6 +53,7 @@ def test_the_documented_link_of_a_storage_network_runs_as_it_stands(documented: 
     assert documented.exec("reader", "cat", "/proc/sys/net/ipv4/conf/net1/arp_filter") == "1\n"
 
 
+@pytest.mark.extended
 @objects.NAMED_CAPACITY
 def test_the_documented_shares_of_one_uplink_run_as_they_stand(documented: Case) -> None:
     _create(documented, "storage", only="DeviceClass")
@@ -64,6 +66,7 @@ def test_the_documented_shares_of_one_uplink_run_as_they_stand(documented: Case)
         assert "net1" in documented.exec(name, "ip", "link", "show", "net1")
 
 
+@pytest.mark.extended
 def test_the_documented_choice_takes_the_first_that_is_free(documented: Case) -> None:
     _create(documented, "storage", only="DeviceClass")
     _create(documented, "prioritised")

@@ -65,6 +65,7 @@ def _unpack(release, folder, _final):
 
 
 def each_release(*releases):
-    """Parametrize a test by ``release``. The releases before the last are left to ``soak``."""
-    cases = [pytest.param(each, id=each[:7], marks=() if each == LAST else pytest.mark.soak) for each in releases]
+    """Parametrize a test by ``release``. The releases before the last are left to ``soak``, and CI leaves them out."""
+    older = [pytest.mark.soak, pytest.mark.extended]
+    cases = [pytest.param(each, id=each[:7], marks=() if each == LAST else older) for each in releases]
     return pytest.mark.parametrize("release", cases)

@@ -9,7 +9,7 @@ import uuid
 
 import pytest
 
-from tests.compat.releases import LAST, V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6
+from tests.compat.releases import V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, each_release
 from tests.e2e.trial import eventually, holds
 from tests.policy import packets
 from tests.policy.connections import Connection, Sockets, exchange, traffic
@@ -23,14 +23,8 @@ pytestmark = [
     pytest.mark.usefixtures("released_python"),
     pytest.mark.variation,
 ]
-each_release = pytest.mark.parametrize(
-    "release",
-    [
-        pytest.param(commit, id=commit[:7], marks=() if commit == LAST else pytest.mark.extended)
-        for commit in (V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6)
-    ],
-)
 
+WITH_POLICY = (V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6)
 OUTSIDE, DB, WEB, STRANGER, LATE, LATER, CORE, RADIO, TWO_LINKS = 1, 10, 20, 30, 40, 41, 50, 51, 60
 ODD_NAMES = {70: "@net", 71: "a\\*", 72: "sctp"}
 IP_FREEBIND = 15
@@ -185,7 +179,7 @@ async def under_traffic(python):
     assert {each: counts[each] for each in forbidden if counts[each].received} == {}
 
 
-@each_release
+@each_release(*WITH_POLICY)
 async def test_an_upgrade_closes_the_holes_of_running_pods_and_disturbs_nothing_else(request, release):
     async with under_traffic(request.getfixturevalue("released_python")) as node:
         await node.check()
@@ -211,7 +205,7 @@ async def test_an_upgrade_closes_the_holes_of_running_pods_and_disturbs_nothing_
 
 
 @pytest.mark.extended
-@each_release
+@each_release(*WITH_POLICY)
 async def test_rules_stay_in_force_through_a_rollback_and_a_second_upgrade(request):
     async with under_traffic(released := request.getfixturevalue("released_python")) as node:
         await node.replace_controller(sys.executable)
@@ -230,7 +224,7 @@ async def test_rules_stay_in_force_through_a_rollback_and_a_second_upgrade(reque
 
 
 @pytest.mark.extended
-@each_release
+@each_release(*WITH_POLICY)
 async def test_an_upgrade_on_a_kernel_without_fib_keeps_or_starts_enforcement(request, release):
     """0.1.2 has filtered the pod there. 0.1.3 has left it open, with tables that have no rules."""
 

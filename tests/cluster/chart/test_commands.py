@@ -65,6 +65,7 @@ def diff(server, text):
         return CliRunner().invoke(main, ["config", "diff", f"--kubeconfig={kubeconfig}", "-"], text)
 
 
+@pytest.mark.extended
 def test_unchanged_values_show_nothing(server):
     result = diff(server, helm.template(INSTALLED, VALUES))
     assert (result.exit_code, result.stdout) == (0, ""), result.output

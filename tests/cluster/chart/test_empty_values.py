@@ -44,6 +44,7 @@ def granted_by(objects, pool):
         yield "networks of Multus without rules"
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("seed", range(int(os.environ.get("DRAGOMAN_EMPTY_SEEDS", "1"))))
 def test_the_values_that_restrict_tenants(seed, tmp_path):
     rng = random.Random(seed)

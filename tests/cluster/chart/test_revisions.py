@@ -14,8 +14,8 @@ from tests.cluster.harness.session import require_root
 from tests.cluster.harness.tools import Failed, run
 from tests.compat.releases import V0_1_2
 
-pytestmark = multus.NEEDS_MUTATING_POLICIES
-BOTH = pytest.mark.parametrize("version", [helm.VERSION_3, pytest.param(helm.VERSION, marks=pytest.mark.extended)])
+pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
+BOTH = pytest.mark.parametrize("version", [helm.VERSION_3, helm.VERSION])
 CRD = "CustomResourceDefinition"
 SHARED = (multus.CRD, POLICY_CRD, "ipamclaims.k8s.cni.cncf.io")
 FEATURES = ("--set=multus.namespaces={default}", "--set=crds.ipamClaims=true")
@@ -92,7 +92,6 @@ def test_a_rollback_reaches_the_first_revision_and_touches_no_shared_crd(server,
 
 
 @BOTH
-@pytest.mark.extended
 def test_the_revision_that_creates_the_crds_can_fail_and_be_returned_to(release):
     release.apply("first")
     assert release.fail_atomically(*FEATURES) == "first"
@@ -102,7 +101,6 @@ def test_the_revision_that_creates_the_crds_can_fail_and_be_returned_to(release)
 
 
 @BOTH
-@pytest.mark.extended
 def test_a_rollback_reaches_the_revision_in_which_0_1_2_created_the_crds(release, released_chart):
     release.apply("first", *FEATURES, chart=released_chart)
     before = release.shared_crds()
@@ -115,7 +113,6 @@ def test_a_rollback_reaches_the_revision_in_which_0_1_2_created_the_crds(release
 
 
 @pytest.mark.parametrize("version", [helm.VERSION_3])
-@pytest.mark.extended
 def test_a_copy_that_takes_the_place_of_the_crd_of_0_1_2_stays(server, release, released_chart):
     release.apply("first", *FEATURES, chart=released_chart)
     release.apply("second")

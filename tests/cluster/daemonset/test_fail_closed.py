@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 
 from dragoman_hookspecs import DragomanError
+from tests import extended
 from tests.cluster.harness import objects
 from tests.cluster.harness.case import Case
 from tests.cluster.harness.driver.agent import Agent
@@ -62,7 +63,7 @@ def relay(stand: Case) -> Iterator[Relay]:
     relay.close()
 
 
-@pytest.mark.parametrize("leave", [Agent.terminate, Agent.kill, Agent.freeze])
+@pytest.mark.parametrize("leave", extended.unless_in([Agent.terminate, Agent.kill, Agent.freeze], ci=[Agent.kill]))
 def test_what_starts_while_the_agent_is_away_waits_and_heals(stand: Case, leave: Callable[[Agent], object]) -> None:
     back = Agent.thaw if leave is Agent.freeze else Agent.start
     with witness.held(stand, "always", "never", "job") as all_held:
@@ -143,6 +144,7 @@ def test_while_the_agent_is_dead_a_container_restarts_and_a_deleted_pod_stays(st
     stand.until(lambda: stand.api.get("Pod", "deleted") is None, "the deleted pod is gone")
 
 
+@pytest.mark.extended
 def test_with_the_agent_dead_a_second_pod_can_start_without_the_exclusive_device_of_its_claim(stand: Case) -> None:
     """The limit that the first page names. The runtime's guard of the claim is open for the first pod."""
     request = objects.request("nic", "lab")
@@ -160,6 +162,7 @@ def test_with_the_agent_dead_a_second_pod_can_start_without_the_exclusive_device
     stand.until(lambda: "net1" in stand.exec("second", "ip", "link"), "the device follows to the second pod")
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("_each_cdi_layout")
 def test_pods_of_a_claim_with_an_exclusive_device_run_one_after_the_other(stand: Case) -> None:
     request = objects.request("nic", "lab")

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 
 import pytest
 
+from tests import extended
 from tests.cluster.daemonset.release import slices
 from tests.cluster.harness import objects
 from tests.cluster.harness.case import Case
@@ -26,9 +27,12 @@ def stand(case: Case) -> Iterator[Case]:
     witness.end(case)
 
 
+ALL_PROGRAMS = ["agent", "kubelet", RUNTIME]
+
+
 @pytest.mark.parametrize(
     "names",
-    [["agent"], ["kubelet"], [RUNTIME], ["agent", "kubelet", RUNTIME]],
+    extended.unless_in([["agent"], ["kubelet"], [RUNTIME], ALL_PROGRAMS], ci=[ALL_PROGRAMS]),
     ids=lambda names: "-".join(names) if len(names) == 1 else "all",
 )
 def test_pods_that_run_go_on_and_pods_that_start_get_their_devices(stand: Case, names: Sequence[str]) -> None:

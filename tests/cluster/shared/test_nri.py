@@ -54,6 +54,7 @@ def test_a_plugin_with_a_wrong_name_is_refused_and_left_alone(nri: Runtime, name
     plugin.close()
 
 
+@pytest.mark.extended
 def test_who_does_not_register_is_dropped(nri: Runtime) -> None:
     plugin = plugin_of(nri)
     plugin.connect()

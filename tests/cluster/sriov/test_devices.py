@@ -11,6 +11,8 @@ from tests.cluster.harness import objects
 from tests.cluster.sriov.objects import pool_of, template
 from tests.cluster.sriov.site import SRIOV_POOL, example, tools_pod
 
+pytestmark = pytest.mark.extended
+
 README = Path(__file__).parents[3] / "plugins" / "sriov" / "README.md"
 USER = 1000
 NOT_ROOT = {"runAsUser": USER, "runAsGroup": USER, "capabilities": {"drop": ["ALL"]}}
@@ -58,7 +60,6 @@ def test_a_node_config_creates_vfs_and_a_pod_sends_through_one_in_its_vlan(site)
     assert site.on_host(f"ls /sys/bus/pci/devices/{link['parentdev']}/net").startswith("eth")
 
 
-@pytest.mark.extended
 @objects.NAMED_CAPACITY
 def test_the_rx_queue_example_leases_the_highest_queue(site):
     site.configure(
@@ -77,7 +78,6 @@ def test_the_rx_queue_example_leases_the_highest_queue(site):
     )
 
 
-@pytest.mark.extended
 def test_the_example_runs_on_the_vfs_of_the_readmes_fragment(site):
     blocks = re.findall(r"(?s)```yaml\n(.*?)```", README.read_text("utf-8"))
     fragment = yaml.safe_load(next(block for block in blocks if "kind: ConfigFragment" in block))
@@ -95,7 +95,6 @@ def test_the_example_runs_on_the_vfs_of_the_readmes_fragment(site):
     assert site.vlans_of_vfs("pf0") == [0, 0, 100, 100]
 
 
-@pytest.mark.extended
 def test_dpdk_runs_on_a_vf_in_a_container_that_is_not_root(site):
     site.configure()
     add_peer(site, 100, "192.0.2.1")
@@ -123,7 +122,6 @@ def test_dpdk_runs_on_a_vf_in_a_container_that_is_not_root(site):
     assert site.on_host(f"readlink {function}/driver").endswith("/igbvf\n")
 
 
-@pytest.mark.extended
 def test_only_containers_with_a_claim_can_open_the_rdma_device(site):
     ifaces = [{"parentIfName": "virt0", "shared": True, "count": 2}]
     site.configure(deviceManagerConfigs={"ipvlan": {"ifaces": ifaces}}, pools=[pool_of("ipvlan")])
@@ -143,7 +141,6 @@ def test_only_containers_with_a_claim_can_open_the_rdma_device(site):
     assert "Operation not permitted" in site.on_host(f"{create}; cat /dev/uverbs0 2>&1 || true")
 
 
-@pytest.mark.extended
 def test_a_pod_with_a_user_namespace_sends_through_a_vf(site):
     site.configure(**SRIOV_POOL)
     claim = template("mapped", "sriov-pool", podIfName="net1", addresses=["192.0.2.2/24"], vlan=1001)

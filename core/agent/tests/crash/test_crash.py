@@ -16,6 +16,8 @@ from typing import Any
 
 import pytest
 
+from tests import extended
+
 pytestmark = [pytest.mark.kernel, pytest.mark.timeout(1800), pytest.mark.variation]
 
 ROOT = Path(__file__).parents[4]
@@ -67,9 +69,7 @@ def run(*arguments: str) -> Any:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(
-    "scenario", [pytest.param(name, marks=() if name in IN_CI else pytest.mark.extended) for name in SCENARIOS]
-)
+@pytest.mark.parametrize("scenario", extended.unless_in(SCENARIOS, ci=IN_CI))
 def test_wherever_the_agent_dies_nothing_is_left_wrong_and_no_guard_is_open_without_its_device(
     scenario: str, folder: Path
 ) -> None:

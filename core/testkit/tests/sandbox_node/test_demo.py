@@ -21,6 +21,7 @@ def links() -> list[str]:
     return sorted(name for _, name in socket.if_nameindex())
 
 
+@pytest.mark.extended
 @pytest.mark.soak
 def test_the_demo_runs_green_and_leaves_this_machine_as_it_was() -> None:
     # In the machine's own network others may come and go meanwhile.
