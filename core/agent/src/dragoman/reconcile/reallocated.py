@@ -16,9 +16,10 @@ from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.claims.claim import ClaimRef
 
 REASON = "AllocationChanged"
+# A Deployment replaces a deleted pod at once, so deleting does not help there.
 ADVICE = (
-    "recreate the pod, and let it end before its successor starts: delete it with --grace-period=30, or scale its "
-    "Deployment to 0 and back"
+    "recreate the pod, and let it end before its successor is created: scale a Deployment to 0, and back once the pod "
+    "is gone; delete a StatefulSet's or a single pod with --grace-period=30"
 )
 _KEY = "reallocated claims"
 
