@@ -22,6 +22,8 @@ def test_it_behaves_like_a_set(first, second, window, size):
     assert members(IpSet(first) - IpSet(second)) == sorted(plain.difference(*second))
     assert members(IpSet(first) & IpSet(second)) == sorted(plain & set().union(*second))
     assert members(IpSet(first).within(window)) == sorted(plain.intersection(window))
+    assert (IpSet(first) == IpSet(second)) is (plain == set().union(*second))
+    assert IpSet(first) == IpSet.of(plain) != plain
     assert {each for each in range(42) if each in IpSet(first)} == plain
     assert list(IpSet(first).networks(size)) == [each for each in aligned if plain.issuperset(each)]
 

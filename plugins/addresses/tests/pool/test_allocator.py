@@ -8,13 +8,14 @@ from collections import Counter
 import pytest
 
 from dragoman_addresses import ipset
+from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import DeviceError, DragomanError
 from plugins.addresses.tests.pool.allocators import join, restart, trim
 from tests.objects.addresses import address_pool
 
 STORAGE = read_pool(address_pool("storage", {"cidr": "192.0.2.0/24", "exclude": ["192.0.2.0/28"]}))
-PAIR = ipset.parse("192.0.2.16/31")
+PAIR, FIRST_ALONE = ipset.parse("192.0.2.16/31"), ipset.parse("192.0.2.16/32")
 
 
 def used(nodes):
@@ -45,7 +46,7 @@ def test_each_block_is_as_large_as_the_nodes_others_in_that_pool_together_from_2
 
 
 def test_an_address_of_a_block_that_was_just_read_needs_no_request(api):
-    node = join(api, "one")
+    node = join(api, "one", clock=lambda: 100)
     node.assign("a", STORAGE)
     api.requests.clear()
 
@@ -80,6 +81,54 @@ def test_an_address_in_another_nodes_block_comes_back_unless_that_node_has_assig
     one.release("a")
     assert one.protect() == []
     assert (one.assign("replacement", STORAGE) == (PAIR[0],)) is not assigned_twice
+
+
+def contested(api, between=lambda: None):
+    """Return a node that uses the first address of ``PAIR``, and has found that in a block of node two."""
+    join(api, "two").node.create(FIRST_ALONE)
+    one = restart(api, "one", {"a": (PAIR[0],)}, between)
+    assert one.protect() == [PAIR[0]]
+    return one
+
+
+def test_an_address_stays_contested_while_both_nodes_have_a_block_with_it(api):
+    one = contested(api)
+    api.delete_blocks()
+    assert one.node.verify(one.node.create(PAIR))
+    restart(api, "two", {}).node.create(FIRST_ALONE)  # as after a restore of etcd
+
+    assert one.protect() == [PAIR[0]]
+
+
+def test_an_address_stays_contested_until_it_is_in_a_block_of_the_node(api):
+    def return_it_just_too_late():
+        if api.requests == ["create"]:
+            api.delete_blocks()
+
+    one = contested(api, return_it_just_too_late)
+    api.requests.clear()
+
+    assert (one.protect(), api.cidrs()) == ([PAIR[0]], set())
+    assert (one.protect(), api.cidrs()) == ([], {"192.0.2.16/32"})
+
+
+def test_a_block_whose_creation_was_not_answered_ends_the_contest(api):
+    one = contested(api)
+    api.delete_blocks()
+    restart(api, "one", {}).node.create(FIRST_ALONE)
+
+    assert one.protect() == []
+
+
+def test_no_address_comes_from_a_block_that_was_asked_for_although_no_event_said_so(api):
+    now = 100
+    node = join(api, "one", clock=lambda: now)
+    node.node.create(PAIR)
+    node.assign("a", STORAGE)
+    join(api, "two").node.ask_for_any(STORAGE.usable[4])
+    now = 105
+
+    assert node.assign("b", STORAGE)[0] not in PAIR
 
 
 def test_the_address_that_was_free_the_longest_is_assigned(api):
@@ -213,6 +262,18 @@ def test_a_requested_address_is_assigned_from_a_block_that_has_others(api, addre
     node = join(api, "one")
     node.node.create(PAIR)
     assert node.assign("a", STORAGE, {4: address}) == (address,)
+
+
+def test_a_requested_address_that_another_lease_has_is_refused(api):
+    node = join(api, "one")
+    (address,) = node.assign("a", STORAGE)
+    with pytest.raises(DeviceError, match="is in use"):
+        node.assign("b", STORAGE, {4: address})
+
+
+def test_a_requested_address_that_whereabouts_has_taken_from_the_pool_is_refused(api):
+    with pytest.raises(DeviceError, match="is in use"):
+        join(api, "one").assign("a", STORAGE.without(IpSet([PAIR])), {4: PAIR[0]})
 
 
 def test_an_interrupted_split_is_finished(api):

@@ -6,7 +6,7 @@ import pytest
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.pool.blocks import NodeBlocks, State, network_of
+from dragoman_addresses.pool.blocks import HOLDER_LABEL, WANTED, NodeBlocks, State, network_of
 from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import ApiRefused, DeviceError
 from tests.objects.addresses import NODES, node_object
@@ -75,6 +75,47 @@ def test_a_block_that_overlaps_another_holders_is_not_verified(api, one, node, d
     assert other.create(NETWORK) is None
     assert not other.verify(other.create(inner))
     assert all(other.verify(other.create(ipset.parse(cidr))) for cidr in ("192.0.2.8/29", "192.0.2.24/29"))
+
+
+def of_reservation(api, uid):
+    owner = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressReservation", "name": uid, "uid": uid}
+    return NodeBlocks(api, "", "net.example.com", owner)
+
+
+def test_each_reservation_has_blocks_of_its_own_that_end_with_it(api):
+    first, second = of_reservation(api, "first"), of_reservation(api, "second")
+    first.create(NETWORK)
+
+    ours, (other,) = second.covering(NETWORK[0])
+    assert (ours, api.list(second.path)) == ([], [])
+    assert [owner["uid"] for owner in other["metadata"]["ownerReferences"]] == ["first"]
+
+
+def test_a_block_of_a_named_network_is_hidden_from_the_agents_that_would_delete_it(api, one):
+    one.create(ipset.parse("192.0.2.16/29@blue"))
+    holder = hashlib.sha256(b"net.example.com/one").hexdigest()[:32]
+    assert (len(api.list(one.path)), api.list(f"{BLOCKS}?labelSelector={HOLDER_LABEL}={holder}")) == (1, [])
+
+
+def test_the_block_with_an_address_is_found_behind_others_of_its_segment(api, one):
+    two = node_blocks(api, "two")
+    two.create(OTHER)
+    two.create(NETWORK)
+
+    _, others = one.covering(NETWORK[0])
+    assert [each["spec"]["cidr"] for each in others] == ["192.0.2.16/29"]
+
+
+def test_only_nodes_are_asked_and_only_for_blocks_with_the_wanted_addresses(api, one):
+    two = node_blocks(api, "two")
+    two.create(NETWORK)
+    two.create(OTHER)
+    of_reservation(api, "stable").create(ipset.parse("192.0.2.24/32"))
+
+    one.ask_for_any(addresses("192.0.2.16/28"))
+
+    asked = [each for each in api.list(BLOCKS) if WANTED in each["metadata"].get("annotations", ())]
+    assert [each["spec"]["cidr"] for each in asked] == ["192.0.2.16/29"]
 
 
 def test_the_loser_of_a_race_returns_its_block(api, one):

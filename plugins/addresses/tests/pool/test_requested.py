@@ -3,11 +3,13 @@
 import pytest
 
 from dragoman_addresses import ipset
-from dragoman_addresses.pool._requested import obtain
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool._requested import obtain, requested
 from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.pool.blocks import WANTED, State
-from dragoman_addresses.spec import BLOCKS
-from dragoman_hookspecs import ApiRefused, DragomanError
+from dragoman_addresses.spec import BLOCKS, read_pool
+from dragoman_hookspecs import AddressLease, Allocation, ApiRefused, AssignAddresses, Device, DragomanError, Parameters
+from tests.objects.addresses import address_pool
 
 from .cluster import Observed, node_blocks
 
@@ -17,6 +19,35 @@ ADDRESS, PAIR = ipset.number("192.0.2.5"), ipset.parse("192.0.2.4/31")
 @pytest.fixture
 def one(api):
     return node_blocks(api, "one")
+
+
+def ask_for(address):
+    """Ask a pool of two subnets, in which 192.0.2.1 is excluded and a node has 192.0.2.2."""
+    pool = read_pool(address_pool("lan", {"cidr": "192.0.2.0/24", "exclude": ["192.0.2.1"]}, "2001:db8::/64"))
+    allocation = Allocation(
+        claim_uid="uid",
+        claim_namespace="shop",
+        claim_name="web",
+        request="net",
+        pool="one",
+        device=Device(name="mv0", identity="tag:mv0"),
+        parameters=Parameters(address_from={"pool": "lan"}, requested_addresses=(address,)),
+    )
+    request = AssignAddresses(lease=AddressLease.of(allocation), allocation=allocation)
+    return requested(request, pool, held=IpSet.of([ipset.number("192.0.2.2")]))
+
+
+def test_a_claim_may_ask_for_a_usable_address():
+    assert ask_for("192.0.2.5") == {4: ADDRESS}
+
+
+@pytest.mark.parametrize(
+    ("address", "words"),
+    [("192.0.2.1", "is excluded from"), ("192.0.2.2", "is in use by a node"), ("198.51.100.1", "is in no range of")],
+)
+def test_a_claim_may_not_ask_for_any_other(address, words):
+    with pytest.raises(DragomanError, match=words):
+        ask_for(address)
 
 
 def test_a_free_address_gets_a_block_of_its_own_beside_another_nodes(api, one):

@@ -251,11 +251,26 @@ def test_an_entry_outlives_its_pool_until_its_lease_ends(node, ip_pools):
     assert ip_pools.allocations() == {}
 
 
+def test_an_entry_stays_if_its_address_is_confirmed_to_be_in_use_after_all(node, ip_pools):
+    node.assign("a", pool(only("192.0.2.3")))
+    node.shared.update([pool()], used=lambda _: set(), confirmed=lambda: {ipset.number("192.0.2.3")})
+    assert ip_pools.allocations() == {"3": OURS}
+
+
 def test_an_object_that_was_deleted_is_created_again_with_the_addresses_in_use(node, ip_pools):
     node.assign("a", pool(only("192.0.2.3"), whereabouts=None))
     node.assign("b", pool("198.51.100.0/24", whereabouts=None))
     node.update(pool())
     assert {name: ip_pools.allocations(name) for name in ip_pools.objects} == {NAME: {"3": OURS}}
+
+
+@pytest.mark.parametrize(("status", "found"), [(403, True), (404, False)])
+def test_the_entries_of_an_earlier_run_are_sought_again_once_the_right_is_granted(node, ip_pools, status, found):
+    ip_pools.put(NAME, SUBNET, {"3": OURS})
+    ip_pools.status = status
+    assert not node.shared.find_entries()
+    ip_pools.status = None
+    assert node.shared.find_entries() is found
 
 
 def test_a_node_without_shared_pools_asks_once_and_one_whose_whereabouts_was_removed_stops(node, ip_pools):
