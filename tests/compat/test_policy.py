@@ -18,6 +18,7 @@ pytestmark = [
     pytest.mark.usefixtures("released_python"),
     pytest.mark.parametrize("release", [V0_1_1], ids=lambda release: release[:7]),
     pytest.mark.variation,
+    pytest.mark.extended,
 ]
 
 

@@ -22,6 +22,7 @@ pytestmark = [
     pytest.mark.asyncio(loop_scope="session"),
     pytest.mark.usefixtures("released_python"),
     pytest.mark.variation,
+    pytest.mark.extended,
 ]
 
 WITH_POLICY = (V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6)
@@ -204,7 +205,6 @@ async def test_an_upgrade_closes_the_holes_of_running_pods_and_disturbs_nothing_
         assert node.drifts() == []
 
 
-@pytest.mark.extended
 @each_release(*WITH_POLICY)
 async def test_rules_stay_in_force_through_a_rollback_and_a_second_upgrade(request):
     async with under_traffic(released := request.getfixturevalue("released_python")) as node:
@@ -223,7 +223,6 @@ async def test_rules_stay_in_force_through_a_rollback_and_a_second_upgrade(reque
         await holds(lambda: node.drifts() == [], "the next verification reports nothing", 4)
 
 
-@pytest.mark.extended
 @each_release(*WITH_POLICY)
 async def test_an_upgrade_on_a_kernel_without_fib_keeps_or_starts_enforcement(request, release):
     """0.1.2 has filtered the pod there. 0.1.3 has left it open, with tables that have no rules."""

@@ -101,6 +101,7 @@ def wait_for(config, kind, text):
 SLOW = [pytest.mark.soak, pytest.mark.extended]
 
 
+@pytest.mark.extended
 @pytest.mark.variation
 @pytest.mark.kernel
 @pytest.mark.parametrize(

@@ -74,6 +74,7 @@ async def test_packets_pass_exactly_where_the_reference_allows_them(site):
     assert not complaints(site)
 
 
+@pytest.mark.extended
 async def test_a_planted_bug_is_caught(site):
     """The agent's nft gets each range that ends at the highest port without that port."""
     site.wrap_nft(r"""sed 's/\("range": *\[[0-9]*\), *65535]/\1, 65534]/g' |""")
@@ -99,6 +100,7 @@ async def test_a_change_cuts_exactly_the_open_connections_that_it_forbids(site):
     assert len(seen) == 12, "each kind of connection is both kept and cut, by a first policy and by a later one"
 
 
+@pytest.mark.extended
 async def test_a_planted_bug_in_a_change_is_caught(site):
     """The agent's nft gets rules that pass established connections. New connections cannot show that."""
     site.wrap_nft(r"""sed 's/"related"/["related", "established"]/g' |""")

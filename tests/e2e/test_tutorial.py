@@ -10,7 +10,7 @@ import pytest
 from tests.docs import tutorial
 from tests.e2e.setups.terminal import terminal
 
-pytestmark = [pytest.mark.kernel, pytest.mark.nftables, pytest.mark.variation]
+pytestmark = [pytest.mark.kernel, pytest.mark.nftables, pytest.mark.variation, pytest.mark.extended]
 
 
 def test_each_command_prints_what_the_page_shows():

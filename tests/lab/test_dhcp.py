@@ -31,6 +31,7 @@ def net(tmp_path):
         yield created
 
 
+@pytest.mark.extended
 async def test_a_pod_waits_for_its_lease_which_the_next_agent_renews_and_releases(lab, tmp_path):
     await lab.sh("ip address add 192.0.2.1/24 dev virt1")
     await lab.offer("virt0-mv0", deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": "virt0"}]}})
@@ -94,6 +95,7 @@ def test_ipvlan_links_with_one_mac_get_their_own_leases_and_routes(net, tmp_path
     assert pings(pod, "192.0.2.1")
 
 
+@pytest.mark.extended
 def test_a_refused_renewal_leads_to_a_new_address_with_the_claims_routes(net, tmp_path):
     with on_switch(net, tmp_path, "192.0.2.50,192.0.2.50"):
         routes = (Route(destination="10.0.0.0/8", gateway="192.0.2.9"),)
@@ -103,6 +105,7 @@ def test_a_refused_renewal_leads_to_a_new_address_with_the_claims_routes(net, tm
     assert "192.0.2.50" not in run(pod, "ip address")
 
 
+@pytest.mark.extended
 def test_an_offered_address_that_is_in_use_is_declined(net, tmp_path):
     manager = net.manager("macvlan")
     net.start(manager, addresses=("192.0.2.50/24",), mac="02:00:00:00:00:50")

@@ -61,13 +61,14 @@ async def check_traffic(lab, link, function):
     return mac
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("parameters", "keep_cdi"),
     [
         pytest.param({"vlan": 7}, False, id="vlan"),
-        pytest.param({}, True, id="plain-cdi-kept", marks=pytest.mark.extended),
-        pytest.param({"mac": vfs.MAC}, False, id="mac", marks=pytest.mark.extended),
-        pytest.param({"mac": vfs.MAC, "vlan": 7}, True, id="mac-vlan-cdi-kept", marks=pytest.mark.extended),
+        pytest.param({}, True, id="plain-cdi-kept"),
+        pytest.param({"mac": vfs.MAC}, False, id="mac"),
+        pytest.param({"mac": vfs.MAC, "vlan": 7}, True, id="mac-vlan-cdi-kept"),
     ],
 )
 async def test_dpdk_answers_pings_with_the_reported_mac_before_and_after_a_reboot(lab, testpmd, parameters, keep_cdi):

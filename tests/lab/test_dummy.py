@@ -1,8 +1,11 @@
 """Real dummy links, which many kernels that run the other tests lack."""
 
+import pytest
+
 from tests.lab.node import eventually
 
 
+@pytest.mark.extended
 async def test_a_dummy_link_survives_a_restart_of_the_agent_and_is_restored_when_deleted(lab):
     pools = [{"name": "fast-net", "filter": {"deviceManagers": ["dummy"]}}]
     await lab.offer("dummy0", "dummy2", deviceManagerConfigs={"dummy": {"enabled": True, "count": 3}}, pools=pools)

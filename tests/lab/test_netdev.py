@@ -27,6 +27,7 @@ def example(name):
     return yaml.safe_load_all((EXAMPLES / name).read_text())
 
 
+@pytest.mark.extended
 async def test_a_nic_takes_its_addresses_into_a_pod_and_is_restored(lab):
     with configured("pf0") as state:
         before = state()

@@ -14,7 +14,7 @@ from tests.lab.features import RXE_IN_PODS, needs
 from tests.lab.node import TIMEOUT, eventually
 from tests.lab.rdma_pods import ADDRESSES, start_pods
 
-pytestmark = needs(RXE_IN_PODS)
+pytestmark = [needs(RXE_IN_PODS), pytest.mark.extended]
 
 ROUNDS = 3
 
@@ -48,7 +48,6 @@ async def test_rping_runs_between_ipvlan_pods_on_the_rdma_device_of_their_parent
     await rping(lab)
 
 
-@pytest.mark.extended
 async def test_rping_crosses_the_wire_between_vlan_pods_on_two_cards(lab, roce):
     ifaces = [{"parentIfName": parent, "vlans": [7]} for parent in ("virt0", "virt1")]
     await lab.offer("virt0-vlan7", "virt1-vlan7", deviceManagerConfigs={"vlan": {"ifaces": ifaces}})

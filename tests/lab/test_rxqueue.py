@@ -47,6 +47,7 @@ def metadata(lab, pod):
     return sorted(found)
 
 
+@pytest.mark.extended
 async def test_pods_lease_the_highest_queues_and_keep_them_across_a_restart(lab):
     add_netdevsim("ens1f0", 8)
     await lab.offer("ens1f0", **SETTINGS)

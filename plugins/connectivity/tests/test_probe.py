@@ -137,6 +137,7 @@ def test_link_local_addresses_can_be_tested(lan):
     assert (result.passed, result.largest) == ((ICMP,), 9000)
 
 
+@pytest.mark.extended
 @pytest.mark.variation
 def test_a_probe_that_keeps_pausing_causes_no_loss_and_no_small_mtu(lan):
     def stutter():
@@ -175,6 +176,7 @@ def test_loss_is_named_with_its_port_direction_and_rate_and_as_nothing_else(lan,
     assert finding.loss == pytest.approx(percent / 100, abs=0.05)
 
 
+@pytest.mark.extended
 @pytest.mark.variation
 @pytest.mark.nftables
 def test_a_gateway_that_limits_pings_is_no_fault(lan):
@@ -198,6 +200,7 @@ def test_a_small_port_a_dead_gateway_and_a_filter_are_told_apart_at_once(lan):
     assert dropped.message.startswith("a filter drops ICMP over IPv4 to node-2")
 
 
+@pytest.mark.extended
 @pytest.mark.variation
 @pytest.mark.parametrize(
     ("change", "names_the_port"),
@@ -224,6 +227,7 @@ def test_a_port_that_gets_no_broadcasts_is_named(lan):
     ]
 
 
+@pytest.mark.extended
 @pytest.mark.variation
 @pytest.mark.nftables
 @pytest.mark.parametrize(("frames", "families"), [("", ("IPv4", "IPv6")), ("ether type arp", ("IPv4",))])

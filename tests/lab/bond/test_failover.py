@@ -14,6 +14,8 @@ from tests.lab.bond.bonded import PEER, PFS, members
 from tests.lab.node import eventually
 from tests.lab.sriov import vfs
 
+pytestmark = pytest.mark.extended
+
 EXAMPLE = Path(__file__).parents[3] / "deploy" / "examples" / "bond.yaml"
 
 
@@ -43,7 +45,6 @@ async def test_the_example_gets_vfs_of_two_pfs_and_reaches_the_network(lab):
     assert await lab.pings("bonded", PEER)
 
 
-@pytest.mark.extended
 async def test_traffic_resumes_when_either_pf_goes_down_also_while_the_agent_is_dead(lab, capsys):
     await bonded.add_peer(lab)
     await bonded.offer_vfs(lab)
@@ -71,7 +72,6 @@ async def test_traffic_resumes_when_either_pf_goes_down_also_while_the_agent_is_
         print("\nlongest pause between answers:", *gaps, sep="\n  ")  # noqa: T201 - the figures of docs/reference/performance.md
 
 
-@pytest.mark.extended
 async def test_a_vf_that_vanishes_stops_no_container_and_rejoins(lab):
     await bonded.add_peer(lab)
     await bonded.offer_vfs(lab)
@@ -93,7 +93,6 @@ async def test_a_vf_that_vanishes_stops_no_container_and_rejoins(lab):
     assert lab.events("app", "DeviceNotAttached") == at_start
 
 
-@pytest.mark.extended
 async def test_containers_wait_for_carrier_and_start_with_one_working_member(lab):
     await bonded.add_peer(lab)
     await bonded.offer_vfs(lab)
@@ -115,7 +114,6 @@ async def test_containers_wait_for_carrier_and_start_with_one_working_member(lab
     await lab.sh("ip link set pf0 up")
 
 
-@pytest.mark.extended
 async def test_a_bond_survives_a_lost_ledger_and_returns_after_a_reboot(lab):
     section = vfs.section(*({"ifName": pf, "vfCount": 1} for pf in PFS.values()))
     await lab.offer(vfs.FIRST, "0000-02-10-0", "bond", deviceManagerConfigs=section | bonded.BONDS)
@@ -139,7 +137,6 @@ async def test_a_bond_survives_a_lost_ledger_and_returns_after_a_reboot(lab):
     assert await lab.pings("app", PEER)
 
 
-@pytest.mark.extended
 @pytest.mark.timeout(1800)  # They take over ten minutes of a slow core.
 async def test_50_cycles_leave_every_vf_as_it_was(lab):
     await bonded.offer_vfs(lab)

@@ -45,6 +45,7 @@ async def test_the_example_pods_reach_each_other_in_their_vlan_and_no_pod_in_ano
     assert [each["vlan_list"] for each in vfs.settings("ens1f0")] == [[{}]] * 4
 
 
+@pytest.mark.extended
 async def test_a_class_grants_trust_a_claim_cannot_and_rejected_settings_name_the_kernels_reason(lab):
     vfs.create(3)
     before = vfs.state()
@@ -145,6 +146,7 @@ async def test_the_inventory_follows_counts_drivers_names_and_hot_plug(lab):
     await shows("driver", "igbvf")
 
 
+@pytest.mark.extended
 async def test_the_scheduler_accounts_for_bandwidth_and_the_pf_enforces_it(lab):
     def rates():
         return sorted(each["rate"]["max_tx"] for each in vfs.settings())

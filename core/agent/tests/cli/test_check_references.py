@@ -71,6 +71,7 @@ def test_each_misspelt_reference_in_the_examples_is_named(check, before):
     assert tried
 
 
+@pytest.mark.extended
 @pytest.mark.variation
 def test_the_examples_pass_and_so_does_each_object_alone(check):
     for example in EXAMPLES:
