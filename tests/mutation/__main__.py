@@ -52,7 +52,9 @@ def stage(area: Area, folder: Path) -> None:
 
 def mutmut(folder: Path, *arguments: str) -> str:
     """Run mutmut and return its output. Exits if it fails."""
-    command = [sys.executable, "-m", "mutmut", *arguments]
+    # mutmut signals each mutant's PID at its timeout, also if the mutant has ended and another process has the PID.
+    own_pids = ["unshare", "--pid", "--kill-child", "--mount-proc"]
+    command = [*own_pids, sys.executable, "-m", "mutmut", *arguments]
     done = subprocess.run(command, cwd=folder, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
     if done.returncode:
         sys.exit(f"mutmut {' '.join(arguments)} failed in {folder}:\n{done.stdout[-5000:]}")
