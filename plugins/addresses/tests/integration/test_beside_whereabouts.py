@@ -3,10 +3,10 @@
 import pytest
 
 from dragoman_addresses.spec import BLOCKS, POOLS
-from dragoman_hookspecs import DeviceError
+from dragoman_hookspecs import ApiRefused, DeviceError
 from tests.objects.addresses import address_pool
 
-from .whereabouts import GROUP, RESERVATIONS, Whereabouts
+from .whereabouts import GROUP, IP_POOLS, RESERVATIONS, Whereabouts
 from .world import PODS, Filtered, until
 
 SUBNET, NAME, SLICE, FIRST, SECOND = "203.0.113.0/28", "203.0.113.0-28", "203.0.113.0/30", "203.0.113.1", "203.0.113.2"
@@ -92,6 +92,20 @@ def test_the_clean_up_keeps_our_entry_and_the_reservation_returns(world, whereab
     agent.release(lease)
     until(lambda: not whereabouts.entries(), "the entry is gone")
     assert not whereabouts.reservations()
+
+
+def test_an_entry_whose_repair_met_a_conflict_is_written_in_the_next_pass(world, whereabouts):
+    def conflict_once(verb, path):
+        if verb == "update" and path.startswith(IP_POOLS) and not conflicts:
+            conflicts.append(path)
+            raise ApiRefused("conflict", status=409)
+
+    conflicts, cluster = [], Filtered(world.api)
+    assign(world, world.agent("a", idle=1, cluster=cluster), FIRST)
+    cluster.before = conflict_once
+    world.edit(f"{IP_POOLS}/{NAME}", allocations={})
+    until(lambda: whereabouts.entries() == {NAME: {FIRST: "a"}}, "the entry is back")
+    assert conflicts
 
 
 def test_with_the_rights_of_the_last_release_pods_start_and_get_reservations_after_the_upgrade(world, whereabouts):

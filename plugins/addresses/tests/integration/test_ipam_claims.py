@@ -286,3 +286,11 @@ def test_the_target_stands_by_until_the_source_has_ended_and_not_when_it_is_the_
     restarted = world.agent("b", target)
     until(lambda: not stands_by(restarted, target), "the next agent knows that too")
     assert stands_by(a, back)
+
+
+def test_a_target_on_the_node_of_its_source_stands_by_too(world):
+    create_claim(world, VM)
+    agent = world.agent("a")
+    source, target = (run(world, agent, pod, "a") for pod in ("source", "target"))
+    until(lambda: not agent.call("check_standby", CheckStandby(lease=source)), "the watch shows the source")
+    assert agent.call("check_standby", CheckStandby(lease=target))

@@ -202,6 +202,12 @@ def test_a_node_that_may_not_read_them_assigns_nothing(node, ip_pools):
     assert not node.allocator.leases
 
 
+def test_a_node_slice_with_the_same_subnet_does_not_stand_in_for_the_ranges_own_object(node, ip_pools):
+    ip_pools.put(f"worker-1-{NAME}", SUBNET, {})
+    node.assign("a", pool(only("192.0.2.3")))
+    assert ip_pools.allocations() == {"3": OURS}
+
+
 def test_a_missing_object_is_created_in_the_namespace_that_the_pool_names(node, ip_pools):
     ip_pools.put("198.51.100.0-24", "198.51.100.0/24", {}, namespace="other")
     node.assign("a", pool(whereabouts={"namespace": "ipam"}))
