@@ -22,6 +22,8 @@ spec:
   sourceRef: {kind: GitRepository, name: flux-system}
   path: ./dragoman/network
   prune: true
+  # Removing this file must not delete the classes and configs, because pods may still refuse the uninstall.
+  deletionPolicy: Orphan
   interval: 10m
   wait: true
   timeout: 2m

@@ -60,7 +60,6 @@ def test_a_pool_in_use_is_not_pruned_unless_allowed_and_status_then_misses_it(fl
 def test_a_deletion_is_refused_while_a_pod_holds_a_device_and_completes_once_it_is_gone(flux):
     site = flux.site
     agents, link = site.ready_agents(), site.link("first")
-    until(lambda: site.node.api.get("AddressPool", "lan")["status"].get("used"), "the pool counts its addresses")
 
     flux.kustomizations.unlink()
     site.own.commit()
@@ -68,11 +67,11 @@ def test_a_deletion_is_refused_while_a_pod_holds_a_device_and_completes_once_it_
     flux.wait_for("HelmRelease", False, "dragoman-uninstall")
     until(lambda: "tenant/first-" in site.shell(JOB_LOG, check=False), "the Job's log names the claim")
     assert (site.ready_agents(), site.link("first")) == (agents, link)
-    assert site.node.api.get("AddressPool", "lan")
+    until(lambda: not flux.get("Kustomization", "dragoman-network"), "Flux has left the network")
+    site.start_pod("third")
 
-    site.delete_pods("first", "second")
+    site.delete_pods("first", "second", "third")
 
     until(lambda: not flux.get("HelmRelease"), "the HelmRelease is gone", 400)
-    until(lambda: not flux.get("Kustomization", "dragoman-network"), "the network is gone", 400)
     assert site.leftovers() == []
-    assert site.node.api.list("AddressPool") == [], "the CRD stays"
+    assert site.node.api.get("AddressPool", "lan")

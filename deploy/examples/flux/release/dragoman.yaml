@@ -40,7 +40,7 @@ spec:
     strategy: {name: RetryOnFailure, retryInterval: 1m}
   driftDetection: {mode: enabled}
   values:
-    # The tag is the chart's version, so the commit above selects the chart and the image at once.
-    image: {repository: registry.example.com/dragoman}
+    # Push each build under a tag of its own. A new commit with the same tag keeps the old image running.
+    image: {repository: registry.example.com/dragoman, tag: TAG}
     # Otherwise removing the HelmRelease deletes all ClusterConfigs and AddressPools.
     crds: {keep: true}
