@@ -48,6 +48,17 @@ def test_the_addresses_outlast_a_failed_and_a_finished_migration_and_end_with_th
     assert warnings(world) == {}
 
 
+def test_a_failed_migration_does_not_return_the_addresses_of_a_source_whose_agent_is_down(world):
+    a, b = map(world.agent, "ab")
+    launch(world, a, "source", "a")
+    a.call("stop")
+    blocks = world.api.list(BLOCKS)
+
+    end(world, b, launch(world, b, "failed", "b", is_target=True), "failed", ["a"])
+
+    assert world.api.list(BLOCKS) == blocks
+
+
 @pytest.mark.parametrize(
     "difference",
     [
