@@ -153,6 +153,13 @@ def test_a_class_for_a_manager_that_is_missing_here_has_its_nulls_checked(check)
     assert fault.path == "spec.config[0].opaque.parameters.namespaces"
 
 
+@pytest.mark.parametrize("name", ["two", "two/fast"])
+def test_an_untagged_member_is_found_also_if_it_is_one_of_several_alternatives(name):
+    managers = {"bond": "bond", "one": "macvlan", "two/fast": "macvlan"}
+    refusal = on_node(managers, {"bond": TAGGED, "one": TAGGED}, [({"members": ["one", name]}, "bond")])
+    assert "every member must get VLAN 100" in refusal
+
+
 def test_a_bond_whose_members_have_an_unknown_class_is_not_refused(check):
     bond, *_, template = manifests({"bond": "bond", "one": "macvlan", "two": "macvlan"}, {"bond": TAGGED}, [MEMBERS])
     assert check(bond, template).faults == []
