@@ -32,8 +32,9 @@ AREAS = {
             ),
             "core/agent/tests/cli/test_check_unenforced.py",
         ),
-        # Six are in a cached function, which mutmut never runs again. Four concern unusual members of bonds.
-        survivors=38,
+        # Six are in a cached function, which mutmut never runs again. The others are equivalent, are stricter, or
+        # change only which error a refused claim gets.
+        survivors=35,
     ),
     "host-links": Area(
         sources=("dragoman/model/devices/host_links.py", "dragoman_kit/host/_uplinks.py"),
@@ -48,20 +49,36 @@ AREAS = {
         survivors=11,
     ),
     "addresses": Area(
-        sources=("dragoman_addresses/ipset.py", "dragoman_addresses/pool/*"),
+        sources=(
+            "dragoman_addresses/ipset.py",
+            *(
+                f"dragoman_addresses/pool/{name}.py"
+                for name in ("allocator", "blocks", "_known", "_requested", "_whereabouts", "_overlapping")
+            ),
+        ),
         tests=(
             "plugins/addresses/tests/test_ipset.py",
             "plugins/addresses/tests/pool",
+            "--ignore=plugins/addresses/tests/pool/test_provider.py",
+            "plugins/addresses/tests/integration/test_beside_whereabouts.py",
+        ),
+        # Half only change whether a pass over whereabouts' objects is skipped. The others are equivalent, or concern
+        # delays and malformed objects.
+        survivors=48,
+    ),
+    # These need an API server, so each survivor takes seconds.
+    "stable-addresses": Area(
+        sources=tuple(f"dragoman_addresses/pool/{name}.py" for name in ("_stable", "_reservations")),
+        tests=(
+            "plugins/addresses/tests/pool/test_reservations.py",
             *(
                 f"plugins/addresses/tests/integration/test_{name}.py"
-                for name in (
-                    *("beside_whereabouts", "full_pool", "guests", "holders", "identity", "ipam_claims"),
-                    *("pod_reads", "reads", "stable"),
-                )
+                for name in ("guests", "holders", "ipam_claims", "stable")
             ),
         ),
-        # Half are the background threads' intervals, wake-ups and retries. Most others only save a request.
-        survivors=64,
+        # A third concern restored reservations, whose tests are too slow for this. The others are equivalent, or
+        # change a delay, a message or the number of writes.
+        survivors=52,
     ),
     "multus-rules": Area(
         sources=tuple(
