@@ -1,5 +1,7 @@
 """What all commands have in common: their options, the hints for a slip, and tables on a terminal."""
 
+import json
+import os
 import re
 import socket
 
@@ -79,6 +81,9 @@ def test_a_silent_server_is_given_up_after_the_timeout(tmp_path, command):
         ("stauts", "'status'"),
         ("explian", "'explain'"),
         ("config chekc", "'check'"),
+        ("check a.yaml", "dragoman config check"),
+        ("convert", "dragoman multus convert"),
+        ("get pods", "dragoman explain pod/NAME"),
         ("status --config a.yaml -w", "dragoman --config a.yaml status -w"),
         ("config show --config=a.yaml", "dragoman --config=a.yaml config show"),
         ("status --config", "dragoman --config FILE status"),
@@ -144,6 +149,18 @@ ROWS = [["dummy", "1.0", None, "its settings have an error: count must be a whol
 )
 def test_a_table_fits_the_terminal_and_keeps_every_word(width, expected):
     assert narrow_tables.fitted(COLUMNS, ROWS, ["api"], width) == expected
+
+
+def test_a_last_column_with_a_word_that_does_not_fit_goes_below_its_row():
+    holder = "default/training-worker-7d9f8c6b5-x2k4q-nic"
+    lines = narrow_tables.fitted(("device", "holders"), [["enp65s0f0v12", [holder]]], [], 56)
+    assert lines == ["DEVICE", "enp65s0f0v12", f"    holders: {holder}"]
+
+
+def test_json_is_utf_8_even_if_the_name_of_a_file_is_not(tmp_path):
+    file = tmp_path / os.fsdecode(b"caf\xe9.yaml")
+    file.write_text("loging: {}")
+    assert json.dumps(str(file)) in run("config", "check", "-o", "json", str(file)).stdout_bytes.decode()
 
 
 def test_several_columns_that_do_not_fit_go_below_their_row():

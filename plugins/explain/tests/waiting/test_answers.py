@@ -183,7 +183,9 @@ def test_many_nodes_give_the_same_answer_from_several_processes() -> None:
     ("arguments", "why"),
     [
         (["nope/x"], "names no object"),
-        (["claim"], "names no object"),
+        (["claim"], "file: give a kind"),
+        (["deploymnet/web"], "did you mean deployment/NAME?"),
+        (["pdo", "web"], "did you mean pod/NAME?"),
         (["claim/a/b/c"], "names no object"),
         (["web"], "pod/web; kinds are claim, template, pod, deployment,"),
         (["rayjob/web"], "name one of its pods or give its file\n"),

@@ -54,4 +54,5 @@ def dump(value: Any, output: str) -> None:
 
         click.echo(to_yaml(value), nl=False)
     else:
-        click.echo(json.dumps(value, indent=2, ensure_ascii=False))
+        # A file name that is not UTF-8 has surrogates, which must become JSON's escapes instead of raw bytes.
+        click.echo(json.dumps(value, indent=2, ensure_ascii=False).encode(errors="backslashreplace").decode())

@@ -10,6 +10,15 @@ _COMPLETION = {
     "zsh": '~/.zshrc: eval "$(_DRAGOMAN_COMPLETE=zsh_source dragoman)"',
     "fish": "~/.config/fish/completions/dragoman.fish: _DRAGOMAN_COMPLETE=fish_source dragoman | source",
 }
+_INSTEAD = {
+    "version": "--version",
+    "help": "--help",
+    "check": "config check",
+    "diff": "config diff",
+    "convert": "multus convert",
+    "get": "status, dragoman devices or dragoman explain pod/NAME",
+    "describe": "explain pod/NAME",
+}
 _KUBECTL_OPTIONS = ("-n", "--namespace", "-o", "--output", "--context", "--kubeconfig", "--request-timeout")
 _KUBECTL_FLAGS = ("-A", "--all-namespaces")
 
@@ -17,8 +26,8 @@ _KUBECTL_FLAGS = ("-A", "--all-namespaces")
 def for_command(words: Sequence[str]) -> str:
     """Return the hint for an unknown command and its arguments, or an empty string."""
     match words:
-        case ["version" | "help" as name, *_]:
-            return f"Use: dragoman --{name}"
+        case [name, *_] if name in _INSTEAD:
+            return f"Use: dragoman {_INSTEAD[name]}"
         case ["completion", shell, *_] if shell in _COMPLETION:
             return f"Add this line to {_COMPLETION[shell]}"
         case ["completion", *_]:

@@ -34,11 +34,13 @@ def fitted(columns: Sequence[str], rows: Sequence[Sequence[Any]], minor: Collect
     fitting = max(1, sum(end - _GAP <= width for end in itertools.accumulate(widths)))  # a number of columns
     room = width - sum(widths[:fitting])
     headings = [column[0] for column in cells[fitting:]]
+    longest_word = max(len(word) for cell in cells[-1] for word in cell.split())
+    wraps_last_column = len(headings) == 1 and room >= max(_NARROWEST, longest_word)
 
     lines = []
     for number, line in enumerate(zip(*cells, strict=True)):
         start, rest = "".join(map(str.ljust, line[:fitting], widths)), line[fitting:]
-        if len(rest) == 1 and room >= _NARROWEST:
+        if wraps_last_column:
             lines += _wrapped(rest[0], width, start, " " * len(start))
             continue
         lines.append(start.rstrip())

@@ -9,6 +9,7 @@ from typing import Final
 
 from dragoman_explain._model.store import ALL_WORKLOADS, CUSTOM_WORKLOADS, NAMESPACED, Key, Misused
 from dragoman_kit.commands.terminal import printable
+from dragoman_kit.wording import similar_names
 
 _WORDS: Final = {
     "ResourceClaim": ("claim", "claims", "resourceclaim", "resourceclaims"),
@@ -64,7 +65,7 @@ def check_subject(text: str) -> None:
         raise Misused(f"{text!r} cannot be explained: give a file, or one of the kinds {_listed(_EXPLAINABLE)}")
     if _key(text, "") is None:
         raise Misused(
-            f"{text!r} names no object or file: give a kind and a name, such as {_example(text)}; "
+            f"{text!r} names no object or file: {_misspelt(word)}give a kind and a name, such as {_example(text)}; "
             f"kinds are {_listed(_EXPLAINABLE)}; for any other workload, name one of its pods or give its file"
         )
 
@@ -100,6 +101,14 @@ def _key(text: str, namespace: str) -> Key | None:
         case [own_namespace, name] if kind in NAMESPACED:
             return Key(kind, own_namespace, name)
     return None
+
+
+def _misspelt(word: str) -> str:
+    """Return the start of a sentence that asks whether a similar kind was meant, or ""."""
+    similar = similar_names(word, (known for known, kind in _KINDS.items() if kind in _EXPLAINABLE))
+    if _kind(word) or not similar:
+        return ""
+    return f"did you mean {_WORDS[_KINDS[similar[0]]][0]}/NAME? Otherwise "
 
 
 def _example(text: str) -> str:
