@@ -235,6 +235,19 @@ async def test_a_mount_of_a_missing_file_is_refused_at_the_start(runtime: FakeRu
     assert not made.running
 
 
+async def test_a_file_that_vanishes_during_the_start_fails_the_start(runtime: FakeRuntime, tmp_path: Path) -> None:
+    source = tmp_path / "leaving"
+    source.touch()
+    device = write_spec(tmp_path / "cdi", {"mounts": [{"hostPath": str(source), "containerPath": "/run/guard"}]})
+    made = await runtime.create_container(await run(runtime), "app", cdi_devices=[device])
+    starting = asyncio.create_task(runtime.start_container(made))
+    await asyncio.sleep(0)
+    source.unlink()
+    with pytest.raises(RunContainerError, match="leaving has vanished"):
+        await starting
+    assert not made.running
+
+
 async def test_a_guard_shows_the_pods_own_namespace_and_does_not_open_for_the_next_sandbox(
     runtime: FakeRuntime, tmp_path: Path
 ) -> None:

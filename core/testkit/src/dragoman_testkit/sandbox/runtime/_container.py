@@ -92,6 +92,12 @@ class FakeContainer:
         assert self._process.stdin
         await self._process.stdin.wait_closed()
 
+        # The wrappers mount by path. If a source has vanished meanwhile, their failure is not the command's exit.
+        if vanished := [mount.host_path for mount in self._mounts if not os.access(mount.host_path, os.F_OK)]:
+            await _kill(self._process)
+            self._release()
+            raise RunContainerError(f"failed to fulfil mount request: {vanished[0]} has vanished")
+
     async def wait(self) -> int:
         """Wait until its process exits, and return the exit code."""
         assert self._process, "the container was not started"
