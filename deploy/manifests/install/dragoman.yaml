@@ -77,7 +77,7 @@ spec:
       - operator: Exists
       containers:
         - name: agent
-          image: "dragoman:0.1.7"
+          image: "dragoman:0.1.8"
           imagePullPolicy: IfNotPresent
           args: [agent]
           env:
@@ -225,7 +225,7 @@ spec:
         tolerationSeconds: 10
       containers:
         - name: controller
-          image: "dragoman:0.1.7"
+          image: "dragoman:0.1.8"
           imagePullPolicy: IfNotPresent
           args: [controller, "--listen=:8080"]
           env:
