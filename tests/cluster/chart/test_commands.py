@@ -80,7 +80,7 @@ def test_unchanged_objects_show_nothing(server):
         else:
             server.api.apply(body)
     # As by kubectl annotate. Applying the manifest again would leave it.
-    annotations = {"multus.dragoman.dev/legacy-routes": "true"}
+    annotations = {"multus.dragoman.dev/keep-cluster-routes": "true"}
     server.api.patch("NetworkAttachmentDefinition", "lan", {"metadata": {"annotations": annotations}})
     result = diff(server, yaml.safe_dump_all(objects))
     assert (result.exit_code, result.stdout) == (0, ""), result.output

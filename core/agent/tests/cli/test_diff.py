@@ -271,7 +271,8 @@ async def test_a_changed_secret_counts_but_is_not_shown(api, diff):
 
 @pytest.mark.variation
 @pytest.mark.parametrize(
-    ("key", "code"), [("multus.dragoman.dev/legacy-routes", 1), ("multus.dragoman.dev/status", 0), ("example.com/a", 0)]
+    ("key", "code"),
+    [("multus.dragoman.dev/keep-cluster-routes", 1), ("multus.dragoman.dev/status", 0), ("example.com/a", 0)],
 )
 async def test_a_missing_annotation_counts_if_it_is_a_setting(api, diff, key, code):
     definition = written("NetworkAttachmentDefinition")

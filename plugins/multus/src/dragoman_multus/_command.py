@@ -55,7 +55,7 @@ _keep_cluster_routes = click.option(
 _count_vfs = click.option(
     "--count-vfs",
     is_flag=True,
-    help="Keep a node with too few VFs from blocking a pod with many. Needs Kubernetes 1.36 and agents of 0.1.4.",
+    help="Keep a node with too few VFs from blocking a pod with many. Needs Kubernetes 1.36.",
 )
 
 

@@ -77,15 +77,6 @@ class World:
         head = {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceSlice", "metadata": {"name": node}}
         (self.api.update if node in self.names("resourceslices") else self.api.create)(head | {"spec": spec})
 
-    def report(self, node, *, is_upgraded=True):
-        """Renew the node's report. An agent before 0.1.4 leaves the time of the chain as it was."""
-        if node not in self.names("nodereports"):
-            head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeReport", "metadata": {"name": node}}
-            self.api.create(head | {"spec": {"driver": DRIVER, "nodeName": node}})
-        now, earlier = "2100-01-02T00:00:00Z", "2100-01-01T00:00:00Z"
-        status = {"renewTime": now, "chainTime": now if is_upgraded else earlier, "chain": {}, "validSeconds": 3600}
-        self.api.update_status(self.api.get("nodereports", node) | {"status": status})
-
     def claim(self, pod):
         """Return the pod's claim. As Kubernetes does, create it from the template if it does not exist."""
         with contextlib.suppress(ClaimMissing):

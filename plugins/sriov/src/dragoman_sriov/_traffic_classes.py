@@ -3,7 +3,7 @@
 A traffic class is the QoS value that RDMA packets carry. Each rebind of the VF's driver replaces the RDMA device with a
 new one, which lacks the node's values. So they are recorded before a claim, and written again after each rebind.
 
-They are stored inside the snapshot of the VF's interface, because older agents accept unknown keys only there.
+The ledger stores them inside the snapshot of the VF's interface.
 """
 
 from __future__ import annotations

@@ -28,8 +28,8 @@ _MAC_BYTES = 6
 class Plan:
     """Which VF a claim gets, whether the claim uses it through vfio, and the VF's state before the claim.
 
-    The ledger stores these field names. Add new keys only inside ``link``: after a rollback, an older agent fails on an
-    unknown key anywhere else.
+    The ledger stores these field names. ``from_json`` accepts unknown keys only inside ``link``, so a new key that
+    the previous release must tolerate goes there.
     """
 
     pf: str
@@ -52,7 +52,7 @@ class Plan:
 
     def to_json(self) -> JsonObject:
         """Return the plan as the result of ``plan_device``."""
-        # Leave out empty GUIDs, because agents from before the parameter `guid` do not know these keys.
+        # The stored form has the GUIDs only if they are set.
         settings = {key: value for key, value in asdict(self.settings).items() if value or key not in _GUIDS}
         return asdict(self) | {"settings": settings}
 

@@ -56,7 +56,7 @@ class KeptFragments:
         try:
             labels = object_at(self._cluster.get(api_path("/api/v1/nodes", node)), "metadata", "labels")
         except ApiRefused as error:
-            # A rollback removes the right to read nodes before it stops this controller.
+            # Without the right to read nodes, the fragment stays on all of them, which costs no pod its device.
             if error.status == HTTPStatus.FORBIDDEN:
                 return ""
             if error.status == HTTPStatus.NOT_FOUND:

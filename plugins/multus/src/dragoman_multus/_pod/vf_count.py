@@ -6,8 +6,8 @@ also on the nodes that fit. So a *counted* claim begins with a request for the n
 its number of VFs from a capacity for each resource. That request has no other choice, and if it succeeds, so do those
 for the VFs.
 
-The counting device is a node tag: a placeholder device without hardware. So an agent of 0.1.3 can still prepare,
-recover and free it after a rollback. The agent's built-in ``vf_count`` gives it its capacities.
+The counting device is a node tag: a placeholder device without hardware. The agent's built-in ``vf_count`` gives
+it its capacities.
 
 An extended resource of the node would not do: admission does not know a definition's resource, a pod's limits cannot be
 taken back, and the kubelet fails pods whose resource is missing when it starts.

@@ -30,9 +30,7 @@ from dragoman_multus._pod.numa import Alignment, keep_alignment
 _STATUS = ("k8s.v1.cni.cncf.io/network-status", "k8s.v1.cni.cncf.io/networks-status")
 _CLAIM = "networks"
 _UNKNOWN_KIND = "taken for a pod spec; check that its controller passes resourceClaims and resources.claims on to pods"
-_NOT_COUNTED = (
-    "its claim does not count them first; with Kubernetes 1.36 and agents of 0.1.4 or later, convert with --count-vfs"
-)
+_NOT_COUNTED = "its claim does not count them first; with Kubernetes 1.36, convert with --count-vfs"
 _OTHER_DOMAIN = re.compile(r".*(cncf\.io|multus[^/]*)(?<!\.dragoman\.dev)/networks?")
 """A key that ends in /network or /networks and whose domain looks like Multus's, except Dragoman's own keys."""
 
