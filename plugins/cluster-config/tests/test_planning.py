@@ -9,6 +9,8 @@ from dragoman_hookspecs import Fault
 
 SPEC = {"pools": []}
 RACK_1 = {"matchLabels": {"rack": "1"}}
+RACK_3 = {"matchLabels": {"rack": "3"}}
+ROLE_X = {"matchLabels": {"role": "x"}}
 
 
 class Cluster(ClusterState):
@@ -91,6 +93,33 @@ def test_a_conflicting_config_does_not_occupy_nodes(cluster):
     cluster.config("2nd")
     cluster.config("3rd", expression("rack", "In", "2"))
     assert cluster.writes() == {"a": "1st", "b": "3rd"}
+
+
+@pytest.mark.parametrize(
+    ("change", "writes"),
+    [
+        (lambda cluster: None, {}),
+        (lambda cluster: cluster.node("d", role="x"), {}),
+        (lambda cluster: cluster.config("2nd", ROLE_X, spec={**SPEC, "added": 1}), {}),
+        (lambda cluster: cluster.config("2nd", RACK_1), {}),
+        (lambda cluster: cluster.config("3rd", expression("rack", "In", "2")), {}),
+        (lambda cluster: (cluster.node("b", rack="3"), cluster.config("3rd", RACK_3)), {"b": "3rd"}),
+        (lambda cluster: cluster.put("labels", "b", None), {"b": "delete"}),
+        (lambda cluster: cluster.put("configs", "2nd", None), {"b": "delete"}),
+    ],
+    ids=["at rest", "new node", "edit", "other selector", "younger rival", "node moves on", "node gone", "config gone"],
+)
+def test_a_config_in_a_conflict_loses_only_the_nodes_that_the_winner_selects(cluster, change, writes):
+    cluster.node("a", role="x")
+    cluster.node("b", role="x", rack="2")
+    cluster.config("1st", RACK_1)
+    cluster.config("2nd", ROLE_X)
+    for node in "ab":
+        cluster.node_config(node, "2nd")
+
+    cluster.node("a", role="x", rack="1")
+    change(cluster)
+    assert cluster.writes() == {"a": "1st"} | writes
 
 
 def test_a_conflict_names_the_winner_and_ends_without_a_deletion(cluster):

@@ -84,7 +84,7 @@ async def key_is_read_only_at_start(node):
 
 @fault(
     "Conflicting",
-    "not applied to any node",
+    "this one changes no node",
     naming=["first", "sandbox"],
     metric='dragoman_cluster_configs{state="conflicting"}',
     instead=CLUSTER_WIDE,

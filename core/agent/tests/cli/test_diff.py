@@ -141,7 +141,7 @@ async def test_helms_whole_output_restarts_agents_and_prunes_classes(diff):
 async def test_a_new_cluster_config_loses_to_an_older_one_unless_that_is_deleted(api, diff):
     api.create(config("old", {}, RACK))
     output = await diff(config("new", BACKUP))
-    assert "ClusterConfig new is not applied to any node: the older ClusterConfig old governs a, b" in output
+    assert "ClusterConfig new is in a conflict: the older ClusterConfig old governs a, b" in output
     assert "pools" not in output
     assert "pools that go on 3 nodes" in await diff(config("new", BACKUP), options=["--delete", "clusterconfig/old"])
 

@@ -32,7 +32,7 @@ def preview(request: PreviewChange) -> Iterator[PlannedNodeConfig | Consequence]
     after = _state(request, request.objects_after, labels)
     plan = after.plan()
     for node, owner in plan.owners.items():
-        if not owner.faults:
+        if not plan.is_frozen(owner):
             yield PlannedNodeConfig(node=node, spec=owner.settings, origin=f"ClusterConfig {owner.name}")
 
     overwritten = []
@@ -66,10 +66,10 @@ def _state(request: PreviewChange, objects: ObjectReader, labels: Mapping[str, M
 
 
 def _without_effect(state: ClusterState) -> Iterator[str]:
-    """Yield a sentence for each ClusterConfig that governs no node, because of a conflict or of its selector."""
+    """Yield a sentence for each ClusterConfig that changes no node, because of a conflict or of its selector."""
     plan = state.plan()
     for name, config in state.configs.items():
         if plan.contested[name]:
-            yield f"ClusterConfig {name} is {plan.conflict(name)}"
+            yield f"ClusterConfig {name} is in a conflict: {plan.conflict(name)}"
         elif not (config.faults or config.matched):
             yield f"the nodeSelector of ClusterConfig {name} matches no node"

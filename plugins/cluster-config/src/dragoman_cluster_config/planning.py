@@ -25,11 +25,21 @@ class Plan:
     contested: dict[str, set[str]] = field(default_factory=dict)
     """The nodes that each config selects although an older one governs them, by its name."""
 
+    def assign(self, config: ClusterConfig, nodes: set[str]) -> None:
+        """Add those of the nodes that have no config yet to this config."""
+        free = {node for node in nodes if node not in self.owners}
+        self.nodes.setdefault(config.name, set()).update(free)
+        self.owners.update(dict.fromkeys(free, config))
+
+    def is_frozen(self, config: ClusterConfig) -> bool:
+        """Return whether a config leaves its nodes as they are, because it has errors or is in a conflict."""
+        return bool(config.faults or self.contested[config.name])
+
     def conflict(self, name: str) -> str:
         """Return why a config with contested nodes has no effect."""
         winners = some(sorted({self.owners[node].name for node in self.contested[name]}))
         nodes = some(sorted(self.contested[name]))
-        return f"not applied to any node: the older ClusterConfig {winners} governs {nodes}"
+        return f"the older ClusterConfig {winners} governs {nodes}, so this one changes no node"
 
 
 class ClusterState:
@@ -70,9 +80,10 @@ class ClusterState:
             self.configs[name] = config
 
     def plan(self) -> Plan:
-        """Assign nodes in order of priority. A config that matches an occupied node gets no nodes at all.
+        """Assign nodes in order of priority.
 
-        A config with errors holds on to the nodes that it has, so a typo changes nothing on them.
+        A config with errors, or one that selects a node of an older config, keeps the nodes that it has and gets no
+        others. So neither a typo nor one node's label changes anything on them.
         """
         held: dict[str | None, set[str]] = defaultdict(set)
         for node, node_config in self.node_configs.items():
@@ -80,22 +91,29 @@ class ClusterState:
                 held[node_config.source].add(node)
 
         plan = Plan()
-        for config in sorted(self.configs.values(), key=lambda config: config.priority):
-            contested = {node for node in config.matched if node in plan.owners}
+        by_priority = sorted(self.configs.values(), key=lambda config: config.priority)
+        for config in by_priority:
+            plan.contested[config.name] = {node for node in config.matched if node in plan.owners}
             if config.faults:
-                nodes = {node for node in held[config.name] if node not in plan.owners}
+                nodes = held[config.name]
+            elif plan.contested[config.name]:
+                nodes = held[config.name] & config.matched
             else:
-                nodes = set() if contested else config.matched
-            plan.nodes[config.name] = nodes
-            plan.contested[config.name] = contested
-            plan.owners.update(dict.fromkeys(nodes, config))
+                nodes = config.matched
+            plan.assign(config, nodes)
+
+        # An edit of the selector may have caused the conflict. The nodes that the edit dropped stay too, but do not
+        # keep a younger config from taking them.
+        for config in by_priority:
+            if plan.contested[config.name]:
+                plan.assign(config, held[config.name])
         return plan
 
     def changes(self, plan: Plan) -> Iterator[tuple[str, ClusterConfig | None]]:
         """Yield each node whose NodeConfig must be written from a config, or deleted (None)."""
         for node, config in plan.owners.items():
             current = self.node_configs.get(node)
-            if not config.faults and not (current and current.mirrors(config)):
+            if not plan.is_frozen(config) and not (current and current.mirrors(config)):
                 yield node, config
 
         for node, current in self.node_configs.items():

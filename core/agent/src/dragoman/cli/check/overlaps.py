@@ -39,7 +39,7 @@ def warnings(configs: Sequence[Config]) -> Iterator[tuple[str, ConfigWarning]]:
             if _covers(wide.selector, narrow.selector):
                 text = (
                     f"overlaps ClusterConfig {wide.name}, which selects all of these nodes too, so the newer of the "
-                    "two applies to no node; make the selectors exclude each other, or use a ConfigFragment"
+                    "two changes no node; make the selectors exclude each other, or use a ConfigFragment"
                 )
                 yield narrow.place, ConfigWarning("spec.nodeSelector", text)
                 break
