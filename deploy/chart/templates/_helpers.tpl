@@ -195,7 +195,6 @@ microk8s:
 {{- $own := dict "paths" $paths "blockedPlugins" $blocked "monitoring" (dict "listen" (include "dragoman.listen" .)) }}
 {{- if include "dragoman.multusEnabled" . }}
 {{- $_ := set $own "pluginConfigs" (dict "multus" (pick .Values.multus "namespaces" "leftToMultus" "resources" "rules") "multusStatus" (dict "required" true)) }}
-{{- /* Agents of release 0.1.1 read this file during an upgrade, and do not know the key. */}}
 {{- if .Values.multus.keepClusterRoutes }}
 {{- $_ := set $own.pluginConfigs.multus "keepClusterRoutes" true }}
 {{- end }}

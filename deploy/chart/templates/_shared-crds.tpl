@@ -19,7 +19,7 @@ no upgrade or rollback touches it. Without a cluster it is a plain object, becau
 {{- $stored = lookup $crd.apiVersion $crd.kind "" $crd.metadata.name }}
 {{- end }}
 {{- if $stored }}
-{{- include "dragoman.inheritedCrd" (list $ $crd $stored) }}
+{{- include "dragoman.guardInheritedCrd" (list $ $crd $stored) }}
 {{- else if and $wanted (not $served) }}
 {{- if include "dragoman.hasCluster" $ }}
 {{- $_ := set $annotations "helm.sh/hook" "pre-install,pre-upgrade" }}
@@ -29,31 +29,16 @@ no upgrade or rollback touches it. Without a cluster it is a plain object, becau
 {{- end }}
 
 {{/*
-Takes (list $ CRD STORED). Charts up to 0.1.2 had the CRD in the revision that created it. Helm before 4.2 can roll back
-to that revision only from one that has the CRD too, so it stays in such a release, until another program changes it.
+Takes (list $ CRD STORED). A release that a chart up to 0.1.2 installed can still have the CRD in its previous revision.
 
 Helm deletes an object that leaves a release, unless the stored copy says to keep it. A template cannot read the
-previous revision, so a ConfigMap records that it has the CRD.
+previous revision, but one that has the CRD also has a ConfigMap that records this.
 */}}
-{{- define "dragoman.inheritedCrd" -}}
+{{- define "dragoman.guardInheritedCrd" -}}
 {{- $ := first . }}
-{{- $crd := index . 1 }}
 {{- $stored := (last .).metadata }}
-{{- $annotations := $stored.annotations | default dict }}
-{{- $record := include "dragoman.metadata" (list $ (print $crd.spec.names.plural "-crd")) | fromYaml }}
-{{- if and (ne (get $annotations "helm.sh/resource-policy") "keep") (lookup "v1" "ConfigMap" $record.namespace $record.name) }}
+{{- $record := include "dragoman.metadata" (list $ (print (index . 1).spec.names.plural "-crd")) | fromYaml }}
+{{- if and (ne (dig "annotations" "helm.sh/resource-policy" "" $stored) "keep") (lookup "v1" "ConfigMap" $record.namespace $record.name) }}
 {{- fail (printf "another program has replaced the CRD %[1]s, and Helm would now delete it with all its objects. To keep it, first run: kubectl annotate crd %[1]s helm.sh/resource-policy=keep" $stored.name) }}
-{{- end }}
-{{- $isOurs := and
-  (eq (get $annotations "meta.helm.sh/release-name") $.Release.Name)
-  (eq (get $annotations "meta.helm.sh/release-namespace") $.Release.Namespace)
-  (eq (dig "labels" "app.kubernetes.io/managed-by" "" $stored) "Helm")
-  (hasKey $annotations "argocd.argoproj.io/compare-options")
-  (eq (int $stored.generation) 1)
-}}
-{{- if and $.Release.IsUpgrade $isOurs (semverCompare "<4.2.0-0" $.Capabilities.HelmVersion.Version) }}
-{{ toYaml $crd }}
----
-{{ toYaml (dict "apiVersion" "v1" "kind" "ConfigMap" "metadata" $record) }}
 {{- end }}
 {{- end }}

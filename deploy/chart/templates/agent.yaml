@@ -112,7 +112,7 @@ spec:
             {{- end }}
             {{- end }}
             {{- if include "dragoman.policyEnforced" . }}
-            {{- /* An image without the plugin must not run open. Not in the settings file, which agents of release 0.1.1 read. */}}
+            {{- /* An image without the plugin must not run open. As a variable, this wins over a NodeConfig. */}}
             - {name: DRAGOMAN_REQUIRED_PLUGINS, value: {{ append (.Values.settings.requiredPlugins | default list) "dragoman-policy" | uniq | toJson | quote }}}
             - {name: DRAGOMAN_PLUGIN_CONFIGS__POLICY__REQUIRED, value: "true"}
             {{- end }}

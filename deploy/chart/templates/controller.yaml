@@ -50,7 +50,7 @@ spec:
           args: [controller, "--listen=:8080"]
           env:
             - {name: DRAGOMAN_PATHS__STATE_DIR, value: /tmp/dragoman}
-            {{- /* Not in the settings file, which agents of release 0.1.1 read during an upgrade. */}}
+            {{- /* A variable wins over the settings file. */}}
             {{- if and (include "dragoman.multusEnabled" .) (not (include "dragoman.multusCoexists" .)) }}
             - {name: DRAGOMAN_PLUGIN_CONFIGS__MULTUS__COEXIST, value: "false"}
             {{- end }}

@@ -31,7 +31,7 @@ def multus_pod(name, app, status):
 
 
 def attached(holder, **fields):
-    """An entry's ``attachment`` with what the pod sees. Without ``autoconfigured``, an agent of 0.1.2 wrote it."""
+    """An entry's ``attachment`` with what the pod sees."""
     seen = {"interface": "net1", **fields}
     return {"podUID": holder["metadata"]["uid"], "linkPlugins": [{"type": "policy"}], "attached": seen}
 

@@ -152,11 +152,10 @@ def test_a_denial_that_real_traffic_may_not_follow_has_a_warning_and_its_own_exi
     [
         ({"unrepairedLinkPlugins": ["policy"]}, 4, "its link net1 is open, or keeps earlier rules"),
         ({"unrepairedLinkPlugins": ["node-access"]}, 3, "denied"),
-        ({}, 4, "its link net1 may be open"),
     ],
-    ids=["the rules", "another plugin's work", "an agent of 0.1.2"],
+    ids=["the rules", "another plugin's work"],
 )
-def test_a_failed_repair_is_a_warning_unless_it_is_known_not_to_concern_the_rules(data, code, words):
+def test_a_failed_repair_is_a_warning_if_it_concerns_the_rules(data, code, words):
     drifted = claim(DB, "192.0.2.1/24", **data)
     condition = {"type": "Ready", "status": "False", "reason": "Drifted", "message": "it has failed"}
     drifted["status"]["devices"][0]["conditions"] = [condition]
@@ -167,18 +166,14 @@ def test_a_failed_repair_is_a_warning_unless_it_is_known_not_to_concern_the_rule
 
 
 @pytest.mark.parametrize(
-    ("seen", "sysctls", "code", "remark"),
+    ("seen", "code", "remark"),
     [
-        ({"autoconfigured": ["2001:db8:5::2/64"]}, {}, 0, ""),
-        ({"autoconfigured": [f"2001:db8:{each}::2/64" for each in range(1, 17)]}, {}, 4, "Warning: .* at most 16"),
-        ({}, {"accept_ra": 1}, 4, "Warning: .* the agent on node-1 is too old"),
-        ({}, {}, 0, "Note: .* the agent on node-1 is too old"),
-        ({}, {"accept_ra": "0"}, 0, ""),
+        ({"autoconfigured": ["2001:db8:5::2/64"]}, 0, ""),
+        ({"autoconfigured": [f"2001:db8:{each}::2/64" for each in range(1, 17)]}, 4, "Warning: .* at most 16"),
     ],
 )
-def test_it_says_why_a_peer_may_send_from_an_address_that_is_not_let_in(seen, sysctls, code, remark):
+def test_it_says_why_a_peer_may_send_from_an_address_that_is_not_let_in(seen, code, remark):
     body = claim(web := pod("web", "web"), "192.0.2.2/24", "2001:db8::2/64", attachment=attached(web, **seen))
-    body["status"]["allocation"]["devices"]["config"][0]["opaque"]["parameters"]["interfaceSysctlIPv6"] = sysctls
     routed = claim(DB, "192.0.2.1/24", "2001:db8::1/32")
 
     result = run("web db 5432", body, routed)
@@ -195,12 +190,10 @@ def test_a_link_local_address_is_not_taken_for_an_outside_host():
     assert "no route" not in result.stdout
 
 
-@pytest.mark.parametrize(("seen", "code"), [({"autoconfigured": []}, 3), ({}, 4)])
-def test_an_agent_of_0_1_2_is_known_to_let_in_a_stranger_with_a_peers_address(seen, code):
+def test_a_stranger_with_a_peers_address_on_another_network_is_denied():
     namesake = linked(pod("far", "web"), "192.0.2.3/24", network="shop/wan")
-    db = claim(DB, "192.0.2.1/24", attachment=attached(DB, **seen))
 
-    assert run("batch db 80", db, *namesake, policies=[policy(network="lan,wan", ingress=[WEB_ONLY])]).exit_code == code
+    assert run("batch db 80", *namesake, policies=[policy(network="lan,wan", ingress=[WEB_ONLY])]).exit_code == 3
 
 
 def test_one_side_that_drops_the_flow_is_enough():

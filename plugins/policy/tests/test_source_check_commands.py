@@ -53,6 +53,7 @@ def test_explain_says_that_a_link_is_older_than_its_class_s_check():
 def test_explain_does_not_promise_a_check_that_is_not_repaired():
     body = held(WEB, {})
     body["status"]["devices"][0]["conditions"] = [{"reason": "Drifted", "message": "nft failed"}]
+    body["status"]["devices"][0]["data"]["unrepairedLinkPlugins"] = ["sourceCheck"]
     assert "may not be in force" in facts(body)[0]
 
 

@@ -16,8 +16,7 @@ def settings(values):
     return render(values)["ConfigMap/dragoman-settings"]["data"]["settings.yaml"]
 
 
-def test_the_settings_have_the_keys_only_once_it_is_on_because_older_agents_read_them():
-    assert "numa" not in settings(MULTUS) + settings(MULTUS | {"plugins.numa": None})
+def test_the_agents_and_the_multus_controller_get_the_resources():
     sections = yaml.safe_load(settings(MULTUS | ALIGNED))["pluginConfigs"]
     assert sections["numa"]["resources"] == sections["multus"]["numaAligned"] == RESOURCES
 

@@ -12,7 +12,7 @@ from tests.cluster.harness.projects import multus
 from tests.cluster.harness.scenarios.flows import POLICY_CRD
 from tests.cluster.harness.session import require_root
 from tests.cluster.harness.tools import Failed, run
-from tests.compat.releases import V0_1_2
+from tests.compat.releases import LAST, V0_1_2
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 BOTH = pytest.mark.parametrize("version", [helm.VERSION_3, helm.VERSION])
@@ -61,11 +61,17 @@ def server():
         yield node
 
 
+def chart_of(server, commit):
+    folder = server.disk / commit
+    folder.mkdir()
+    run(["git", "-C", helm.DEPLOY.parent, "archive", f"--output={folder / 'old.tar'}", commit, "deploy/chart"])
+    run(["tar", "--extract", "--file=old.tar"], cwd=folder)
+    return folder / "deploy" / "chart"
+
+
 @pytest.fixture
 def released_chart(server):
-    run(["git", "-C", helm.DEPLOY.parent, "archive", f"--output={server.disk / 'old.tar'}", V0_1_2, "deploy/chart"])
-    run(["tar", "--extract", "--file=old.tar"], cwd=server.disk)
-    return server.disk / "deploy" / "chart"
+    return chart_of(server, V0_1_2)
 
 
 @pytest.fixture
@@ -101,13 +107,10 @@ def test_the_revision_that_creates_the_crds_can_fail_and_be_returned_to(release)
 
 
 @BOTH
-def test_a_rollback_reaches_the_revision_in_which_0_1_2_created_the_crds(release, released_chart):
+def test_the_crds_that_0_1_2_created_stay_when_they_leave_the_release(release, released_chart):
     release.apply("first", *FEATURES, chart=released_chart)
     before = release.shared_crds()
-    assert release.fail_atomically() == "first"
-    release.apply("second", chart=released_chart)
-    release.apply("third", "--set=crds.ipamClaims=false")
-    assert release.roll_back("1") == "first"
+    release.apply("second")
     release.helm("uninstall", helm.NAME, "--no-hooks")
     assert release.shared_crds() == before
 
@@ -115,7 +118,7 @@ def test_a_rollback_reaches_the_revision_in_which_0_1_2_created_the_crds(release
 @pytest.mark.parametrize("version", [helm.VERSION_3])
 def test_a_copy_that_takes_the_place_of_the_crd_of_0_1_2_stays(server, release, released_chart):
     release.apply("first", *FEATURES, chart=released_chart)
-    release.apply("second")
+    release.apply("second", chart=chart_of(server, LAST))
     install_another_copy(server, "apply", POLICY_CRD)
     install_another_copy(server, "replace", multus.CRD)
     before = release.shared_crds()

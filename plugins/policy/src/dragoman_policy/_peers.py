@@ -23,7 +23,7 @@ from dragoman_kit.labels import LabelSelector
 DRIVER_LABEL: Final = "policy.dragoman.dev/driver"
 QUERY_LABEL: Final = "policy.dragoman.dev/query"
 EXCLUDED: Final = "excluded"
-"""The key of ``Answer.excluded`` in a PeerSet's spec. The CRD of release 0.1.2 lacks it."""
+"""The key of ``Answer.excluded`` in a PeerSet's spec."""
 
 
 class PortName(NamedTuple):
@@ -150,7 +150,7 @@ def shard_name(driver: str, query: str, index: int) -> str:
 
 
 def write_shard(driver: str, query: str, index: int, answer: Answer) -> JsonObject:
-    """Return the body of a PeerSet. An agent of 0.1.2 reads only its ``members``."""
+    """Return the body of a PeerSet."""
     spec: JsonObject = {"shard": index, "members": sorted(map(str, answer.members))}
     if excluded := sorted(answer.excluded.items()):
         spec[EXCLUDED] = [{"network": network, "members": sorted(map(str, members))} for network, members in excluded]

@@ -289,7 +289,7 @@ class Topology:
                         namespace_labels=labels,
                         networks=device.networks,
                         interface=device.interface,
-                        addresses=(*device.addresses, *(device.autoconfigured or ())),
+                        addresses=(*device.addresses, *device.autoconfigured),
                         device=device,
                     )
 

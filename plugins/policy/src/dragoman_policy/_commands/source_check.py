@@ -33,9 +33,8 @@ def explain_checked_links(request: ExplainSubject) -> Iterator[Fact]:
 
 def _effect(device: ReportedDevice) -> str:
     """Describe what the source check does on a checked link."""
-    # ``drift`` is the agent's message about a failed repair. An older agent does not name the link plugins at fault.
-    unrepaired = device.status.unrepaired_link_plugins
-    if device.drift and (unrepaired is None or TYPE in unrepaired):
+    # ``drift`` is the agent's message about a failed repair.
+    if device.drift and TYPE in (device.status.unrepaired_link_plugins or ()):
         return "demanded, but it may not be in force while the link is not repaired"
 
     allowed = object_at(device.parameters, "linkPlugins", TYPE)

@@ -75,7 +75,7 @@ def _summaries(findings: Sequence[PolicyFinding]) -> dict[str, PolicyFinding]:
             first = by_pod[min(by_pod)]
             others = ", among others" if len(by_pod) > 1 else ""
             message = f"pod {min(by_pod)}{others}: {first.message}"
-            summaries[reason] = PolicyFinding(reason, message, own_advice=first.own_advice)
+            summaries[reason] = PolicyFinding(reason, message)
         else:
             summaries[reason] = PolicyFinding(reason, "; ".join(finding.message for finding in group[:5]))
     return summaries

@@ -50,7 +50,7 @@ def networks_of_record(record: Record) -> frozenset[str]:
 
 
 def lacks_class(record: Record, policies: Collection[Policy]) -> bool:
-    """Return whether the record has no class although a policy names one. An agent of 0.1.1 does not store it."""
+    """Return whether the record has no class although a policy names one. Rows stored by 0.1.1 have none."""
     return not record.allocation.device_class and any(is_class(name) for policy in policies for name in policy.networks)
 
 
