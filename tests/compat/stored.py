@@ -62,9 +62,10 @@ RELEASES = (
     Release("1fecc2ae", devices=11, links=10),
     Release("b2809ea5", devices=11, links=10),
     Release("53786968", devices=11, links=10),
+    Release("50aeabf2", devices=11, links=10),
 )
 SINCE_0_1_1, SINCE_0_1_2, SINCE_0_1_3 = RELEASES[1:], RELEASES[2:], RELEASES[3:]
-SINCE_0_1_4, SINCE_0_1_5 = RELEASES[4:], RELEASES[5:]
+SINCE_0_1_4, SINCE_0_1_5, SINCE_0_1_7 = RELEASES[4:], RELEASES[5:], RELEASES[7:]
 POLICIES = tuple(Release(f"{release}/policy", devices=7, links=7) for release in SINCE_0_1_2)
 """The nodes of ``recorders/policy.py``."""
 WITH_OPTIONS = tuple(Release(f"{release}/options", devices=2, links=2) for release in SINCE_0_1_3)

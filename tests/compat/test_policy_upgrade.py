@@ -1,4 +1,4 @@
-"""Network policy through an upgrade from a release, a rollback and a second upgrade, with pods under traffic."""
+"""Network policy through an upgrade from each release, and a rollback to the last, with pods under traffic."""
 
 import asyncio
 import contextlib
@@ -9,7 +9,7 @@ import uuid
 
 import pytest
 
-from tests.compat.releases import V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, each_release
+from tests.compat.releases import LAST, V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, each_release
 from tests.e2e.trial import eventually, holds
 from tests.policy import packets
 from tests.policy.connections import Connection, Sockets, exchange, traffic
@@ -25,7 +25,7 @@ pytestmark = [
     pytest.mark.extended,
 ]
 
-WITH_POLICY = (V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6)
+WITH_POLICY = (V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, LAST)
 OUTSIDE, DB, WEB, STRANGER, LATE, LATER, CORE, RADIO, TWO_LINKS = 1, 10, 20, 30, 40, 41, 50, 51, 60
 ODD_NAMES = {70: "@net", 71: "a\\*", 72: "sctp"}
 IP_FREEBIND = 15
@@ -205,7 +205,7 @@ async def test_an_upgrade_closes_the_holes_of_running_pods_and_disturbs_nothing_
         assert node.drifts() == []
 
 
-@each_release(*WITH_POLICY)
+@each_release(LAST)
 async def test_rules_stay_in_force_through_a_rollback_and_a_second_upgrade(request):
     async with under_traffic(released := request.getfixturevalue("released_python")) as node:
         await node.replace_controller(sys.executable)

@@ -12,10 +12,12 @@ from dragoman_hookspecs import DetachLink
 from dragoman_testkit import netns
 from dragoman_testkit.bench import context
 from dragoman_testkit.contract import LinkBench
-from tests.compat.stored import SINCE_0_1_2, attachments
+from tests.compat.stored import SINCE_0_1_2, SINCE_0_1_7, attachments
+from tests.e2e.netfilter import nft
 from tests.iproute import ip
 
-pytestmark = [pytest.mark.kernel, pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)]
+pytestmark = pytest.mark.kernel
+EACH_RELEASE = pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)
 
 
 @pytest.fixture
@@ -47,8 +49,8 @@ def add_neighbours(name, entries):
     ip(*(f"neighbour add {each['dst']} lladdr {each['lladdr']} dev {name}" for each in entries))
 
 
-def test_node_access_keeps_its_link_and_routes_and_removes_them_with_the_pod(stored, pod, tmp_path):
-    bench, link = start(stored, dragoman_node_access.plugin, pod, tmp_path)
+def restore_node_link(stored):
+    """Recreate what node access had put on the node, without its nftables rules. Return the recording."""
     was = json.loads(stored.path("node-access.json").read_text())
     name, route = was["link"]["ifname"], "route add {dst} proto {protocol} src {prefsrc} metric {metric} dev "
     ip(
@@ -59,6 +61,13 @@ def test_node_access_keeps_its_link_and_routes_and_removes_them_with_the_pod(sto
     )
     Path(f"/proc/sys/net/ipv4/conf/{name}/forwarding").write_text("0")
     add_neighbours(name, was["neighbours"])
+    return was
+
+
+@EACH_RELEASE
+def test_node_access_keeps_its_link_and_routes_and_removes_them_with_the_pod(stored, pod, tmp_path):
+    bench, link = start(stored, dragoman_node_access.plugin, pod, tmp_path)
+    was = restore_node_link(stored)
     assert "neighbour entry" in bench.verify(link)[0]
     with pod.entered():
         add_neighbours("net1", was["podNeighbours"])
@@ -67,9 +76,25 @@ def test_node_access_keeps_its_link_and_routes_and_removes_them_with_the_pod(sto
     assert bench.verify(link) == [""]
 
     bench.call("after_detach", DetachLink(link=link, netns=pod.netns))
-    assert name not in ip("link show")
+    assert was["link"]["ifname"] not in ip("link show")
 
 
+@pytest.mark.nftables
+@pytest.mark.parametrize("stored", SINCE_0_1_7, ids=str)
+def test_node_access_finds_its_nftables_rules_and_removes_them_with_the_pod(stored, pod, tmp_path):
+    bench, link = start(stored, dragoman_node_access.plugin, pod, tmp_path)
+    was = restore_node_link(stored)
+    nft(was["rules"])
+    Path(f"/proc/sys/net/ipv4/conf/{was['link']['ifname']}/forwarding").write_text(was["forwarding"])
+    with pod.entered():
+        add_neighbours("net1", was["podNeighbours"])
+    assert bench.verify(link) == [""]
+
+    bench.call("after_detach", DetachLink(link=link, netns=pod.netns))
+    assert nft("list tables") == ""
+
+
+@EACH_RELEASE
 def test_a_third_party_plugin_gets_its_parameters_and_its_plan(stored, pod, tmp_path):
     plugin = runpy.run_path(str(stored.path("link-group-plugin/src/dragoman_link_group/__init__.py")))["plugin"]
     bench, link = start(stored, plugin, pod, tmp_path)

@@ -1,6 +1,5 @@
-"""On three nodes under pod churn, the whole release is upgraded from 0.1.3 or a later one and rolled back.
+"""On three nodes under pod churn, the whole release is upgraded from the last one and rolled back.
 
-From 0.1.3, the definitions of a bridge's VLANs move to one device and back, and one with sbr gets a new parameter.
 Pods use the untagged network if the kernel's bridges cannot filter VLANs.
 """
 
@@ -15,7 +14,7 @@ from tests.cluster.harness.nodes.node import UPLINKS
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.projects import multus
 from tests.cluster.harness.waiting import until
-from tests.compat.releases import V0_1_3, V0_1_4, V0_1_5, V0_1_6
+from tests.compat.releases import LAST
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 
@@ -42,12 +41,12 @@ def shapes():
 
 
 @pytest.fixture
-def fleet(cluster, release):
-    cluster.import_images(agent_image.released_archive(release))
+def fleet(cluster):
+    cluster.import_images(agent_image.released_archive(LAST))
     fleet, api = Fleet(cluster), cluster.api.within(NAMESPACE)
     try:
-        cluster.install(values(cluster) | {"image.tag": release[:7]}, chart=agent_image.released_chart(release))
-        wait_for_release(fleet, release[:7])
+        cluster.install(values(cluster) | {"image.tag": LAST[:7]}, chart=agent_image.released_chart(LAST))
+        wait_for_release(fleet, LAST[:7])
         api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         api.apply({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}})
         multus.wait_for_policies(api)
@@ -75,8 +74,8 @@ def wait_for_release(fleet, tag):
     until(lambda: fleet.runs(tag) and tags() == {tag}, f"only agents and controllers of {tag} run", TIMEOUT)
 
 
-def check_service(fleet, vlan_devices):
-    """The VLANs come to select so many devices, which every node offers, and each node starts new annotated pods."""
+def check_service(fleet):
+    """The VLANs select one device, which every node offers, and each node starts new annotated pods."""
     api, nodes = fleet.cluster.api.within(NAMESPACE), len(fleet.cluster.nodes)
 
     def selected():
@@ -100,14 +99,10 @@ def check_service(fleet, vlan_devices):
         return len(replaced) == nodes
 
     deleted, replaced = {}, set()
-    until(lambda: selected() == vlan_devices * nodes, f"the VLANs have {vlan_devices} devices on each node", TIMEOUT)
+    until(lambda: selected() == nodes, "the VLANs have one device on each node", TIMEOUT)
     until(replace_bridged, "each node starts a pod on the bridge", TIMEOUT)
     fleet.churn()
     assert fleet.failures(handover=True) == []
-
-
-def is_confined(cluster):
-    return "confineRoutes" in str(cluster.api.get("DeviceClass", f"multus.{NAMESPACE}.routed")["spec"])
 
 
 def start_vpn_pod(cluster, name):
@@ -118,17 +113,6 @@ def start_vpn_pod(cluster, name):
     return lambda: cluster.kubectl("exec", f"--namespace={NAMESPACE}", name, "--", "sh", "-c", "ip route; ip rule")
 
 
-def prepare_rollback(cluster):
-    """Follow the changelog."""
-    annotation = "multus.dragoman.dev/legacy-routes=true"
-    cluster.kubectl("annotate", f"--namespace={NAMESPACE}", "network-attachment-definition", "routed", annotation)
-    until(lambda: not is_confined(cluster), "the class has the earlier parameters", TIMEOUT)
-    api = cluster.api.within(NAMESPACE)
-    for pod in api.list("Pod", fieldSelector="status.phase=Pending"):
-        if "-routed-" in pod["metadata"]["name"]:
-            api.delete("Pod", pod["metadata"]["name"])
-
-
 def check_nothing_is_left(fleet):
     assert fleet.load.settle(TIMEOUT) == []
     fleet.load.drain()
@@ -136,40 +120,20 @@ def check_nothing_is_left(fleet):
     assert fleet.violations() == []
 
 
-@pytest.mark.parametrize("release", [V0_1_3], ids=["0.1.3"])
-def test_pods_keep_starting_while_their_classes_change_in_an_upgrade_and_a_rollback(cluster, fleet, release):
-    cluster.install(values(cluster))
-    wait_for_release(fleet, agent_image.STANDARD)
-    check_service(fleet, vlan_devices=1)
-    until(lambda: is_confined(cluster), "the class has the new parameter", TIMEOUT)
-    read_routes = start_vpn_pod(cluster, "vpn")
-    routes = read_routes()
-    assert [line.split()[4] for line in routes.splitlines() if line.startswith("default")] == ["net1"]
-
-    prepare_rollback(cluster)
-    cluster.helm("rollback", helm.NAME)
-    wait_for_release(fleet, release[:7])
-    check_service(fleet, vlan_devices=len(VLANS))
-    assert read_routes() == routes
-    cluster.kubectl("delete", f"--namespace={NAMESPACE}", "pod", "vpn")
-    check_nothing_is_left(fleet)
-
-
-@pytest.mark.parametrize("release", [V0_1_4, V0_1_5, V0_1_6], ids=["0.1.4", "0.1.5", "0.1.6"])
-def test_pods_keep_starting_and_keep_their_routes_in_an_upgrade_and_a_rollback(cluster, fleet, release):
+def test_pods_keep_starting_and_keep_their_routes_in_an_upgrade_and_a_rollback(cluster, fleet):
     read_old = start_vpn_pod(cluster, "old")
     old_routes = read_old()
 
     cluster.install(values(cluster))
     wait_for_release(fleet, agent_image.STANDARD)
-    check_service(fleet, vlan_devices=1)
+    check_service(fleet)
     assert read_old() == old_routes
     read_new = start_vpn_pod(cluster, "new")
     new_routes = read_new()
 
     cluster.helm("rollback", helm.NAME)
-    wait_for_release(fleet, release[:7])
-    check_service(fleet, vlan_devices=1)
+    wait_for_release(fleet, LAST[:7])
+    check_service(fleet)
     assert (read_old(), read_new()) == (old_routes, new_routes)
     cluster.kubectl("delete", f"--namespace={NAMESPACE}", "pod", "old", "new")
     check_nothing_is_left(fleet)

@@ -5,7 +5,7 @@ import pytest
 from tests.cluster.gitops.site import commands
 from tests.cluster.harness.programs import agent_image
 from tests.cluster.harness.waiting import until
-from tests.compat.releases import V0_1_6
+from tests.compat.releases import LAST
 
 pytestmark = pytest.mark.extended
 (JOB_LOG,) = commands("operate/uninstall.md", "With Flux")
@@ -21,7 +21,7 @@ def test_0_1_6_is_upgraded_while_a_pod_keeps_its_link(flux):
     flux.deploy(site.released)
     site.start_pod("first")
     link = site.link("first")
-    assert list(site.ready_agents().values()) == [V0_1_6[:7]]
+    assert list(site.ready_agents().values()) == [LAST[:7]]
 
     flux.deploy(site.current)
 

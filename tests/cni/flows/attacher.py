@@ -1,6 +1,6 @@
 """A program that translates a pod's networks and attaches them with the agent's own functions, without a cluster.
 
-It also runs on releases 0.1.3 and 0.1.4. Each line of its input is a JSON list of a method's name and arguments.
+It also runs on release 0.1.4. Each line of its input is a JSON list of a method's name and arguments.
 """
 
 import json
@@ -15,17 +15,10 @@ from dragoman_hookspecs import AssignedAddresses, Link, merge_parameters
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.pod import Leases, move_back, move_in, snapshot
-
-try:
-    from dragoman_multus._definition.generated import class_parameters
-    from dragoman_multus._definition.translate import translate
-    from dragoman_multus._pod.annotation import parse_annotation
-    from dragoman_multus._pod.claims import claim_spec
-except ModuleNotFoundError:  # 0.1.3
-    from dragoman_multus._annotation import parse_annotation
-    from dragoman_multus._claims import claim_spec
-    from dragoman_multus._objects import class_parameters
-    from dragoman_multus._translate import translate
+from dragoman_multus._definition.generated import class_parameters
+from dragoman_multus._definition.translate import translate
+from dragoman_multus._pod.annotation import parse_annotation
+from dragoman_multus._pod.claims import claim_spec
 
 
 class Attacher:

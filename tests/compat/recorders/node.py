@@ -6,15 +6,18 @@ import shutil
 import subprocess
 import sys
 from contextlib import ExitStack
+from pathlib import Path
 
 import pytest
 
 from dragoman.kubelet.environment import prepare_environment
+from dragoman_kit import netns
 from dragoman_multus._pod.admission import admit
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from tests.compat.recorders import KINDS, OUTPUT, PLURALS, save_node
 from tests.e2e import objects, thirdparty
+from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.trial import LIMITS, UPLINK, Trial
 from tests.e2e.upgrading import NewAgent
 from tests.e2e.workplace import private_host
@@ -86,6 +89,12 @@ def start_dhcp_server(stack):
     start(stack, *dnsmasq, f"--interface={UPLINK}-wire", env=build.tool_environment())
 
 
+def track_connections():
+    """Only a node that tracks connections gets the nftables rules of node access."""
+    nft("table ip cluster { chain out { type filter hook output priority 0; ct state new accept; }; }")
+    source_seen(netns.own(), netns.own(), "198.18.5.100")
+
+
 @pytest.mark.asyncio(loop_scope="session")
 async def test_record(tmp_path, request):
     ipam = {"subnet": "203.0.113.0/24", "dataDir": str(tmp_path)}
@@ -101,6 +110,7 @@ async def test_record(tmp_path, request):
         trial.environ.update(thirdparty.path(folder / "site"))
         trial.api.update(with_zone(trial.api.get("nodes", node.name)))
         await asyncio.to_thread(subprocess.run, ["ip", "-batch", "-"], input=HOST.encode(), check=True)
+        track_connections()
         with ExitStack() as stack:
             start_dhcp_server(stack)
             start(stack, sys.executable, "-m", "dragoman", "--config", node.settings_file, "controller")
@@ -194,11 +204,14 @@ def node_access(trial):
     """Return what node access has put into the kernel, which has all of its state."""
     [name] = (each for each in trial.host_links() if each.startswith("drgnode"))
     in_pod = ("nsenter", f"--net={trial.node.pods.netns('reached')}")
+    [rules] = (each for each in (nft(f"list {line}") for line in nft("list tables").splitlines()) if name in each)
     return {
         "link": ip("link", "show", name)[0],
         "routes": [each for family in ("-4", "-6") for each in ip(family, "route", "show", "dev", name)],
         "neighbours": ip("neighbour", "show", "dev", name, "nud", "permanent"),
         "podNeighbours": ip("neighbour", "show", "dev", "net1", "nud", "permanent", inside=in_pod),
+        "rules": rules,
+        "forwarding": Path(f"/proc/sys/net/ipv4/conf/{name}/forwarding").read_text().strip(),
     }
 
 

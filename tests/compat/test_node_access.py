@@ -1,0 +1,55 @@
+"""Release 0.1.6, whose node links never forward, leaves a pod with node access to today's agent."""
+
+from pathlib import Path
+
+import pytest
+
+from dragoman.kubelet.environment import prepare_environment
+from dragoman_kit import netns
+from tests.compat.releases import V0_1_6, each_release
+from tests.e2e import objects
+from tests.e2e.netfilter import nft, source_seen
+from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.workplace import workplace
+from tests.iproute import ip
+
+pytestmark = [
+    pytest.mark.kernel,
+    pytest.mark.asyncio(loop_scope="session"),
+    pytest.mark.variation,
+    pytest.mark.nftables,
+]
+prepare_environment()
+
+
+@each_release(V0_1_6)
+async def test_the_link_gets_its_rules_and_forwards_replies(released_python, release):
+    def state():
+        (forwarding,) = Path("/proc/sys/net/ipv4/conf").glob("drgnode*/forwarding")
+        return forwarding.read_text().strip(), "drop" in nft("list ruleset")
+
+    async def start(name, python=None):
+        trial.agent = trial.another_agent(name)
+        trial.agent.python = python or trial.agent.python
+        await trial.start()
+
+    async with workplace() as make:
+        trial = await make()
+        trial.offer_uplink()
+        ip(f"address add 192.0.2.100/24 dev {UPLINK}")
+        nft("table ip cluster { chain out { type nat hook postrouting priority 100; oif != lo masquerade; }; }")
+        source_seen(netns.own(), netns.own(), "192.0.2.100")  # From now on, the node tracks connections.
+        access = {"linkPlugins": {"nodeAccess": {"enabled": True}}, "addresses": ["192.0.2.5/24"]}
+        trial.apply(objects.device_class("reached", objects.manager_is("macvlan"), access))
+        await start("before", released_python)
+        trial.start_pod("app", request=objects.request("net", "reached"))
+        await trial.running("app")
+        pod = str(trial.node.pods.netns("app"))
+        assert source_seen(netns.own(), pod, "192.0.2.5") == "192.0.2.100"
+        assert state() == ("0", False)
+
+        await trial.agent.kill()
+        await start("today")
+        await eventually(lambda: state() == ("1", True), "the link forwards replies")
+        assert trial.events("app", "DeviceDrifted") == []
+        assert source_seen(netns.own(), pod, "192.0.2.5") == "192.0.2.100"
