@@ -1,17 +1,12 @@
-"""Lists the names that operators write or read. Each ``names.txt`` in ``released/`` is its output."""
+"""Lists the names that users store in their files and objects. ``names.txt`` of the last release is its output."""
 
-import functools
 import json
 import re
 import sys
 from importlib.metadata import entry_points
 from pathlib import Path
 
-import click
 import yaml
-
-from dragoman.builtin.monitoring.metrics import FAMILIES
-from dragoman.cli.main import main
 
 ROOT = Path(__file__).parents[2]
 
@@ -33,26 +28,6 @@ def _keys(schema, path=""):
         yield from _keys(other, path)
 
 
-def _commands(command, context):
-    yield context.command_path
-    for option in command.params:
-        if isinstance(option, click.Option):
-            for flag in (*option.opts, *option.secondary_opts):
-                yield f"{context.command_path} {flag}"
-                yield from (f"{context.command_path} {flag}={each}" for each in getattr(option.type, "choices", ()))
-    for name in command.list_commands(context) if isinstance(command, click.Group) else ():
-        below = command.get_command(context, name)
-        yield from _commands(below, click.Context(below, context, name))
-
-
-def _metrics():
-    for name, (labels, _) in FAMILIES.items():
-        yield from (name, *(f"{name} {label}" for label in labels))
-    # The controllers build their metrics while they run.
-    for source in (*ROOT.glob("plugins/*/src/**/*.py"), *ROOT.glob("core/agent/src/dragoman/**/metrics.py")):
-        yield from re.findall(r'"(dragoman_[a-z]+_[a-z_]+)"[,:]', source.read_text())
-
-
 def _parameters():
     for key, rule in _yaml("deploy/chart/files/parameters.yaml").items():
         yield key
@@ -67,14 +42,11 @@ def _fields():
             yield from _keys(schema, f"{spec['group']}/{version['name']} {spec['names']['kind']}")
 
 
-@functools.cache
 def listing():
     """Return lines of the form ``KIND NAME``."""
     kinds = {
         "chart": _keys(json.loads((ROOT / "deploy/chart/values.schema.json").read_text())),
-        "command": _commands(main, click.Context(main, info_name="dragoman")),
         "field": _fields(),
-        "metric": _metrics(),
         "parameter": _parameters(),
         "plugin": entry_points(group="dragoman.plugins").names,
         "setting": _keys(json.loads((ROOT / "deploy/settings.schema.json").read_text())),

@@ -219,4 +219,5 @@ def save(trial):
     save_node(trial, OUTPUT, PLURALS)
     shutil.copy(trial.node.folder / "run/takeover.json", OUTPUT)
     (OUTPUT / "node-access.json").write_text(json.dumps(node_access(trial), indent=2) + "\n")
-    shutil.copytree(thirdparty.LINK_GROUP, OUTPUT / "link-group-plugin", ignore=shutil.ignore_patterns("__pycache__"))
+    without_bytecode = shutil.ignore_patterns("__pycache__")
+    shutil.copytree(thirdparty.LINK_GROUP / "src", OUTPUT / "link-group-plugin/src", ignore=without_bytecode)
