@@ -36,7 +36,7 @@ def tox_add_core_config(core_conf: ConfigSet, state: State) -> None:
     for name in _PLUGIN_FOLDERS:
         state.conf.memory_seed_loaders[name].append(MemoryLoader(base=["plugin", "testenv"]))
     core_conf.add_constant("python", "the interpreter that runs tox", sys.executable)
-    sources = os.pathsep.join(str(folder) for member in distributions.members() for folder in member.source_folders)
+    sources = os.pathsep.join(str(member.folder / "src") for member in distributions.members())
     core_conf.add_constant("source_folders", "the distributions' source folders, as a search path", sources)
 
 

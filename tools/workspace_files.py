@@ -98,7 +98,7 @@ def _lists() -> Iterator[tuple[Path, str, str]]:
     sources = "".join(f"{member.name} = {{ workspace = true }}\n" for member in distributions.members())
     yield WORKSPACE / "pyproject.toml", r"^(dragoman\S* = \{ workspace = true \}\n)+", sources
 
-    roots = [folder for member in distributions.members() for folder in member.source_folders]
+    roots = [member.folder / "src" for member in distributions.members()]
     roots += [
         Path("tools"),
         *sorted(example.relative_to(WORKSPACE) for example in WORKSPACE.glob("docs/examples/*/src")),

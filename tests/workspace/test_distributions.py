@@ -18,10 +18,7 @@ class TestDistribution:
     def test_has_the_common_layout(self, member):
         folder = WORKSPACE / member.folder
 
-        packages = [WORKSPACE / root / member.package for root in member.source_folders]
-        assert all((package / "py.typed").is_file() for package in packages)
-        # An __init__.py would hide the other folder of a namespace package.
-        assert {(package / "__init__.py").is_file() for package in packages} == {len(packages) == 1}
+        assert all((folder / "src" / member.package / name).is_file() for name in ("py.typed", "__init__.py"))
         assert (folder / "README.md").read_text().startswith(f"# {member.name}\n")
         assert list((folder / "tests").rglob("test_*.py"))
 

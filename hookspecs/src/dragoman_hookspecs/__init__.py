@@ -8,6 +8,7 @@ Import all types from this package. The hooks are specified in ``dragoman_hooksp
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector
 from dragoman_hookspecs._claim_config import merge_parameters, select_parameters
+from dragoman_hookspecs._container_edits import ContainerEdits, DeviceNode, Mount
 from dragoman_hookspecs._explainers import (
     Cause,
     Explainer,
@@ -43,15 +44,12 @@ from dragoman_hookspecs.allocations import (
     AssignedAddresses,
     Attached,
     Companion,
-    ContainerEdits,
-    DeviceNode,
     HeldDevice,
     InPlace,
     IpamClaim,
     JsonObject,
     Link,
     Metadata,
-    Mount,
     Netns,
     NetworkData,
     Parameters,

@@ -16,9 +16,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Annotated, Any, Literal
 
-from dragoman_hookspecs._container_edits import ContainerEdits as ContainerEdits  # noqa: PLC0414 - released here
-from dragoman_hookspecs._container_edits import DeviceNode as DeviceNode  # noqa: PLC0414 - released here
-from dragoman_hookspecs._container_edits import Mount as Mount  # noqa: PLC0414 - released here
 from dragoman_hookspecs.devices import AttributeValue, Device
 from dragoman_hookspecs.interface import Ethtool, Neighbour, RateLimit, ReportAs, Rule, Vrf
 from dragoman_hookspecs.values import (

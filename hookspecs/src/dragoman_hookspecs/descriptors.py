@@ -18,10 +18,10 @@ from typing import Any, Literal
 from dragoman_hookspecs._cluster import Cluster
 from dragoman_hookspecs._no_cluster import NoCluster
 from dragoman_hookspecs._previews import Consequence, PlannedNodeConfig, PreviewChange
+from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.allocations import Allocation, HeldDevice, JsonObject, Parameters
 from dragoman_hookspecs.errors import Fault
 from dragoman_hookspecs.naming import json_key
-from dragoman_hookspecs.results import Problem
 
 Schema = type[Any]
 """A frozen dataclass that describes a JSON object: settings or parameters."""

@@ -10,8 +10,9 @@ import enum
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from dragoman_hookspecs._problems import Problem as Problem  # noqa: PLC0414 - plugins may import it from here
-from dragoman_hookspecs.allocations import Attached, ContainerEdits, Prepared
+from dragoman_hookspecs._container_edits import ContainerEdits
+from dragoman_hookspecs._problems import Problem
+from dragoman_hookspecs.allocations import Attached, Prepared
 from dragoman_hookspecs.errors import Fault
 
 

@@ -67,7 +67,7 @@ class TestSharedMode(ManagerContract):
     def host_paths(self):
         return HostPaths(sys=self.host.sysfs.root)
 
-    def life(self, folder):
+    def start_manager(self, folder):
         return self.host.manager()
 
     def device_state(self):

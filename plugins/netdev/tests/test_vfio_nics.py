@@ -122,7 +122,7 @@ class TestUnderVfio(ManagerContract):
     def host_paths(self):
         return HostPaths(sys=self.host.card.sys)
 
-    def life(self, folder):
+    def start_manager(self, folder):
         return self.host.manager()
 
     def device_state(self):

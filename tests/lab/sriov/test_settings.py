@@ -18,15 +18,17 @@ def test_every_setting_reaches_one_vf_and_is_restored(nics):
     wanted = VfSettings(mac=vfs.MAC, vlan=7, vlan_qos=3, vlan_protocol="802.1ad", spoof_check=True, trust=True)
     wanted = replace(wanted, min_tx_rate=10, max_tx_rate=200, link_state="disable")
     with Netlink() as netlink:
-        previous = vf_settings.read(netlink, "sim0", 1)
-        vf_settings.write(netlink, "sim0", 1, wanted, previous)
+        previous = vf_settings.list_vfs(netlink, "sim0")[1]
+        for _, change in vf_settings.changes(previous, wanted):
+            vf_settings.set_vf(netlink, "sim0", 1, change)
 
         changes = {"address": vfs.MAC, "spoofchk": True, "trust": True, "link_state": "disable"}
         changes |= {"vlan_list": [{"vlan": 7, "qos": 3, "protocol": "802.1ad"}], "rate": {"max_tx": 200, "min_tx": 10}}
         first, second = vfs.settings("sim0")
         assert first == before[0]
         assert {key: second[key] for key in changes} == changes
-        assert vf_settings.read(netlink, "sim0", 1) == wanted
+        assert vf_settings.list_vfs(netlink, "sim0")[1] == wanted
 
-        vf_settings.write(netlink, "sim0", 1, previous, wanted)
+        for _, change in vf_settings.changes(wanted, previous):
+            vf_settings.set_vf(netlink, "sim0", 1, change)
     assert vfs.settings("sim0") == before

@@ -55,10 +55,14 @@ def test_guids_are_encoded_as_pyroute2_reads_them_and_are_read_back(seed):
     assert listed == {index: VfSettings(node_guid=node, port_guid=port, link_state="auto")}
 
 
+def read(pf):
+    return vf_settings.when_ready(lambda: vf_settings.of_vf(vf_settings.list_vfs(pf, "ens1"), 1))
+
+
 def test_a_vf_that_is_left_out_is_read_again():
     pf = Pf(reply(), reply(entry(0, QINQ)), reply(entry(0, QINQ), entry(1, QINQ)))
-    assert vf_settings.read(pf, "ens1", 1) == QINQ
+    assert read(pf) == QINQ
 
 
 def test_a_driver_without_a_list_has_no_settings():
-    assert vf_settings.read(Pf(HEADERS), "ens1", 1) == VfSettings()
+    assert read(Pf(HEADERS)) == VfSettings()

@@ -6,7 +6,7 @@ import socket
 
 import pytest
 
-from dragoman_kit.host._uplinks import protected_links
+from dragoman_kit.host._uplinks import protected_among
 from dragoman_kit.netlink import Netlink
 
 pytestmark = pytest.mark.kernel
@@ -14,6 +14,11 @@ pytestmark = pytest.mark.kernel
 BOOT, RA = 3, 9
 IPV4, IPV6 = 2, 10
 UNICAST, UNREACHABLE = 1, 7
+
+
+def protected_links():
+    with Netlink() as netlink:
+        return protected_among(netlink, netlink.links())
 
 
 def add(host: Netlink, name: str, kind: str = "ifb", **options: object) -> int:

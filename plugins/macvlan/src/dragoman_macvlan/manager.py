@@ -6,12 +6,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from dragoman_hookspecs import Allocation, Device
-from dragoman_kit.managers import LINKS, StackedManager
+from dragoman_kit.managers import StackedManager
 from dragoman_kit.netlink import LinkInfo
 from dragoman_macvlan.settings import Iface
-
-CAPACITY = LINKS
-"""The name of the capacity that counts the links of a shared device."""
 
 
 class Macvlan(StackedManager[Iface]):

@@ -127,7 +127,7 @@ def _documented_dockerfile() -> str:
 def _sources() -> list[Path]:
     folders = [_EXAMPLE, WORKSPACE / "hookspecs", *WORKSPACE.glob("core/*"), *WORKSPACE.glob("plugins/*")]
     folders.remove(WORKSPACE / "core" / "testkit")
-    names = ("*.toml", "Dockerfile", "src/**/*", "released/**/*")
+    names = ("*.toml", "Dockerfile", "src/**/*")
     found = [path for folder in folders for name in names for path in folder.glob(name)]
     found += [Path(__file__), WORKSPACE / "deploy" / "Dockerfile", WORKSPACE / "tools" / "distributions.py"]
     found += [WORKSPACE / name for name in ("pyproject.toml", *_LOCKS)]

@@ -6,10 +6,10 @@ import errno
 import time
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import asdict, dataclass, replace
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import Any, Literal, TypeVar
 
-from dragoman_kit.netlink import Rtnl, nested, nlattr, step, wire
+from dragoman_kit.netlink import Rtnl, nested, nlattr, wire
 
 __all__ = ["NO_GUID", "NO_MAC", "LinkState", "VfSettings", "VlanProtocol", "changes", "of_vf", "when_ready"]
 
@@ -59,28 +59,6 @@ class VfSettings:
     def updated(self, changes: VfSettings) -> VfSettings:
         """Return these settings with every value of ``changes`` that is not None."""
         return replace(self, **{name: value for name, value in asdict(changes).items() if value is not None})
-
-
-def read(netlink: Rtnl, pf: str, index: int) -> VfSettings:
-    """Read the settings of one VF of the link ``pf``; all None if the driver reports none.
-
-    Waits for a VF that is resetting. Raises ``DeviceError``.
-    """
-    with step(f"read the settings of VF {index} of {pf}"):
-        return when_ready(lambda: of_vf(list_vfs(netlink, pf), index))
-
-
-def write(netlink: Rtnl, pf: str, index: int, wanted: VfSettings, current: VfSettings) -> None:
-    """Write the ``wanted`` settings that differ from ``current``, which is the result of ``read``.
-
-    The others are skipped, because many drivers reset the VF at every write.
-
-    Most VF drivers read a new ``mac`` only when they are bound. Raises ``DeviceError`` with the first setting that the
-    driver rejects and the kernel's message; earlier ones stay applied.
-    """
-    for what, change in changes(current, wanted):
-        with step(f"set {what} on VF {index} of {pf}"):
-            when_ready(partial(set_vf, netlink, pf, index, change))
 
 
 def list_vfs(netlink: Rtnl, pf: str | int) -> dict[int, VfSettings] | None:

@@ -55,7 +55,7 @@ class OpenPod:
         pod_link = PodLink(
             netlink=self.netlink,
             link=created,
-            former=partial_snapshot(link, created),  # The link has never been on the host.
+            snapshot=partial_snapshot(link, created),  # The link has never been on the host.
             parameters=parameters,
             target=self.target,
             handle=self.handle,

@@ -23,7 +23,7 @@ from dragoman_kit import netns
 from dragoman_kit.hardware import _ethtool
 from dragoman_kit.host import _lifetimes, tags
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
-from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
 from dragoman_kit.pod import _inherited, _neighbours, _shaping
 from dragoman_kit.pod._dhcp.lease_file import LeasedLink
@@ -44,7 +44,7 @@ class PodLink:
     netlink: Netlink
     """A netlink handle in the pod's namespace."""
     link: LinkInfo
-    former: LinkSnapshot | JsonObject  # the released name of the argument
+    snapshot: LinkSnapshot
     """The snapshot of the link on the host."""
     parameters: Parameters
     target: Netns
@@ -59,10 +59,6 @@ class PodLink:
     """The gateways from the address provider."""
     pod_name: str = ""
 
-    @property
-    def _snapshot(self) -> LinkSnapshot:
-        return as_snapshot(self.former)
-
     def configure(self, leases: Leases | None) -> LinkInfo:
         """Apply all parameters and return the link as it is then. Raises ``DeviceError`` with the failed step."""
         addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
@@ -72,7 +68,7 @@ class PodLink:
             owners.mark_attached(self.netlink, self.link)
         self._set_link()
         if self.parameters.rate_limit:
-            _shaping.apply(self.netlink, self.link, self._snapshot["identity"], self.parameters.rate_limit)
+            _shaping.apply(self.netlink, self.link, self.snapshot["identity"], self.parameters.rate_limit)
 
         # Only these steps run in the pod's namespace, because a thread started there would keep the namespace alive.
         with netns.entered(self.handle):
@@ -204,10 +200,10 @@ class PodLink:
                 sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
 
     def _inherited(self, what: _lifetimes.Inheritable) -> Sequence[Entry]:
-        return _lifetimes.inherited(self._snapshot, self.parameters, what)
+        return _lifetimes.inherited(self.snapshot, self.parameters, what)
 
     def _inherited_addresses(self) -> list[Entry]:
-        return [_inherited.address(entry, self._snapshot, self.parameters) for entry in self._inherited("addresses")]
+        return [_inherited.address(entry, self.snapshot, self.parameters) for entry in self._inherited("addresses")]
 
     def _add_addresses(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
@@ -236,7 +232,7 @@ class PodLink:
         routes = self._written_routes()
         if inherited := self._inherited("routes"):
             local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
-            routes += [_inherited.route(entry, self._snapshot["ifindex"], local) for entry in inherited]
+            routes += [_inherited.route(entry, self.snapshot["ifindex"], local) for entry in inherited]
         if self.parameters.vrf:
             routes = [entry | {"table": table} for entry in routes]
         return _configure.in_order(routes)
@@ -265,7 +261,7 @@ class PodLink:
         if leases is None:
             raise DeviceError(f"the manager of link {self.link.name} does not support dhcp")
 
-        identity = self._snapshot["identity"]
+        identity = self.snapshot["identity"]
         # A link that Dragoman created gets a new random MAC each time, or shares its parent's. So the DHCP server
         # must recognize it by a client ID, which is derived from the tag that names its claim.
         by_claim = identity.startswith("tag:") and not self.parameters.mac
@@ -278,7 +274,7 @@ class PodLink:
             routes=[entry for entry in routes if entry["family"] == socket.AF_INET],
             detect_conflicts=self.parameters.detect_conflicts,
             probe_on=self.probe_on,
-            host_ip=_lifetimes.leased_ip(self._snapshot),
+            host_ip=_lifetimes.leased_ip(self.snapshot),
             default_route=None if self.parameters.vrf else self.parameters.dhcp_default_route,
             host_name=self._host_name(),
         )
@@ -297,11 +293,11 @@ class PodLink:
         """Add the routes, then the written and inherited rules and neighbours."""
         for entry in routes:
             with step(f"add route {_configure.describe_route(entry)} over link {self.link.name}"):
-                add_route(self.netlink, self.link.index, entry, self._snapshot["ifindex"])
+                add_route(self.netlink, self.link.index, entry, self.snapshot["ifindex"])
 
         for rule in self.parameters.rules:
             add_rule(self.netlink, rule)
-        for entry in _inherited.rules(self._snapshot, self.parameters):
+        for entry in _inherited.rules(self.snapshot, self.parameters):
             with step(f"add the inherited rule of priority {entry.get('priority', 0)} to table {entry['table']}"):
                 _configure.add_rule(self.netlink, entry)
 

@@ -11,8 +11,7 @@ import contextlib
 import errno
 import socket
 
-from dragoman_hookspecs import Netns, RateLimit
-from dragoman_kit import netns
+from dragoman_hookspecs import RateLimit
 from dragoman_kit.host import tags
 from dragoman_kit.netlink import LinkInfo, Netlink, _rtnl, nested, step, wire
 
@@ -67,26 +66,8 @@ def capped(rates: RateLimit | None, bits_per_second: int) -> RateLimit:
     )
 
 
-def limit(target: Netns, name: str, key: str, bits_per_second: int) -> None:
-    """Like ``apply``, for both directions of the link ``name`` in a pod."""
-    with step(f"limit the bandwidth of link {name}"), netns.opened(target) as handle, Netlink.inside(handle) as inside:
-        apply(inside, _require(inside, name), key, capped(None, bits_per_second))
-
-
-def remove(target: Netns, key: str) -> None:
-    """Like ``undo``, in a pod that may have ended. Raises ``DeviceError``."""
-    with (
-        step("remove a bandwidth limit"),
-        contextlib.suppress(FileNotFoundError),
-        netns.opened(target) as handle,
-        Netlink.inside(handle) as inside,
-    ):
-        undo(inside, key)
-
-
 def _ifb_name(key: str) -> str:
-    # Callers pass a link's tag, or its identity ``tag:TAG``. Both must lead to the same name, because running pods
-    # have ifb links that are named after the bare tag.
+    # A created link's identity is ``tag:TAG``, and running pods have ifb links that are named after the bare tag.
     return f"ifb-{tags.digest(key.removeprefix('tag:'), 8)}"
 
 

@@ -1,4 +1,4 @@
-"""When pyroute2 is imported, and that the kit leaves its import alone."""
+"""pyroute2 is imported at its first use, from any thread."""
 
 import subprocess
 import sys
@@ -11,10 +11,9 @@ THREADS = """
 import sys, threading
 from concurrent.futures import ThreadPoolExecutor
 
-import dragoman_kit.stacked
-from dragoman_kit import packages, wire
+import dragoman_kit.managers
+from dragoman_kit.netlink import wire
 
-packages.spare("pyroute2")
 assert "pyroute2" not in sys.modules, "commands and controllers would pay for it"
 together = threading.Barrier(8)
 

@@ -1,5 +1,0 @@
-"""The earlier name of ``contract._prepare``."""
-
-from dragoman_testkit.contract._prepare import PrepareTests as Preparing
-
-__all__ = ["Preparing"]
