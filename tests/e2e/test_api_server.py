@@ -142,40 +142,6 @@ async def test_a_slice_that_is_refused_does_not_cost_the_others(make_trial: Make
     assert set(written) < set(trial.slice_versions())
 
 
-@pytest.mark.parametrize(("release", "versions"), [((1, 33), ("v1beta2", "v1beta1")), ((1, 32), ("v1beta1",))])
-async def test_older_servers_get_what_they_know_across_a_restart_and_more_once_upgraded(
-    make_trial: MakeTrial, release: tuple[int, int], versions: tuple[str, ...]
-) -> None:
-    trial = await make_trial()
-    trial.offer_uplink()
-    trial.api.server_version = release
-    trial.api.serve_versions(versions)
-    if release < (1, 33):
-        trial.api.faults.needs_share_id = True
-    await trial.start()
-    assert set(trial.published()) == {"dummy0", "dummy1", "dummy2", "dummy3"}  # shares are known since 1.34
-    slices = trial.slice_versions()
-    trial.start_pod("served", {"podIfName": "net1"})
-    await trial.running("served")
-    await trial.attached("served")
-    assert await trial.agent.terminate() == 0
-    earlier = len(trial.api.requests)
-    await trial.start()
-    trial.start_pod("after")
-    await trial.running("after")
-    await trial.clean()
-    assert trial.slice_versions() == slices
-
-    await eventually(
-        lambda: any(verb == "watch" and "resourceslices" in path for verb, path in trial.api.requests[earlier:]),
-        "there is a watch to cut",
-    )
-    trial.api.server_version = (1, 37)
-    trial.api.serve_versions(("v1", "v1beta2", "v1beta1"))
-    trial.api.faults.cut_watches()
-    await trial.until(lambda: "uplink0-mv" in trial.published(), "the upgraded server gets shares", TIMEOUT)
-
-
 @pytest.mark.soak
 @pytest.mark.extended
 async def test_a_node_whose_watches_get_no_answer_reports_that(trial: Trial) -> None:

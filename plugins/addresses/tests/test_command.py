@@ -94,14 +94,14 @@ def test_a_dump_without_a_readable_claim_is_refused(body):
 
 
 class TenantView:
-    """A cluster of Kubernetes 1.33 in which only one namespace's claims may be listed."""
+    """A cluster in which only one namespace's claims may be listed."""
 
     def get(self, path):
         if "?" not in path:
             return {"resources": [{"name": "addresspools"}, {"name": "addressreservations"}]}
-        if path.startswith("/apis/resource.k8s.io/v1beta2/namespaces/shop/resourceclaims?"):
+        if path.startswith("/apis/resource.k8s.io/v1/namespaces/shop/resourceclaims?"):
             return {"items": [CLAIMS[1]]}
-        raise ApiRefused("refused", status=404 if "resource.k8s.io/v1/" in path else 403)
+        raise ApiRefused("refused", status=403)
 
 
 def test_a_tenant_needs_only_the_claims_of_its_namespace():

@@ -22,7 +22,7 @@ from tests.cluster.harness.nodes.node import Node
 from tests.cluster.shared.pods import FakePods, Pods, RealPods
 from tests.cluster.shared.wire import slice_of
 
-VERSIONS = ("v1.DRAPlugin", "v1beta1.DRAPlugin")
+VERSIONS = ("v1.DRAPlugin",)
 _SERVICE = "pluginregistration.Registration"
 
 Handlers = dict[str, "grpc.RpcMethodHandler[Any, Any]"]

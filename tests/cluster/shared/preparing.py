@@ -10,7 +10,7 @@ from typing import Any
 
 import grpc
 
-from dragoman.kubelet._proto import dra_v1_pb2, dra_v1beta1_pb2, health_v1_pb2, health_v1alpha1_pb2
+from dragoman.kubelet._proto import dra_v1_pb2, health_v1_pb2, health_v1alpha1_pb2
 from dragoman.model.claims.claim import ClaimRef, PreparedDevice
 from tests.cluster.harness.waiting import until
 from tests.cluster.shared.kubelets import Driver, Handlers, Kubelet
@@ -18,8 +18,7 @@ from tests.cluster.shared.pods import POOL, REQUEST
 from tests.cluster.shared.wire import unique
 
 PREPARE, UNPREPARE = "NodePrepareResources", "NodeUnprepareResources"
-ALL = ("v1.DRAPlugin", "v1beta1.DRAPlugin", "v1.DRAResourceHealth", "v1alpha1.DRAResourceHealth")
-_DRA = {"v1": dra_v1_pb2, "v1beta1": dra_v1beta1_pb2}
+ALL = ("v1.DRAPlugin", "v1.DRAResourceHealth", "v1alpha1.DRAResourceHealth")
 _HEALTH = {"v1": health_v1_pb2, "v1alpha1": health_v1alpha1_pb2}
 
 
@@ -83,12 +82,11 @@ class Preparing(Driver):
 
     def services(self) -> dict[str, Handlers]:
         """Return the services of all versions, announced or not."""
-        dra = {_name(messages, "DRAPlugin"): self._dra(version, messages) for version, messages in _DRA.items()}
         health = {
             _name(messages, "DRAResourceHealth"): self._health(version, messages)
             for version, messages in _HEALTH.items()
         }
-        return dra | health
+        return {_name(dra_v1_pb2, "DRAPlugin"): self._dra("v1", dra_v1_pb2), **health}
 
     def _dra(self, version: str, messages: Any) -> Handlers:
         def prepare(request: Any, _: Any) -> Any:

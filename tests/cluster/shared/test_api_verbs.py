@@ -13,7 +13,7 @@ OTHER_UID = "11111111-2222-3333-4444-555555555555"
 
 def test_discovery_lists_versions_and_kinds(server: Wire) -> None:
     group = server.ask("GET", "/apis/resource.k8s.io").body
-    assert {"v1", "v1beta2"} <= {version["version"] for version in group["versions"]}
+    assert "v1" in {version["version"] for version in group["versions"]}
     assert group["preferredVersion"]["version"] == "v1"
     kinds = server.ask("GET", GROUP).body["resources"]
     assert {"resourceslices", "resourceclaims", "resourceclaims/status"} <= {kind["name"] for kind in kinds}
@@ -133,13 +133,3 @@ def test_an_unknown_kind_of_patch_is_refused(server: Wire, driver: str) -> None:
     server.make(SLICES, slice_of(driver, name=driver))
     answer = server.ask("PATCH", f"{SLICES}/{driver}", {}, content="application/x")
     assert (answer.status, answer.reason) == (415, "UnsupportedMediaType")
-
-
-@pytest.mark.before(38, "v1beta1 is not served")
-def test_older_versions_show_the_same_object_in_their_shape(server: Wire, driver: str) -> None:
-    device = {"name": "a", "attributes": {"x": {"int": 1}}}
-    server.make(SLICES, slice_of(driver, device, name=driver))
-    old = server.ask("GET", f"/apis/resource.k8s.io/v1beta1/resourceslices/{driver}").body
-    assert old["spec"]["devices"] == [{"name": "a", "basic": {"attributes": {"x": {"int": 1}}}}]
-    between = server.ask("GET", f"/apis/resource.k8s.io/v1beta2/resourceslices/{driver}").body
-    assert between["spec"]["devices"] == [device]

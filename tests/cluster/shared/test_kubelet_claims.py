@@ -50,20 +50,10 @@ def test_a_claim_is_prepared_before_and_unprepared_after_its_pod(driver: Prepari
     assert [(each.version, each.method, each.claims) for each in driver.calls[1:]] == [("v1", UNPREPARE, (claim,))]
 
 
-@pytest.mark.parametrize(
-    ("versions", "chosen"),
-    [
-        (("v1beta1.DRAPlugin",), "v1beta1"),
-        (("v1beta1.DRAPlugin", "v1.DRAPlugin"), "v1beta1"),
-        (("v9.DRAPlugin", "v1.DRAPlugin"), "v1"),
-    ],
-)
-def test_the_version_is_the_first_known_of_those_that_the_driver_names(
-    kubelet: Kubelet, pods: Pods, versions: tuple[str, ...], chosen: str
-) -> None:
-    with registered(kubelet, versions) as driver:
+def test_a_version_that_the_kubelet_does_not_know_is_skipped(kubelet: Kubelet, pods: Pods) -> None:
+    with registered(kubelet, ("v9.DRAPlugin", "v1.DRAPlugin")) as driver:
         ended(pods, started(pods, pods.claim(Result(driver.name))))
-    assert {each.version for each in driver.calls} == {chosen}
+    assert {each.version for each in driver.calls} == {"v1"}
 
 
 def test_all_claims_of_a_pod_come_in_one_call(driver: Preparing, pods: Pods) -> None:

@@ -25,7 +25,7 @@ class FakeCluster:
     """A DaemonSet for three nodes. Agents run on a and b, and only a gets a cleanup pod."""
 
     def __init__(self, settings):
-        self.settings, self.spec, self.version = settings, copy.deepcopy(SPEC), "v1"
+        self.settings, self.spec = settings, copy.deepcopy(SPEC)
         self.lists = {"pods": [pod("a", {}), pod("b", {})], "resourceclaims": [], "nodeconfigs": [], "nodereports": []}
         self.errors = settings.with_name("errors")
         self.patched = asyncio.Event()
@@ -33,10 +33,6 @@ class FakeCluster:
 
     async def handle(self, request):
         parent, _, name = request.path.rpartition("/")
-        if name == "version" or ("resource.k8s.io" in parent and not parent.endswith(self.version)):
-            return web.json_response({}, status=404)
-        if name == "resource.k8s.io":
-            return web.json_response({"versions": [{"version": self.version}]})
         if name in self.lists:
             return web.json_response({"metadata": {}, "items": self.lists[name]})
         if parent.endswith("nodereports"):
@@ -98,8 +94,7 @@ async def test_the_drivers_reports_are_deleted_and_undo_restores_the_agents(clus
     assert (await undo.wait(), cluster.spec) == (0, SPEC)
 
 
-async def test_slices_of_an_older_api_are_deleted_and_nodes_without_a_pod_are_reported(cluster):
-    cluster.version = "v1beta2"
+async def test_slices_are_deleted_and_nodes_without_a_pod_are_reported(cluster):
     lines = (await cluster.uninstall()).splitlines()
     assert [line.rpartition(": ")[2] for line in lines] == ["node b", "1 node without an agent pod"]
     assert cluster.deleted == ["net.dragoman.dev"]

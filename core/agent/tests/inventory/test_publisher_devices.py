@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dragoman.model.slices.limits import Server
 from dragoman_hookspecs import DeviceError, Health, HealthReport
 
 from .publishing_node import DRIVER, Node, device, pool, row
@@ -108,11 +107,10 @@ async def test_an_allocated_device_that_left_every_pool_is_still_found() -> None
 
 
 async def test_a_device_that_the_api_would_not_take_is_not_found() -> None:
-    node = Node(device("nic", allow_multiple_allocations=True))
+    node = Node(device("nic"), device("Not_A_Label"))
     async with node.running():
         assert node.advertised.find("nic") is not None
-        await node.change(server=Server(minor=33))
-        assert node.advertised.find("nic") is None
+        assert node.advertised.find("Not_A_Label") is None
 
 
 async def test_a_scan_taints_a_device_at_once_and_lifts_the_taint_after_ten_healthy_seconds():

@@ -22,7 +22,7 @@ REQUESTS = [{"name": "r", "firstAvailable": CHOICES}, {"name": "g", "exactly": {
 
 @pytest.fixture
 def reader(client: KubeClient, versions: Versions, clock: VirtualClock) -> ClaimReader:
-    return ClaimReader(client, versions, clock, TransitionTimes())
+    return ClaimReader(client, clock, TransitionTimes())
 
 
 def make_claim(server: ApiServer, status: dict[str, Any] | None = None, *, pod_claim: str = "nic") -> ClaimRef:
@@ -70,11 +70,7 @@ FULL_STATUS: dict[str, Any] = {
 }
 
 
-@pytest.mark.parametrize("version", ["v1", "v1beta2", "v1beta1"])
-async def test_a_claim_is_the_same_in_every_version_with_the_results_of_all_drivers(
-    server: ApiServer, reader: ClaimReader, version: str
-) -> None:
-    server.serve_versions((version,))
+async def test_a_claim_is_read_with_the_results_of_all_drivers(server: ApiServer, reader: ClaimReader) -> None:
     claim = await reader.read(make_claim(server, FULL_STATUS))
     assert claim.results == (
         AllocationResult(

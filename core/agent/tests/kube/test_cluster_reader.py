@@ -38,12 +38,10 @@ def create(server, kind, name, **labels):
     server.create({"apiVersion": kind.api_version, "kind": kind.kind, "metadata": metadata, "spec": {}})
 
 
-@pytest.mark.parametrize("served", [["v1beta1"], ["v1beta1", "v1beta2"], ["v1beta1", "v1beta2", "v1"]])
-async def test_the_newest_served_version_is_read(server, reader, served):
+async def test_a_listed_object_is_found_by_its_name(server, reader):
     create(server, DEVICE_CLASSES, "nic")
-    server.serve_versions(served)
     (listed,) = await call(reader.list, DEVICE_CLASSES)
-    assert listed["apiVersion"] == f"resource.k8s.io/{served[-1]}"
+    assert listed["apiVersion"] == "resource.k8s.io/v1"
     assert await call(reader.get, DEVICE_CLASSES, "nic") == listed
     assert [await call(reader.get, DEVICE_CLASSES, name) for name in ("other", "a/b")] == [None, None]
 

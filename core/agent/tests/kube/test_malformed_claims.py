@@ -139,7 +139,7 @@ async def test_a_claim_with_half_a_surrogate_pair_is_prepared_as_kubernetes_read
 ) -> None:
     ref = allocated(server, data={})
     spell(server, ODD["half of a surrogate pair"])
-    found = await ClaimReader(client, versions, clock, TransitionTimes()).read(ref)
+    found = await ClaimReader(client, clock, TransitionTimes()).read(ref)
     assert merge(found.config, DRIVER, "r") == {"a": "\ufffd"}
 
 
@@ -149,7 +149,7 @@ async def test_too_deeply_nested_parameters_fail_their_claim_at_once(
 ) -> None:
     ref = allocated(server, data={})
     spell(server, spelling)
-    found = await ClaimReader(client, versions, clock, TransitionTimes()).read(ref)
+    found = await ClaimReader(client, clock, TransitionTimes()).read(ref)
     assert [each.device for each in found.results or ()] == ["a", "g0"]
     with pytest.raises(InvalidConfig, match="is nested too deeply: the limit is 128 levels"):
         merge(found.config, DRIVER, "r")
@@ -163,7 +163,7 @@ async def test_odd_data_of_another_driver_keeps_no_status_from_being_written(
 ) -> None:
     ref = allocated(server)
     spell(server, spelling)
-    found = await ClaimReader(client, versions, clock, TransitionTimes()).read(ref)
+    found = await ClaimReader(client, clock, TransitionTimes()).read(ref)
     assert [entry.device for entry in found.entries] == ["g0"]
     await StatusWriter(client, versions, clock, TransitionTimes(), driver=DRIVER).write(
         ClaimStatus(claim=ref, devices=(device("a"),))

@@ -24,7 +24,7 @@ NODE = "n1"
 
 @pytest.fixture
 def reader(client: KubeClient, versions: Versions, clock: VirtualClock) -> NodeClaimReader:
-    return NodeClaimReader(client, ClaimReader(client, versions, clock, TransitionTimes()), clock, node=NODE)
+    return NodeClaimReader(client, ClaimReader(client, clock, TransitionTimes()), clock, node=NODE)
 
 
 def claim(server: ApiServer, name: str, namespace: str = "ns", status: dict[str, Any] | None = None) -> None:
@@ -169,7 +169,7 @@ async def test_a_missing_permission_is_named(server: ApiServer, reader: NodeClai
 async def test_pages_are_followed_to_their_end(
     server: ApiServer, client: KubeClient, versions: Versions, clock: VirtualClock, count: int
 ) -> None:
-    reader = NodeClaimReader(client, ClaimReader(client, versions, clock, TransitionTimes()), clock, node=NODE, page=2)
+    reader = NodeClaimReader(client, ClaimReader(client, clock, TransitionTimes()), clock, node=NODE, page=2)
     for number in range(count):
         claim(server, f"c{number}")
         pod(server, f"p{number}", direct(f"c{number}"))

@@ -85,11 +85,6 @@ def test_the_order_of_devices_counts() -> None:
     assert comparable({"devices": [one, two]}) != comparable({"devices": [two, one]})
 
 
-def test_the_wrapper_of_v1beta1_does_not_count() -> None:
-    nested = {"name": "a", "basic": {k: v for k, v in DEVICE.items() if k != "name"}}
-    assert form(nested) == form(DEVICE)
-
-
 @pytest.mark.parametrize(
     ("field", "gate"),
     [

@@ -92,27 +92,22 @@ def test_an_attribute_has_the_one_member_of_its_type(value: AttributeValue, expe
     assert attribute_json(value) == expected
 
 
-@pytest.mark.parametrize("version", ["v1", "v1beta2"])
-def test_a_device_is_flat_in_v1_and_v1beta2(version: str) -> None:
-    assert device_json(FULL, version) == {"name": "vf0", **FULL_BODY}
-
-
-def test_a_device_is_nested_under_basic_in_v1beta1() -> None:
-    assert device_json(FULL, "v1beta1") == {"name": "vf0", "basic": FULL_BODY}
+def test_a_device_has_all_its_fields() -> None:
+    assert device_json(FULL) == {"name": "vf0", **FULL_BODY}
 
 
 def test_a_bare_device_has_nothing_but_its_name() -> None:
-    assert device_json(Device(name="d", identity="i"), "v1") == {"name": "d"}
+    assert device_json(Device(name="d", identity="i")) == {"name": "d"}
 
 
 def test_counter_sets_go_in_a_slice_without_devices() -> None:
     spec = SliceSpec(counter_sets=(CounterSet(name="pf0", counters={"vfs": "8"}),))
-    assert content_json(spec, "v1") == {"sharedCounters": [{"name": "pf0", "counters": {"vfs": {"value": "8"}}}]}
+    assert content_json(spec) == {"sharedCounters": [{"name": "pf0", "counters": {"vfs": {"value": "8"}}}]}
 
 
 def test_the_partition_type_attribute_belongs_to_the_slice() -> None:
     spec = SliceSpec(devices=(Device(name="d", identity="i"),), partition_type_attribute="net.dragoman.dev/type")
-    assert content_json(spec, "v1") == {
+    assert content_json(spec) == {
         "devices": [{"name": "d"}],
         "partitionTypeAttribute": "net.dragoman.dev/type",
     }

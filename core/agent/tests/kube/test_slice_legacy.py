@@ -20,7 +20,7 @@ def device(name, *sets, count=1, taints=0):
 def render(minor, devices, sets="", count=1):
     counter_sets = [CounterSet(name=name, counters=counters(count)) for name in sets]
     wanted = DesiredSlices(split("n1", [Placed(device=each) for each in devices], counter_sets))
-    wanted.render_for(Api("v1", (1, minor), 1))
+    wanted.render_for(Api((1, minor), 1))
     return [wanted.content(index) for index in wanted.indices()], list(map(str, wanted.warnings()))
 
 

@@ -48,11 +48,7 @@ def another(client: KubeClient, versions: Versions, clock: VirtualClock, node: s
     return SlicePublisher(client, versions, clock, driver=DRIVER, node=node)
 
 
-@pytest.mark.parametrize("version", ["v1", "v1beta2", "v1beta1"])
-async def test_a_pool_is_published_in_the_version_that_the_server_speaks(
-    server: ApiServer, publisher: SlicePublisher, version: str
-) -> None:
-    server.serve_versions((version,))
+async def test_a_pool_is_published_in_slices_that_the_node_owns(server: ApiServer, publisher: SlicePublisher) -> None:
     uid = server.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": NODE}})["metadata"]["uid"]
     assert await publisher.publish(pool([device("a")], [device("b")])) == []
     assert names(server) == [["a"], ["b"]]
@@ -409,13 +405,3 @@ async def test_without_permission_the_error_names_the_verbs(server: ApiServer, p
     server.faults.fail(403, verb="create", reason="Forbidden", message="no", count=100)
     with pytest.raises(Unavailable, match="list, watch, create, update and delete on resourceslices"):
         await publisher.publish(pool([device("a")]))
-
-
-async def test_slices_are_found_again_after_the_cluster_dropped_the_old_api_version(
-    server: ApiServer, publisher: SlicePublisher
-) -> None:
-    server.serve_versions(("v1beta1",))
-    await publisher.publish(pool([device("a")]))
-    server.serve_versions(("v1",))
-    await publisher.publish(pool([device("b")]))
-    assert names(server) == [["b"]]

@@ -21,7 +21,7 @@ async def test_lost_status_is_written_again_and_older_claims_are_not_read(
 ):
     times = TransitionTimes()
     queue = StatusQueue(StatusWriter(client, versions, clock, times, driver=DRIVER), clock)
-    check = StatusCheck(queue, ClaimReader(client, versions, clock, times), clock)
+    check = StatusCheck(queue, ClaimReader(client, clock, times), clock)
     tasks = [asyncio.create_task(work.run()) for work in (queue, check)]
     claims = {name: make_claim(server, result("a"), name=name) for name in ("oldest", "kept", "lost", "later")}
 

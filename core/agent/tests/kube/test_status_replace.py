@@ -22,19 +22,8 @@ def writer(client: KubeClient, versions: Versions, clock: VirtualClock) -> Statu
     return StatusWriter(client, versions, clock, TransitionTimes(), driver=DRIVER)
 
 
-async def test_a_server_whose_apply_needs_share_ids_is_written_by_read_and_replace(
-    server: ApiServer, writer: StatusWriter
-) -> None:
-    server.server_version, server.faults.needs_share_id = (1, 33), True
-    ref = make_claim(server, result("a"), result("b"))
-    await writer.write(ClaimStatus(claim=ref, devices=(device("a"), device("b"))))
-    await writer.write(ClaimStatus(claim=ref, devices=(device("b"),)))
-    assert (entries(server)[0], mine(server)) == (OTHER, ["b"])
-    assert sent(server).count("apply") == 1
-
-
 async def test_read_and_replace_restarts_after_a_conflict(server: ApiServer, writer: StatusWriter) -> None:
-    server.server_version, server.faults.needs_share_id = (1, 33), True
+    server.faults.loose_parameters = True
     ref = make_claim(server, result("a"))
     server.faults.fail(409, verb="update", reason="Conflict")
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
@@ -44,7 +33,7 @@ async def test_read_and_replace_restarts_after_a_conflict(server: ApiServer, wri
 async def test_read_and_replace_does_not_write_a_claim_of_the_same_name(
     server: ApiServer, writer: StatusWriter
 ) -> None:
-    server.server_version, server.faults.needs_share_id = (1, 33), True
+    server.faults.loose_parameters = True
     old = make_claim(server, result("a"))
     await writer.write(ClaimStatus(claim=old, devices=(device("a"),)))
     server.delete("resourceclaims", "c", "ns")
@@ -56,7 +45,7 @@ async def test_read_and_replace_does_not_write_a_claim_of_the_same_name(
 async def test_read_and_replace_that_loses_to_other_writers_each_time_is_tried_again_later(
     server: ApiServer, writer: StatusWriter
 ) -> None:
-    server.server_version, server.faults.needs_share_id = (1, 33), True
+    server.faults.loose_parameters = True
     ref = make_claim(server, result("a"))
     server.faults.fail(409, verb="update", reason="Conflict", count=5)
     with pytest.raises(Unavailable, match="ns/c was changed"):
@@ -126,7 +115,7 @@ async def test_such_a_claim_keeps_the_time_of_a_condition(
 async def test_read_and_replace_of_a_claim_that_is_gone_is_nobodys_concern(
     server: ApiServer, writer: StatusWriter
 ) -> None:
-    server.server_version, server.faults.needs_share_id = (1, 33), True
+    server.faults.loose_parameters = True
     ref = make_claim(server, result("a"))
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
     server.delete("resourceclaims", "c", "ns")
@@ -141,13 +130,3 @@ async def test_a_rejected_read_before_a_replace_reports_its_reason(server: ApiSe
     server.faults.fail(403, verb="get", reason="Forbidden", message="not for you", count=2)
     with pytest.raises(Unavailable, match=r"not for you; .* get on resourceclaims"):
         await writer.write(ClaimStatus(claim=ref, devices=(device("a", "False"),)))
-
-
-async def test_read_and_replace_finds_a_version_that_is_served(server: ApiServer, writer: StatusWriter) -> None:
-    server.server_version, server.faults.needs_share_id = (1, 33), True
-    server.serve_versions(("v1beta1",))
-    ref = make_claim(server, result("a"))
-    await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
-    server.serve_versions(("v1",))
-    await writer.write(ClaimStatus(claim=ref, devices=(device("a", "False"),)))
-    assert entries(server)[1]["conditions"][0]["status"] == "False"

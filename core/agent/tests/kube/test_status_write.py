@@ -31,11 +31,7 @@ def writer(make: Make) -> StatusWriter:
     return make(None)
 
 
-@pytest.mark.parametrize("version", ["v1", "v1beta2", "v1beta1"])
-async def test_own_entries_are_applied_beside_those_of_other_drivers(
-    server: ApiServer, writer: StatusWriter, version: str
-) -> None:
-    server.serve_versions((version,))
+async def test_own_entries_are_applied_beside_those_of_other_drivers(server: ApiServer, writer: StatusWriter) -> None:
     ref = make_claim(server, result("a"), result("b", SHARE))
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"), device("b", share=SHARE))))
     found = entries(server)
@@ -60,7 +56,7 @@ async def test_after_a_read_each_write_is_one_request(
 ) -> None:
     ref = make_claim(server, result("a"))
     times = TransitionTimes()
-    await ClaimReader(client, versions, clock, times).read(ref)
+    await ClaimReader(client, clock, times).read(ref)
     writer = make(times)
     await writer.write(ClaimStatus(claim=ref, devices=(device("a", "False"),)))
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
@@ -193,23 +189,6 @@ async def test_a_server_that_drops_device_status_is_reported_once_and_not_asked_
     assert len(server.requests) == before
 
 
-async def test_device_status_is_written_again_once_the_api_was_rediscovered(
-    server: ApiServer, writer: StatusWriter, versions: Versions, client: KubeClient
-) -> None:
-    server.serve_versions(("v1beta1",))
-    ref = make_claim(server, result("a"))
-    claim = server.get("resourceclaims", "c", "ns")
-    server.update_status({**claim, "status": {"allocation": claim["status"]["allocation"]}})
-    server.faults.off.add("DRAResourceClaimDeviceStatus")
-    with pytest.raises(NotKept):
-        await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
-    server.faults.clear()
-    server.serve_versions(("v1",))
-    await versions.call(lambda api: client.get(f"{api.root}/resourceslices"))
-    await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
-    assert (mine(server), writer.warning) == (["a"], "")
-
-
 async def test_device_status_is_written_again_once_a_server_was_met_that_keeps_it(
     server: ApiServer, writer: StatusWriter, versions: Versions
 ) -> None:
@@ -246,15 +225,6 @@ async def test_a_conflict_over_the_uid_of_a_replaced_claim_is_nobodys_concern(
     server.faults.fail(409, verb="apply", reason="Conflict", message="Precondition failed: UID in precondition")
     await writer.write(ClaimStatus(claim=old, devices=()))
     assert entries(server) == [OTHER]
-
-
-async def test_a_version_that_is_not_served_any_more_costs_no_status(server: ApiServer, writer: StatusWriter) -> None:
-    server.serve_versions(("v1beta1",))
-    ref = make_claim(server, result("a"))
-    await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
-    server.serve_versions(("v1",))
-    await writer.write(ClaimStatus(claim=ref, devices=(device("a", "False"),)))
-    assert entries(server)[1]["conditions"][0]["status"] == "False"
 
 
 def test_times_of_many_claims_are_bounded() -> None:

@@ -4,27 +4,9 @@ import asyncio
 
 import pytest
 
-from dragoman.kube.client.errors import ApiError
-from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Api, Versions
 from dragoman.model.errors import Unavailable
 from dragoman_testkit.sandbox.apiserver import ApiServer
-
-
-@pytest.mark.parametrize(
-    ("served", "chosen"),
-    [
-        (("v1beta1", "v1beta2", "v1"), "v1"),
-        (("v1beta1", "v1beta2"), "v1beta2"),
-        (("v1beta1", "v1alpha3"), "v1beta1"),
-    ],
-)
-async def test_the_newest_version_that_both_know_is_spoken(
-    server: ApiServer, versions: Versions, served: tuple[str, ...], chosen: str
-) -> None:
-    server.serve_versions(served)
-    api = await versions.api()
-    assert (api.version, api.root) == (chosen, f"/apis/resource.k8s.io/{chosen}")
 
 
 async def test_discovery_happens_once_for_concurrent_callers(server: ApiServer, versions: Versions) -> None:
@@ -32,48 +14,22 @@ async def test_discovery_happens_once_for_concurrent_callers(server: ApiServer, 
     assert [path for _, path in server.requests] == ["/apis/resource.k8s.io", "/version"]
 
 
-@pytest.mark.parametrize("served", [(), ("v1alpha3",)])
+@pytest.mark.parametrize("served", [(), ("v1beta2", "v1beta1")])
 async def test_a_server_without_a_usable_version_is_unavailable(
     server: ApiServer, versions: Versions, served: tuple[str, ...]
 ) -> None:
     server.serve_versions(served)
-    with pytest.raises(Unavailable, match="v1 or v1beta2 or v1beta1 is needed"):
+    with pytest.raises(Unavailable, match=r"v1 is needed, as of Kubernetes 1\.34"):
         await versions.api()
     server.serve_versions(("v1",))
-    assert (await versions.api()).version == "v1"
+    assert (await versions.api()).server == (1, 37)
 
 
-async def test_a_version_that_is_not_served_any_more_is_rediscovered(
-    server: ApiServer, client: KubeClient, versions: Versions
-) -> None:
-    server.serve_versions(("v1beta1",))
-    first = await versions.api()
-    server.serve_versions(("v1", "v1beta2"))
-    asked: list[str] = []
-
-    async def send(api: Api) -> bytes:
-        asked.append(api.version)
-        return await client.get(f"{api.root}/resourceslices")
-
-    assert b"ResourceSliceList" in await versions.call(send)
-    assert asked == ["v1beta1", "v1"]
-    assert (await versions.api()).epoch == first.epoch + 1
-
-
-async def test_a_missing_object_does_not_cost_a_discovery(
-    server: ApiServer, client: KubeClient, versions: Versions
-) -> None:
-    with pytest.raises(ApiError):
-        await versions.call(lambda api: client.get(f"{api.root}/resourceslices/absent"))
-    assert [path for _, path in server.requests].count("/apis/resource.k8s.io") == 1
-
-
-async def test_a_server_that_hides_its_release_is_as_old_as_its_best_version_allows(
+async def test_a_server_that_hides_its_release_counts_as_the_oldest_with_v1(
     server: ApiServer, versions: Versions
 ) -> None:
-    server.serve_versions(("v1beta2", "v1beta1"))
     server.faults.fail(403, path="/version", reason="Forbidden")
-    assert (await versions.api()).server == (1, 33)
+    assert (await versions.api()).server == (1, 34)
 
 
 async def test_discovery_that_is_refused_is_unavailable(server: ApiServer, versions: Versions) -> None:
@@ -99,7 +55,7 @@ async def test_a_server_of_another_release_is_reported_and_begins_an_epoch(
     first = await versions.api()
     server.server_version = (1, 38)
     second = await versions.renew()
-    assert ((second.version, second.server), second.epoch) == (("v1", (1, 38)), first.epoch + 1)
+    assert (second.server, second.epoch) == ((1, 38), first.epoch + 1)
     assert told == [second] == [await versions.api()]
 
 

@@ -120,9 +120,9 @@ async def test_of_two_instances_the_latest_is_called_until_it_leaves(
     ("info", "told"),
     [
         ({"type": "CSIPlugin"}, "no handler for plugin type 'CSIPlugin'"),
-        ({"supported_versions": []}, "offers none of"),
-        ({"supported_versions": ["v1.DRAResourceHealth"]}, "offers none of"),
-        ({"supported_versions": ["k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin"]}, "offers none of"),
+        ({"supported_versions": []}, "does not offer"),
+        ({"supported_versions": ["v1.DRAResourceHealth"]}, "does not offer"),
+        ({"supported_versions": ["k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin"]}, "does not offer"),
     ],
     ids=["type", "no version", "health only", "full service name"],
 )

@@ -14,7 +14,7 @@ import pytest
 
 from dragoman.builtin.health.streams import health_services
 from dragoman.kubelet.calls import Calls
-from dragoman.kubelet.dra import dra_services
+from dragoman.kubelet.dra import dra_service
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.registration import PluginInfo, Registrar, RegistrationState, Retry
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
@@ -31,7 +31,7 @@ HEALTHY = HealthReport(device="nic0", health=Health.HEALTHY)
 UNHEALTHY = HealthReport(device="nic1", health=Health.UNHEALTHY, message="no carrier: its cable is out", timeout=90.0)
 VERSIONS = (
     ("v1.DRAPlugin", "v1.DRAResourceHealth"),
-    ("v1beta1.DRAPlugin", "v1alpha1.DRAResourceHealth"),
+    ("v1.DRAPlugin", "v1alpha1.DRAResourceHealth"),
     ("v9.DRAPlugin",),
 )
 """What each of the recorded registrations offered."""
@@ -168,7 +168,7 @@ def grpc_messages(data: bytes) -> Iterator[bytes]:
         data = data[5 + length :]
 
 
-@pytest.mark.parametrize("name", ["registration.txt", "v1.txt", "v1beta1.txt"])
+@pytest.mark.parametrize("name", ["registration.txt", "v1.txt", "v1alpha1.txt"])
 def test_every_frame_is_whole_and_every_message_too(name: str) -> None:
     for recorded in connections(name):
         assert next(data for sender, data in recorded if sender == THEIRS) == PREFACE
@@ -179,10 +179,10 @@ def test_every_frame_is_whole_and_every_message_too(name: str) -> None:
 
 
 @pytest.mark.parametrize("piece", [1, 65536])
-@pytest.mark.parametrize("version", ["v1", "v1beta1"])
+@pytest.mark.parametrize("version", ["v1", "v1alpha1"])
 async def test_calls_for_claims_and_health_are_answered_to_the_byte(root: Path, version: str, piece: int) -> None:
     services, clock, ending = Services(), Clock(), asyncio.Event()
-    offered = [*dra_services(services, Calls(clock)), *health_services(services, NODE, clock, ending).values()]
+    offered = [dra_service(services, Calls(clock)), *health_services(services, NODE, clock, ending).values()]
     listener = Listener(root / "dra" / "dra.sock", offered, own_folder=True)
     await listener.open()
     (recorded,) = connections(f"{version}.txt")

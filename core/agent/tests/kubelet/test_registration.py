@@ -66,7 +66,6 @@ async def test_get_info_returns_name_socket_and_services_under_either_authority(
     assert (info.type, info.name, info.endpoint) == ("DRAPlugin", "nic.example.com", str(rig.dra))
     assert list(info.supported_versions) == [
         "v1.DRAPlugin",
-        "v1beta1.DRAPlugin",
         "v1.DRAResourceHealth",
         "v1alpha1.DRAResourceHealth",
     ]

@@ -149,15 +149,6 @@ def test_the_partition_type_attribute_is_kept_before_others() -> None:
     assert "kind" in kept(device, first=("kind",)).attributes
 
 
-def test_shareable_devices_need_kubernetes_1_34() -> None:
-    device = replace(DEVICE, allow_multiple_allocations=True)
-    fitted = fit(device, server=Server(minor=33))
-    assert fitted.device is None
-    assert fitted.refusal == "shareable devices need Kubernetes 1.34, this is 1.33"
-    assert kept(device, server=Server(minor=34)) == device
-    assert kept(device) == device
-
-
 # --- taints, counters, conditions --------------------------------------------------------------------------------
 
 

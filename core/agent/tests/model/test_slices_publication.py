@@ -8,7 +8,6 @@ import pytest
 from dragoman.model.devices.inventory import MergedInventory, NodeDevice
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.model.devices.publication import Publication, Publishing, publication
-from dragoman.model.slices.limits import Server
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
 
 RULES = Publishing(node="node-a", driver="net.example.org")
@@ -110,13 +109,6 @@ def test_health_taints_the_devices_it_names() -> None:
     taint = Taint(key="net.example.org/unhealthy", value="true")
     result = publication(RULES, known(device(), device("dummy1")), taints={"dummy1": taint})
     assert {name: item.taints for name, item in published(result).items()} == {"dummy0": (), "dummy1": (taint,)}
-
-
-def test_shareable_devices_are_left_out_below_kubernetes_1_34_and_the_others_are_published() -> None:
-    merged = known(device(), device("queues", allow_multiple_allocations=True))
-    result = publication(replace(RULES, server=Server(minor=33)), merged)
-    assert published(result).keys() == {"dummy0"}
-    assert any("1.34" in str(warning) for warning in result.warnings)
 
 
 def partitioned(attribute: str, **fields: Any) -> MergedInventory:

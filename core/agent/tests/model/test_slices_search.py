@@ -68,7 +68,7 @@ def search(devices, requests, constraints=(), *, interleave, gpus_beside=RAILS):
     inventory = MergedInventory(devices=tuple(NodeDevice(device=device, manager="sr-iov") for device in devices))
     pool = publication(Publishing(node=NODE, driver=DRIVER, interleave=interleave), inventory).pool
     gpus = [{"name": f"gpu-{rail}", "attributes": {ROOT: {"string": f"root-of-{rail}"}}} for rail in gpus_beside]
-    slices = resource_slices(DRIVER, [content_json(spec, "v1") for spec in pool.slices])
+    slices = resource_slices(DRIVER, [content_json(spec) for spec in pool.slices])
     slices += resource_slices(GPUS, [{"devices": gpus}])
     claim = decoded(ResourceClaim, "claim", {"devices": {"requests": requests, "constraints": constraints}})
 

@@ -160,4 +160,4 @@ def _device_class(claim: JsonObject, request: str) -> str:
     spec = next(candidate for candidate in claim["spec"]["devices"]["requests"] if candidate["name"] == name)
     if subrequest:
         spec = next(candidate for candidate in spec["firstAvailable"] if candidate["name"] == subrequest)
-    return str(spec.get("exactly", spec)["deviceClassName"])  # v1beta1 has no "exactly"
+    return str(spec.get("exactly", spec)["deviceClassName"])  # v1beta1, in old files, has no "exactly"

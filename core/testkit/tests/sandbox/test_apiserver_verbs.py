@@ -112,24 +112,6 @@ async def test_a_taken_name_an_old_version_and_another_uid_are_conflicts(http: a
     assert (await call(http, "DELETE", f"{SLICES}/s", wrong))[0] == 409
 
 
-async def test_v1beta1_nests_devices_and_unnests_requests(http: aiohttp.ClientSession, server: ApiServer) -> None:
-    body = slice_of("s", {"name": "a", "basic": {"attributes": {"x": {"int": 1}}}})
-    await call(http, "POST", "/apis/resource.k8s.io/v1beta1/resourceslices", body)
-    assert server.get("resourceslices", "s")["spec"]["devices"] == [{"name": "a", "attributes": {"x": {"int": 1}}}]
-    _, old = await call(http, "GET", "/apis/resource.k8s.io/v1beta1/resourceslices/s")
-    assert (old["apiVersion"], old["spec"]["devices"]) == ("resource.k8s.io/v1beta1", body["spec"]["devices"])
-    server.create(
-        {
-            "apiVersion": "resource.k8s.io/v1",
-            "kind": "ResourceClaim",
-            "metadata": {"name": "c", "namespace": "ns"},
-            "spec": {"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": "x"}}]}},
-        }
-    )
-    _, claim = await call(http, "GET", "/apis/resource.k8s.io/v1beta1/namespaces/ns/resourceclaims/c")
-    assert claim["spec"]["devices"]["requests"] == [{"name": "r", "deviceClassName": "x"}]
-
-
 async def test_lists_are_filtered_by_field_label_and_namespace(http: aiohttp.ClientSession, server: ApiServer) -> None:
     for node, driver in (("n1", "a.example.com"), ("n1", "b.example.com"), ("n2", "a.example.com")):
         server.create(slice_of(f"{node}-{driver[0]}", node=node, driver=driver))

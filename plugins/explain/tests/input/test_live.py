@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 
 import pytest
@@ -13,7 +12,6 @@ from plugins.explain.tests.cluster_folder import (
     Json,
     claim,
     device,
-    device_class,
     event,
     held,
     node,
@@ -53,16 +51,6 @@ def test_the_request_timeout_is_passed_to_connect() -> None:
     assert run("claim/mine", "--request-timeout", "soon", connect=connecting(server)).exit_code == 2
 
 
-def test_objects_of_the_first_beta_are_read_in_their_shape() -> None:
-    old_claim = claim() | {"spec": {"devices": {"requests": [{"name": "r", "deviceClassName": "nic"}]}}}
-    old_slice = slice_({"name": "d1", "basic": {"attributes": {"x": {"int": 1}}}})
-    by_x = device_class("nic", 'device.attributes["dra.example.com"].x == 1')
-    server = cluster("v1beta1", "34", resourceslices=[old_slice], resourceclaims=[old_claim], deviceclasses=[by_x])
-    result = run("claim/mine", "-o", "json", connect=connecting(server))
-    found = json.loads(result.stdout)
-    assert (found["release"], found["subjects"][0]["state"]) == ("1.34", "would be allocated")
-
-
 def test_a_file_is_explained_against_a_cluster_with_its_namespace(tmp_path: Path) -> None:
     asked = save(tmp_path / "app.yaml", pod("app", {"name": "a", "resourceClaimTemplateName": "nics"}))
     result = run(asked, connect=connecting(cluster(resourceclaims=[held("theirs", "d1")])))
@@ -74,7 +62,7 @@ def test_a_cluster_without_claims_is_a_clear_error() -> None:
     server = cluster()
     del server.objects[f"{GROUP}/v1"]
     result = run("claim/mine", connect=connecting(server))
-    assert "serves none of v1, v1beta2, v1beta1 of resource.k8s.io" in str(result.exception)
+    assert "does not serve resource.k8s.io/v1" in str(result.exception)
 
 
 @pytest.mark.parametrize(

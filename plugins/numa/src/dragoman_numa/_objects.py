@@ -30,7 +30,7 @@ def devices_of(resource_slice: JsonObject) -> frozenset[PublishedDevice]:
     spec = resource_slice["spec"]
     devices = set()
     for device in spec.get("devices") or ():
-        published = device.get("basic", device).get("attributes") or {}  # v1beta1 has them under `basic`
+        published = device.get("attributes") or {}
         attributes = {key.removeprefix(f"{spec['driver']}/"): value for key, value in published.items()}
         if name := attributes.get("resourceName", {}).get("string"):
             prefix = attributes.get("resourcePrefix", {}).get("string", "")

@@ -240,14 +240,6 @@ class TestCluster:
 
         assert pool["holders"] == [{"device": "d1", "claim": "ns/x", "request": "r", "reservedFor": ["pods/w-x"]}]
 
-    def test_of_the_first_beta_has_its_taints_counted(self) -> None:
-        slices, claims = (each.replace("/v1/", "/v1beta1/") for each in (SLICES, CLAIMS))
-        cluster, body = MemoryCluster(slices, claims), slice_()
-        body["spec"]["devices"][0]["basic"] = {"taints": [{"key": "a", "effect": "NoSchedule"}]}
-        cluster.put(slices, body)
-
-        assert [pool["availableDevices"] for pool in pools(cluster=cluster)] == [1]
-
     def test_that_refuses_is_reported(self) -> None:
         with pytest.raises(ApiRefused, match="could not find"):
             run(cluster=MemoryCluster())

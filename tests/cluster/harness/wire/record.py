@@ -15,7 +15,7 @@ from typing import Any, TypeVar
 
 from dragoman.builtin.health.streams import health_services
 from dragoman.kubelet.calls import Calls
-from dragoman.kubelet.dra import dra_services
+from dragoman.kubelet.dra import dra_service
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.registration import PluginInfo, Registrar, Retry
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
@@ -170,13 +170,13 @@ def record_nri(folder: Path) -> None:
 
 
 def record_kubelet(node: Node, folder: Path) -> None:
-    """Record registrations, calls for claims and health, in both versions."""
+    """Record registrations, calls for claims, and health in both its versions."""
     pods = kubelets.real(node).pods
     folder.mkdir(exist_ok=True)
     registrations = []
     for name, versions in (
         ("v1", ("v1.DRAPlugin", "v1.DRAResourceHealth")),
-        ("v1beta1", ("v1beta1.DRAPlugin", "v1alpha1.DRAResourceHealth")),
+        ("v1alpha1", ("v1.DRAPlugin", "v1alpha1.DRAResourceHealth")),
         ("", ("v9.DRAPlugin",)),
     ):
         with _driver(node, versions) as driver:
@@ -201,7 +201,7 @@ class Driver:
         self.ending = asyncio.Event()
         clock = Clock()
         offered = [
-            *dra_services(self.services, Calls(clock)),
+            dra_service(self.services, Calls(clock)),
             *health_services(self.services, files.NODE, clock, self.ending).values(),
         ]
         self.listener = Listener(folder / "dra" / "dra.sock", offered, own_folder=True)

@@ -45,9 +45,8 @@ def devices(slices: Iterable[Slice], claims: Sequence[Claim], driver: str) -> di
         pool = resource_slice.spec.pool
         views = generations[pool.name].setdefault(pool.generation, {})
         for device in resource_slice.spec.devices or ():
-            fields = device.basic or device  # version v1beta1 of the API has a device's fields below ``basic``
             held = holders.get(DeviceId(pool.name, device.name), ())
-            view = _device(device.name, fields, held, driver)
+            view = _device(device, held, driver)
             view = distinct.setdefault(msgspec.json.encode(view), view)
             views[view.device] = view
 
@@ -70,7 +69,7 @@ def allocations(
             yield result.pool, _allocation(claim, result, entry, published.get(DeviceId(result.pool, result.device)))
 
 
-def _device(name: str, device: SliceDevice, held: Sequence[tuple[str, AllocationResult]], driver: str) -> DeviceView:
+def _device(device: SliceDevice, held: Sequence[tuple[str, AllocationResult]], driver: str) -> DeviceView:
     """Build a device's row. ``held`` has the claim and the allocation result of each holder."""
 
     def attribute(bare: str) -> str:
@@ -81,7 +80,7 @@ def _device(name: str, device: SliceDevice, held: Sequence[tuple[str, Allocation
     unhealthy = any(taint.key == f"{driver}/unhealthy" for taint in device.taints)
     taints = ", ".join(f"{taint.key}={taint.value}" if taint.value else taint.key for taint in device.taints)
     return DeviceView(
-        device=name,
+        device=device.name,
         manager=attribute("deviceManager"),
         pool=attribute("pool") or None,
         published=True,

@@ -42,7 +42,7 @@ class KubeClients:
         # More threads than status and events can occupy, so that their hanging writes never delay a read.
         client = KubeClient(access, timeout=timeout, threads=16, continuity=continuity)
         versions, times = Versions(client), TransitionTimes()
-        claims = ClaimReader(client, versions, clock, times)
+        claims = ClaimReader(client, clock, times)
         return cls(
             client=client,
             versions=versions,

@@ -97,8 +97,8 @@ class NetworkFinder:
                     if not required:
                         raise DragomanError(f"cannot read the cluster's networks: {error}") from error
                     raise DragomanError(
-                        f"keepClusterRoutes cannot read the cluster's networks: {error}; it needs Kubernetes 1.33 and "
-                        "the right to list servicecidrs and nodes, or else the ranges in clusterNetworks"
+                        f"keepClusterRoutes cannot read the cluster's networks: {error}; it needs the right "
+                        "to list servicecidrs and nodes, or else the ranges in clusterNetworks"
                     ) from error
                 self._cached[path] = _CachedList(self._clock.monotonic() + _CACHE_SECONDS, page.items or ())
             return self._cached[path].items

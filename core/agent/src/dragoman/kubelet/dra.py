@@ -1,7 +1,4 @@
-"""The gRPC services through which the kubelet asks the agent to prepare and unprepare claims.
-
-One class serves DRA v1 and v1beta1, since their messages differ only in the share id.
-"""
+"""The gRPC service through which the kubelet asks the agent to prepare and unprepare claims."""
 
 from __future__ import annotations
 
@@ -10,40 +7,38 @@ from typing import Any, Final, TypeVar
 
 from loguru import logger
 
-from dragoman.kubelet._proto import dra_v1_pb2, dra_v1beta1_pb2
+from dragoman.kubelet._proto import dra_v1_pb2
 from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.rpc import Handler, clean, service
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
 from dragoman.model.services import Claims
 
-DRA_VERSIONS: Final = ("v1.DRAPlugin", "v1beta1.DRAPlugin")
-"""How the versions are named at registration; the kubelet takes the first that it knows."""
+DRA_VERSION: Final = "v1.DRAPlugin"
+"""The service's name at registration."""
 
 NO_ANSWER: Final = "the driver returned no result for it; see the agent's log"
 
 Answer = TypeVar("Answer")
 
 
-def dra_services(claims: Claims, calls: Calls) -> list[Handler]:
-    """Create both services over one claim service."""
-    return [_Dra(messages, claims, calls).handler() for messages in (dra_v1_pb2, dra_v1beta1_pb2)]
+def dra_service(claims: Claims, calls: Calls) -> Handler:
+    """Create the service."""
+    return _Dra(claims, calls).handler()
 
 
 class _Dra:
-    """The DRA service of one API version, whose protobuf module is ``messages``.
+    """Passes the kubelet's calls to the claim service.
 
     An RPC never fails as a whole: each of its claims gets its own answer, even if the claim service raises.
     """
 
-    def __init__(self, messages: Any, claims: Claims, calls: Calls) -> None:
-        self._messages = messages
+    def __init__(self, claims: Claims, calls: Calls) -> None:
         self._claims = claims
         self._calls = calls
-        self._has_share_id = "share_id" in messages.Device.DESCRIPTOR.fields_by_name
 
     def handler(self) -> Handler:
         methods = {"NodePrepareResources": self._prepare, "NodeUnprepareResources": self._unprepare}
-        return service(self._messages.DESCRIPTOR, "DRAPlugin", methods)
+        return service(dra_v1_pb2.DESCRIPTOR, "DRAPlugin", methods)
 
     async def _prepare(self, request: Any, _context: Any) -> Any:
         claims = _refs(request.claims)
@@ -51,7 +46,7 @@ class _Dra:
             "prepare", _names(claims), lambda: _guarded(self._claims.prepare, claims)
         )
 
-        response = self._messages.NodePrepareResourcesResponse()
+        response = dra_v1_pb2.NodePrepareResourcesResponse()
         for claim in claims:
             answer = answers.get(claim.uid) or PrepareAnswer(error=f"prepare of {claim}: {failure}")
             if answer.error:
@@ -66,19 +61,19 @@ class _Dra:
             "unprepare", _names(claims), lambda: _guarded(self._claims.unprepare, claims)
         )
 
-        response = self._messages.NodeUnprepareResourcesResponse()
+        response = dra_v1_pb2.NodeUnprepareResourcesResponse()
         for claim in claims:
             response.claims[claim.uid].error = clean(answers.get(claim.uid, f"unprepare of {claim}: {failure}"))
         return response
 
     def _device(self, device: PreparedDevice) -> Any:
-        message = self._messages.Device(
+        message = dra_v1_pb2.Device(
             request_names=device.requests,
             pool_name=device.pool,
             device_name=device.device,
             cdi_device_ids=device.cdi_device_ids,
         )
-        if self._has_share_id and device.share_id is not None:
+        if device.share_id is not None:
             message.share_id = device.share_id
         return message
 

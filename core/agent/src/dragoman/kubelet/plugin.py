@@ -16,7 +16,7 @@ from loguru import logger
 from dragoman.aio.clock import Clock
 from dragoman.aio.observed import Observed
 from dragoman.kubelet.calls import Calls
-from dragoman.kubelet.dra import DRA_VERSIONS, dra_services
+from dragoman.kubelet.dra import DRA_VERSION, dra_service
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.registration import PluginInfo, Registrar, RegistrationState, Retry
 from dragoman.kubelet.rpc import Handler
@@ -54,14 +54,14 @@ class KubeletPlugin:
         self._stopping = asyncio.Event()
         more_services = more(self._stopping)
         endpoint = dra_socket(options.root / "plugins", options.driver, options.pod_uid)
-        info = PluginInfo(driver=options.driver, endpoint=endpoint, versions=(*DRA_VERSIONS, *more_services))
+        info = PluginInfo(driver=options.driver, endpoint=endpoint, versions=(DRA_VERSION, *more_services))
         registration_path = registration_socket(options.root / "plugins_registry", options.driver, options.pod_uid)
 
         self._options = options
         self._sockets = endpoint, registration_path
         self._clock = clock
         self._calls = Calls(clock)
-        services = [*dra_services(claims, self._calls), *more_services.values()]
+        services = [dra_service(claims, self._calls), *more_services.values()]
         self._dra = Listener(endpoint, services, own_folder=True)
         self._registrar = Registrar(registration_path, info, options.retry, clock)
         self._tasks: list[asyncio.Task[None]] = []

@@ -275,14 +275,13 @@ class _Taint(Record, frozen=True, kw_only=True):
 
 
 class SliceDevice(Record, frozen=True, kw_only=True):
-    """A published device. In ``v1beta1`` all but its name is in ``basic``."""
+    """A published device."""
 
     name: str = ""
     attributes: dict[str, JsonObject] = msgspec.field(default_factory=dict)
     capacity: dict[str, _Capacity] = msgspec.field(default_factory=dict)
     taints: tuple[_Taint, ...] = ()
     allow_multiple_allocations: bool = False
-    basic: SliceDevice | None = None
 
 
 class _Pool(Record, frozen=True, kw_only=True):

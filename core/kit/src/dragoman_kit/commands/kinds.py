@@ -25,8 +25,8 @@ __all__ = [
     "collection_paths",
 ]
 
-DRA_VERSIONS: Final = ("v1", "v1beta2", "v1beta1")
-"""The versions of ``resource.k8s.io`` that Dragoman reads, newest first."""
+DRA_VERSIONS: Final = ("v1",)
+"""The versions of ``resource.k8s.io`` in which Dragoman asks a cluster, except for ``TAINT_RULES``."""
 _RULE_VERSIONS: Final = ("v1", "v1beta2", "v1alpha3")
 _DRA: Final = "resource.k8s.io/v1"
 _OWN: Final = "dragoman.dev/v1alpha1"
@@ -58,13 +58,13 @@ NODE_REPORTS: Final = ObjectKind(_OWN, "NodeReport", "nodereports")
 
 
 def collection_paths(kind: ObjectKind, namespace: str = "") -> dict[str, str]:
-    """Return the path of a kind's objects by ``apiVersion``, newest first. Only DRA's kinds have several.
+    """Return the path of a kind's objects by ``apiVersion``, newest first. Only ``TAINT_RULES`` has several.
 
     Raises ``ApiRefused`` for a name that no namespace can have.
     """
     versions = [kind.api_version]
-    if kind.api_version == _DRA:
-        versions = [f"resource.k8s.io/{name}" for name in (_RULE_VERSIONS if kind == TAINT_RULES else DRA_VERSIONS)]
+    if kind == TAINT_RULES:
+        versions = [f"resource.k8s.io/{name}" for name in _RULE_VERSIONS]
     scope = ("namespaces", namespace) if namespace and kind.namespaced else ()
     root = "/apis" if "/" in kind.api_version else "/api"
     return {version: api_path(f"{root}/{version}", *scope, kind.plural) for version in versions}

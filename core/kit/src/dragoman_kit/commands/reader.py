@@ -25,7 +25,7 @@ class Forbidden(ApiRefused):
 class ClusterReader:
     """An ``ObjectReader`` for a cluster. All methods raise ``DragomanError`` if the API server fails.
 
-    A kind of ``resource.k8s.io/v1`` is read in the newest version that is served, and is not converted. Each object has
+    DeviceTaintRules are read in the newest version that is served. Each object has
     its ``apiVersion`` and ``kind``. An empty ``namespace`` means all. A CRD that is not installed has no objects.
     ``denied`` collects the kinds that the method ``list`` was not allowed to read.
     """

@@ -69,8 +69,7 @@ class Live:
         """Return a reader for the cluster. Raises ``Unusable`` if the cluster has no DRA."""
         reader = CompactReader(cluster)
         if not reader.serves(kinds.RESOURCE_CLAIMS):
-            versions = ", ".join(kinds.DRA_VERSIONS)
-            raise Unusable(f"the cluster serves none of {versions} of {GROUP}: it has no claims to explain")
+            raise Unusable(f"the cluster does not serve {GROUP}/v1, which needs Kubernetes 1.34")
         return cls(cluster, reader)
 
     def release(self) -> str:

@@ -163,12 +163,11 @@ class Verification:
         """Record the status entries of the claims that either the API server or another source has for this node."""
         kube = self._clients.kube
         names = {(claim.namespace, claim.name) for claim in (await kube.node_claims.of_node()).claims if claim.entries}
-        api = await kube.versions.api()
 
         names |= {(key.namespace, key.claim) for key in self._found}
         for namespace, name in sorted(names):
             try:
-                claim = to_model(await get_claim(kube.client, api, ClaimRef(uid="", namespace=namespace, name=name)))
+                claim = to_model(await get_claim(kube.client, ClaimRef(uid="", namespace=namespace, name=name)))
             except ApiError as error:
                 if error.status != HTTPStatus.NOT_FOUND:
                     raise

@@ -20,7 +20,7 @@ class PublishedDevices:
     def __init__(self, slices: Iterable[JsonObject] = (), driver: str = "") -> None:
         self._driver = driver
         self._attributes = [
-            object_at(device, "basic", "attributes") or object_at(device, "attributes")  # v1beta1 has ``basic``
+            object_at(device, "basic", "attributes") or object_at(device, "attributes")  # v1beta1, in old files
             for body in slices
             if text_at(body, "spec", "driver") == driver
             for device in objects_at(body, "spec", "devices")

@@ -17,7 +17,7 @@ from dragoman.aio.clock import Clock
 from dragoman.config.kinds import API_VERSION, NODE_CONFIGS
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
-from dragoman.kube.client.versions import Versions
+from dragoman.kube.client.versions import DRA_ROOT
 from dragoman.reporting.api_objects import SPEC_BEFORE_UNINSTALL
 from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector
 from dragoman_kit.commands import kinds
@@ -53,8 +53,6 @@ class Uninstaller:
         If a claim is in use, a node refuses or ``stopped`` is set, the agents are restored and ``DragomanError`` is
         raised.
         """
-        dra = (await Versions(self.client).api()).root  # the path of the DRA API, such as /apis/resource.k8s.io/v1
-
         # If an earlier run has replaced the spec already, the original is the one that it has saved.
         spec = json.loads(await self.client.get(self._path))["spec"]
         saved = _saved_spec(spec)
@@ -74,7 +72,7 @@ class Uninstaller:
 
             for driver in drivers:
                 query = {"fieldSelector": field_selector({"spec.driver": driver})}
-                await self.client.request("DELETE", f"{dra}/resourceslices", query=query)
+                await self.client.request("DELETE", f"{DRA_ROOT}/resourceslices", query=query)
             await self._delete_reports(drivers)
 
             # Check again, because the scheduler could allocate devices until the slices were deleted.

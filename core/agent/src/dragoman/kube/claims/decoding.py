@@ -1,4 +1,4 @@
-"""Converts the JSON of a ResourceClaim to the agent's ``Claim``, which is independent of API versions.
+"""Converts the JSON of a ResourceClaim to the agent's ``Claim``.
 
 The structs mirror the parts of the JSON that a driver reads. Each docstring names its place in the object.
 """
@@ -85,7 +85,7 @@ class Status(msgspec.Struct, rename="camel"):
 
 
 class Request(msgspec.Struct, rename="camel"):
-    """``spec.devices.requests[]``, its ``exactly`` or a subrequest. In v1beta1 the request itself names the class."""
+    """``spec.devices.requests[]``, its ``exactly`` or a subrequest."""
 
     name: str = ""
     device_class_name: str = ""
@@ -125,7 +125,7 @@ class Meta(msgspec.Struct, rename="camel"):
 
 
 class ClaimObject(msgspec.Struct):
-    """The fields of a ResourceClaim that a driver reads. They are the same in all API versions."""
+    """The fields of a ResourceClaim that a driver reads."""
 
     metadata: Meta = msgspec.field(default_factory=Meta)
     spec: Spec | None = None

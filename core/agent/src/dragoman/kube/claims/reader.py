@@ -7,7 +7,7 @@ from dragoman.kube.claims.decoding import ClaimObject, to_model
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 from dragoman.kube.client.rest import KubeClient, decode
 from dragoman.kube.client.retry import with_retries
-from dragoman.kube.client.versions import Api, Versions
+from dragoman.kube.client.versions import DRA_ROOT
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
@@ -20,9 +20,8 @@ class ClaimReader:
     Each read also records the claim's conditions in ``times``, which saves a read before the first status write.
     """
 
-    def __init__(self, client: KubeClient, versions: Versions, clock: Clock, times: TransitionTimes) -> None:
+    def __init__(self, client: KubeClient, clock: Clock, times: TransitionTimes) -> None:
         self._client = client
-        self._versions = versions
         self._clock = clock
         self._times = times
 
@@ -42,9 +41,7 @@ class ClaimReader:
         """Like ``read``, for whichever claim has this name. Raises ``ClaimNotFound`` or ``Unavailable``."""
         ref = ClaimRef(uid="", namespace=namespace, name=name)
         try:
-            claim_object = await with_retries(
-                self._clock, lambda: self._versions.call(lambda api: self._get(api, ref)), retry_statuses=(403,)
-            )
+            claim_object = await with_retries(self._clock, lambda: get_claim(self._client, ref), retry_statuses=(403,))
         except ApiError as error:
             raise _read_error(ref, error) from error
 
@@ -52,19 +49,16 @@ class ClaimReader:
         self._times.learn(claim_object.metadata.uid, entries or [])
         return to_model(claim_object)
 
-    async def _get(self, api: Api, ref: ClaimRef) -> ClaimObject:
-        return await get_claim(self._client, api, ref)
 
-
-async def get_claim(client: KubeClient, api: Api, ref: ClaimRef) -> ClaimObject:
+async def get_claim(client: KubeClient, ref: ClaimRef) -> ClaimObject:
     """GET a claim by name."""
-    path = claim_path(api, ref)
+    path = claim_path(ref)
     return decode(path, await client.get(path), ClaimObject)
 
 
-def claim_path(api: Api, ref: ClaimRef) -> str:
+def claim_path(ref: ClaimRef) -> str:
     """Return the API path of a claim."""
-    return api_path(api.root, "namespaces", ref.namespace, "resourceclaims", ref.name)
+    return api_path(DRA_ROOT, "namespaces", ref.namespace, "resourceclaims", ref.name)
 
 
 def _read_error(ref: ClaimRef, error: ApiError) -> ClaimNotFound | Unavailable:

@@ -9,7 +9,6 @@ as that it drops device status, holds for one epoch.
 
 from __future__ import annotations
 
-import functools
 import re
 from http import HTTPStatus
 
@@ -22,7 +21,7 @@ from dragoman.kube.claims.status_json import entry_json
 from dragoman.kube.claims.status_protobuf import FallbackClaims, is_allocation_change, put_status
 from dragoman.kube.client.errors import REPLACED, ApiError, ServerUnavailable, replacement
 from dragoman.kube.client.rest import APPLY_PATCH, KubeClient, decode
-from dragoman.kube.client.versions import Api, Versions
+from dragoman.kube.client.versions import API_VERSION, Api, Versions
 from dragoman.kube.conditions import TransitionTimes, entry_key
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.status import ClaimStatus, DeviceStatus, WrittenClaim
@@ -61,8 +60,6 @@ class StatusWriter:
         self._driver = driver
         self._dropping_epoch: int | None = None
         """The ``Api.epoch`` in which the server was seen to drop device status."""
-        self._put_epoch: int | None = None
-        """The ``Api.epoch`` in which server-side apply failed, so that all claims are written with PUT."""
         self._fallback = FallbackClaims()
         """The claims that are written with PUT, because the server took their apply for a change of the allocation."""
         self.warning = ""
@@ -75,7 +72,7 @@ class StatusWriter:
         includes a 403: RBAC can be fixed, and a server that just started has not loaded it.
         """
         try:
-            return await self._versions.call(functools.partial(self._write, status=status))
+            return await self._write(await self._versions.api(), status)
         except ApiError as error:
             if not self._is_gone(error):
                 raise self._converted(status.claim, error) from error
@@ -89,43 +86,39 @@ class StatusWriter:
         claim = status.claim
         # Read the conditions that the claim has already, as after a restart, so that unchanged ones keep their times.
         if status.devices and not self._times.knows(claim.uid):
-            await self._learn(api, claim)
+            await self._learn(claim)
 
         devices = status.devices
         try:
-            answer = await self._send(api, claim, devices)
+            answer = await self._send(claim, devices)
         except ApiError as error:
             if not any(cause.reason == "FieldValueInvalid" and _ENTRY.fullmatch(cause.field) for cause in error.causes):
                 raise
             # A device is no longer allocated to the claim, so leave it out.
-            devices = await self._still_allocated(api, status)
-            answer = await self._send(api, claim, devices)
+            devices = await self._still_allocated(status)
+            answer = await self._send(claim, devices)
 
         self._record_answer(api, claim, devices, answer)
         version = answer.metadata.resource_version
         has_other_drivers = any(result.driver != self._driver for result in answer.allocated() or ())
         return WrittenClaim(revision=int(version), has_other_drivers=has_other_drivers) if version.isdecimal() else None
 
-    async def _send(self, api: Api, claim: ClaimRef, devices: tuple[DeviceStatus, ...]) -> ClaimObject:
+    async def _send(self, claim: ClaimRef, devices: tuple[DeviceStatus, ...]) -> ClaimObject:
         """Write the entries with server-side apply if possible, and otherwise with PUT. Return the updated claim."""
         entries = [self._entry(claim, device) for device in devices]
-        if self._put_epoch != api.epoch and claim.uid not in self._fallback:
+        if claim.uid not in self._fallback:
             try:
-                return await self._apply(api, claim, entries)
-            except (ApiError, ServerUnavailable) as error:
-                if error.status == HTTPStatus.INTERNAL_SERVER_ERROR and api.server < (1, 34):
-                    # These servers may fail to apply an entry without the optional key shareID, and report no cause.
-                    self._put_epoch = api.epoch
-                elif is_allocation_change(error):
-                    self._fallback.add(claim.uid)
-                else:
+                return await self._apply(claim, entries)
+            except ApiError as error:
+                if not is_allocation_change(error):
                     raise
-        return await put_status(self._client, api, claim, self._driver, entries)
+                self._fallback.add(claim.uid)
+        return await put_status(self._client, claim, self._driver, entries)
 
-    async def _apply(self, api: Api, claim: ClaimRef, entries: list[JsonObject]) -> ClaimObject:
-        path = f"{claim_path(api, claim)}/status"
+    async def _apply(self, claim: ClaimRef, entries: list[JsonObject]) -> ClaimObject:
+        path = f"{claim_path(claim)}/status"
         body = {
-            "apiVersion": api.api_version,
+            "apiVersion": API_VERSION,
             "kind": "ResourceClaim",
             "metadata": {"name": claim.name, "namespace": claim.namespace, "uid": claim.uid},
             "status": {"devices": entries} if entries else {},
@@ -139,7 +132,7 @@ class StatusWriter:
                 raise
             # Either the claim was recreated with another UID, or the server ran out of retries against other writers.
             # ``_learn`` raises in the first case.
-            await self._learn(api, claim)
+            await self._learn(claim)
             raise ServerUnavailable(f"conflicting writes to {claim}: {error.message}", status=error.status) from error
         return decode(path, raw, ClaimObject)
 
@@ -152,16 +145,16 @@ class StatusWriter:
         }
         return entry_json(device, times)
 
-    async def _learn(self, api: Api, claim: ClaimRef) -> None:
+    async def _learn(self, claim: ClaimRef) -> None:
         """Read the claim, and record when its conditions last changed. Raises ``ApiError`` if it was recreated."""
-        current = await get_claim(self._client, api, claim)
+        current = await get_claim(self._client, claim)
         if current.metadata.uid != claim.uid:
             raise replacement(claim)
         self._times.learn(claim.uid, (current.status.devices if current.status else None) or ())
 
-    async def _still_allocated(self, api: Api, status: ClaimStatus) -> tuple[DeviceStatus, ...]:
+    async def _still_allocated(self, status: ClaimStatus) -> tuple[DeviceStatus, ...]:
         """Read the claim, and return the entries whose devices it still has. Raises ``ApiError`` if recreated."""
-        current = await get_claim(self._client, api, status.claim)
+        current = await get_claim(self._client, status.claim)
         if current.metadata.uid != status.claim.uid:
             raise replacement(status.claim)
 

@@ -1,9 +1,8 @@
 """Writes device status by GET and PUT in protobuf, leaving every other byte of the claim as it was.
 
-This is the fallback for two cases in which server-side apply fails. Servers before 1.34 may reject an entry without a
-share ID. And apply normalises whitespace and key order in opaque parameters, which the server then rejects as a change
-of the immutable allocation (seen with 1.37). A JSON GET or patch normalises them too; protobuf carries them as raw
-bytes.
+This is the fallback for a claim that server-side apply cannot write. Apply normalises whitespace and key order in
+opaque parameters, which the server then rejects as a change of the immutable allocation (seen with 1.37). A JSON GET or
+patch normalises them too; protobuf carries them as raw bytes.
 """
 
 from __future__ import annotations
@@ -20,7 +19,6 @@ from dragoman.kube.claims.decoding import ClaimObject
 from dragoman.kube.claims.reader import claim_path
 from dragoman.kube.client.errors import ApiError, ServerUnavailable, replacement
 from dragoman.kube.client.rest import KubeClient, decode
-from dragoman.kube.client.versions import Api
 from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
 
@@ -35,9 +33,9 @@ _ESCAPED = "<>&\u2028\u2029"
 """Characters that Go escapes in JSON although JSON does not require it."""
 
 
-def is_allocation_change(error: ApiError | ServerUnavailable) -> bool:
+def is_allocation_change(error: ApiError) -> bool:
     """Return whether the server rejected a status write as a change of the allocation."""
-    return isinstance(error, ApiError) and any(cause.field == "status.allocation" for cause in error.causes)
+    return any(cause.field == "status.allocation" for cause in error.causes)
 
 
 class FallbackClaims:
@@ -59,15 +57,13 @@ class FallbackClaims:
             del self._uids[next(iter(self._uids))]
 
 
-async def put_status(
-    client: KubeClient, api: Api, claim: ClaimRef, driver: str, entries: Sequence[JsonObject]
-) -> ClaimObject:
+async def put_status(client: KubeClient, claim: ClaimRef, driver: str, entries: Sequence[JsonObject]) -> ClaimObject:
     """Replace the driver's entries and nothing else.
 
     Raises ``ApiError`` (reason ``Replaced`` if the claim was recreated), or ``ServerUnavailable``, also after repeated
     conflicts.
     """
-    path = claim_path(api, claim)
+    path = claim_path(claim)
     for _ in range(_TRIES):
         body = replaced(await _read(client, path), claim, driver, entries)
         try:

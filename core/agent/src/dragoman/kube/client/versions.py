@@ -1,4 +1,4 @@
-"""Discovers the server's release and its version of resource.k8s.io, and notices when the server changes.
+"""Discovers the server's release, checks that it serves DRA, and notices when the server changes.
 
 Each outage or upgrade that discovery notices begins a new *epoch*, because the server's feature gates may have changed.
 """
@@ -7,22 +7,20 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TypeVar
 
 import msgspec
 
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 from dragoman.kube.client.rest import KubeClient, decode
 from dragoman.model.errors import Unavailable
-from dragoman_kit.commands.kinds import DRA_VERSIONS
 
 GROUP = "resource.k8s.io"
-_RELEASES = {"v1": (1, 34), "v1beta2": (1, 33), "v1beta1": (1, 32)}
-"""The first release of each API version, for servers that do not report their release."""
-
-T = TypeVar("T")
+API_VERSION = f"{GROUP}/v1"
+DRA_ROOT = f"/apis/{API_VERSION}"
+_OLDEST_RELEASE = (1, 34)
+"""The first release that serves v1. It is assumed of a server that does not report its release."""
 
 
 class _GroupVersion(msgspec.Struct):
@@ -43,8 +41,6 @@ class _Server(msgspec.Struct):
 class Api:
     """What discovery has found out about the API server."""
 
-    version: str
-    """The version of resource.k8s.io to use, such as ``v1``."""
     server: tuple[int, int]
     """The major and minor version of Kubernetes."""
     epoch: int
@@ -52,19 +48,9 @@ class Api:
     release: str = ""
     """The server's gitVersion, if it reports one."""
 
-    @property
-    def root(self) -> str:
-        """Path of the group's version."""
-        return f"/apis/{GROUP}/{self.version}"
-
-    @property
-    def api_version(self) -> str:
-        """``apiVersion`` of the objects."""
-        return f"{GROUP}/{self.version}"
-
 
 class Versions:
-    """Discovers the API version on first use, and caches it. Only one discovery runs at a time."""
+    """Discovers the server on first use, and caches the result. Only one discovery runs at a time."""
 
     def __init__(self, client: KubeClient) -> None:
         self._client = client
@@ -79,7 +65,10 @@ class Versions:
 
     async def api(self) -> Api:
         """Return the cached discovery result. Raises ``Unavailable``, also if the server has no DRA."""
-        return self._api or await self._discover(known=None)
+        if self._api:
+            return self._api
+        async with self._lock:
+            return self._api or await self._fetch()
 
     async def renew(self) -> Api:
         """Discover again, after a time in which the server may have changed. Raises like ``api``."""
@@ -92,43 +81,23 @@ class Versions:
                 self._was_unavailable |= not is_busy
                 raise
 
-    async def call(self, send: Callable[[Api], Awaitable[T]]) -> T:
-        """Send a request; when its path is not served any more, discover and send it once more."""
-        api = await self.api()
-        try:
-            return await send(api)
-        except ApiError as error:
-            if not error.not_served:
-                raise
-        return await send(await self._discover(api))
-
-    async def _discover(self, known: Api | None) -> Api:
-        """Discover, unless another caller has meanwhile replaced the outdated result ``known``."""
-        async with self._lock:
-            if self._api is None or self._api == known:
-                return await self._fetch()
-            return self._api
-
     async def _fetch(self) -> Api:
         """Ask the server. Begin a new epoch if it has changed, or was unavailable in between."""
         served = await self._served()
-        previous = self._api
-        version = next((candidate for candidate in DRA_VERSIONS if candidate in served), None)
-        if version is None:
+        if "v1" not in served:
             names = ", ".join(sorted(served)) or "no version"
-            raise ServerUnavailable(f"the API server offers {names} of {GROUP}; {' or '.join(DRA_VERSIONS)} is needed")
+            raise ServerUnavailable(f"the API server offers {names} of {GROUP}; v1 is needed, as of Kubernetes 1.34")
 
         number, release = await self._server()
-        if previous is not None:
-            is_same_server = (version, release) == (previous.version, previous.release)
-            if is_same_server and not self._was_unavailable:
-                return previous
+        previous = self._api
+        if previous is not None and release == previous.release and not self._was_unavailable:
+            return previous
 
         # The listeners are not told about the first discovery, unless an attempt has failed before it.
         is_first = previous is None and not self._was_unavailable
         self._was_unavailable = False
         epoch = previous.epoch + 1 if previous else 1
-        self._api = api = Api(version, number or _RELEASES[version], epoch, release)
+        self._api = api = Api(number or _OLDEST_RELEASE, epoch, release)
         if not is_first:
             for callback in self._listeners:
                 callback(api)

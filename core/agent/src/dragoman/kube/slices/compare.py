@@ -1,6 +1,6 @@
 """Compares a desired ResourceSlice with a stored one, and reports the fields that the API server dropped.
 
-Both are first converted to a *comparable form*. It has the shape of v1 and parsed quantities. It omits nulls, empty
+Both are first converted to a *comparable form*. It has parsed quantities. It omits nulls, empty
 lists and maps, a false sharing flag, and the timestamps of taints.
 """
 
@@ -18,17 +18,12 @@ _HEAD = ("driver", "nodeName", "pool")
 
 
 def comparable(spec: Mapping[str, Any]) -> JsonObject:
-    """Return the comparable form of a slice's content, from the spec of any API version."""
+    """Return the comparable form of a slice's content."""
     result = {key: value for key, value in spec.items() if key not in _HEAD}
-    result["devices"] = [_device(flat(device)) for device in spec.get("devices") or ()]
+    result["devices"] = [_device(device) for device in spec.get("devices") or ()]
     result["sharedCounters"] = [_counted(counter_set) for counter_set in spec.get("sharedCounters") or ()]
     comparable_form: JsonObject = _without_empty(result)
     return comparable_form
-
-
-def flat(device: Mapping[str, Any]) -> JsonObject:
-    """Return a device in the shape of API version v1. In v1beta1, most of its fields are nested under ``basic``."""
-    return {key: value for key, value in device.items() if key != "basic"} | (device.get("basic") or {})
 
 
 def within(part: Any, whole: Any) -> bool:

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from dragoman.kube.client.errors import ApiError, StatusCause
 from dragoman.kube.client.versions import Api
 from dragoman.kube.slices import legacy as slice_legacy
-from dragoman.kube.slices.compare import comparable, dropped, flat, within
+from dragoman.kube.slices.compare import comparable, dropped, within
 from dragoman.kube.slices.encoding import LIST_MEMBERS, content_json
 from dragoman.kube.slices.plan import StoredSlice
 from dragoman.model.slices.limits import SliceWarning, WarningKind
@@ -72,7 +72,7 @@ class DesiredSlices:
         self._omissions = []
         if api.server <= slice_legacy.LAST_RELEASE:
             slices, self._omissions = slice_legacy.rearrange(slices)
-        self._contents = {index: content_json(spec, api.version) for index, spec in enumerate(slices)}
+        self._contents = {index: content_json(spec) for index, spec in enumerate(slices)}
         if self.behaviour.lists_off:
             self._strip_lists()
         self._update_forms()
@@ -168,8 +168,7 @@ class DesiredSlices:
     def _strip_lists(self) -> None:
         for content in self._contents.values():
             for device in content.get("devices") or ():
-                # API version v1beta1 nests a device's fields under ``basic``.
-                attributes: JsonObject = device.get("basic", device).get("attributes") or {}
+                attributes: JsonObject = device.get("attributes") or {}
                 for name in [name for name, value in attributes.items() if _is_list(value)]:
                     del attributes[name]
                     what = f"attribute {name} is a list and is left out"
@@ -206,8 +205,8 @@ def _about_lists(error: ApiError, content: JsonObject) -> bool:
     lists = {
         f"spec.devices[{index}].attributes[{name}]"
         for index, device in enumerate(content.get("devices") or ())
-        for name, attribute in (flat(device).get("attributes") or {}).items()
+        for name, attribute in (device.get("attributes") or {}).items()
         if _is_list(attribute)
     }
     valueless = (cause for cause in error.causes if cause.reason in ("FieldValueRequired", "FieldValueInvalid"))
-    return bool(lists) and lists <= {cause.field.replace("].basic.", "].") for cause in valueless}
+    return bool(lists) and lists <= {cause.field for cause in valueless}

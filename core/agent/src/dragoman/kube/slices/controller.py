@@ -27,7 +27,7 @@ from dragoman.kube.client.watch import IDLE_TIMEOUT, WatchEvent, watch_query
 from dragoman.kube.slices.cache import SliceCache, SliceObject
 from dragoman.kube.slices.content import DesiredSlices
 from dragoman.kube.slices.sync import SliceSync
-from dragoman.kube.slices.writer import SliceWriter, collection
+from dragoman.kube.slices.writer import COLLECTION, SliceWriter
 from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.slices.limits import SliceWarning
 from dragoman.model.slices.slice import PoolSpec
@@ -175,8 +175,8 @@ class SlicePublisher:
                 await self._reconcile_and_notify(self._wanted)
             if self._sync.position is None:
                 raise Unavailable("nothing is published yet")
-            api, version = self._sync.position
-        return collection(api), watch_query(version) | {"fieldSelector": self._writer.selector}
+            version = self._sync.position
+        return COLLECTION, watch_query(version) | {"fieldSelector": self._writer.selector}
 
     def _on_event(self, event: WatchEvent) -> None:
         self._sync.cache.see(event.type, read(event.object, SliceObject).stored())

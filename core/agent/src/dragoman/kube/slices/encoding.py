@@ -25,22 +25,21 @@ LIST_MEMBERS = ("bools", "ints", "strings", "versions")
 """Members of an attribute that hold lists (gate DRAListTypeAttributes)."""
 
 
-def content_json(spec: SliceSpec, version: str) -> JsonObject:
-    """Return ``spec`` of a slice without driver, node and pool, in one API version."""
+def content_json(spec: SliceSpec) -> JsonObject:
+    """Return ``spec`` of a slice without driver, node and pool."""
     content: JsonObject = {}
     if spec.counter_sets:
         content["sharedCounters"] = [_counter_set(counter_set) for counter_set in spec.counter_sets]
     if spec.devices or not spec.counter_sets:
-        content["devices"] = [device_json(device, version) for device in spec.devices]
+        content["devices"] = [device_json(device) for device in spec.devices]
     if spec.partition_type_attribute:
         content["partitionTypeAttribute"] = spec.partition_type_attribute
     return content
 
 
-def device_json(device: Device, version: str) -> JsonObject:
-    """Return one device; v1beta1 nests everything but the name under ``basic``."""
-    body = _device(device)
-    return {"name": device.name, "basic": body} if version == "v1beta1" else {"name": device.name, **body}
+def device_json(device: Device) -> JsonObject:
+    """Return one device of a slice."""
+    return {"name": device.name, **_device(device)}
 
 
 def slice_name(driver: str, node: str, index: int, attempt: int = 0) -> str:

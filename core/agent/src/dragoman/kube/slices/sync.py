@@ -39,7 +39,7 @@ class SliceSync:
         self._driver = driver
         self._node = node
         self._listed: tuple[Api, str] | None = None
-        """See ``position``."""
+        """The server that last listed the slices, and that list's resource version."""
         self._attempts: dict[int, int] = {}
         """By slice index, how many names were found to be taken."""
         self._probed: int | None = None
@@ -48,9 +48,9 @@ class SliceSync:
         """How many writes the server has accepted."""
 
     @property
-    def position(self) -> tuple[Api, str] | None:
-        """API version and resource version from which to watch, or None when a list is due."""
-        return self._listed
+    def position(self) -> str | None:
+        """The resource version from which to watch, or None when a list is due."""
+        return self._listed[1] if self._listed else None
 
     def invalidate(self) -> None:
         """Force a new list before the next write or watch."""
@@ -59,14 +59,14 @@ class SliceSync:
     async def reconcile(self, wanted: DesiredSlices) -> None:
         """Write what differs. Refused slices are noted in ``wanted``. Raises ``Unavailable``."""
         try:
-            await self._versions.call(lambda api: self._reconcile(api, wanted))
+            await self._reconcile(await self._versions.api(), wanted)
         except ApiError as error:
             raise _failed(error) from error
 
     async def has_slices(self) -> bool:
         """List the slices, and return whether there is any. Raises ``Unavailable``."""
         try:
-            await self._versions.call(self._list)
+            await self._list(await self._versions.api())
         except ApiError as error:
             raise _failed(error) from error
         if not self.cache.all():
@@ -77,7 +77,7 @@ class SliceSync:
     async def delete_all(self) -> None:
         """Delete every slice of this node and driver. Raises ``Unavailable``."""
         try:
-            await self._versions.call(self._delete_all)
+            await self._delete_all(await self._versions.api())
         except ApiError as error:
             raise _failed(error) from error
 
@@ -101,14 +101,14 @@ class SliceSync:
         raise Unavailable(f"the slices of pool {wanted.pool.name} keep being changed by another client")
 
     async def _list(self, api: Api) -> None:
-        listed = await self._writer.fetch(api)
+        listed = await self._writer.fetch()
         self.cache.replace(listed)
         self._listed = api, listed.resource_version
 
     async def _delete_all(self, api: Api) -> None:
         await self._list(api)
         for stored in self.cache.all():
-            await self._delete_and_cache(api, stored)
+            await self._delete_and_cache(stored)
         self._listed = None
 
     async def _round(self, api: Api, wanted: DesiredSlices) -> None:
@@ -138,7 +138,7 @@ class SliceSync:
 
     async def _delete(self, api: Api, stored: StoredSlice) -> None:
         try:
-            await self._delete_and_cache(api, stored)
+            await self._delete_and_cache(stored)
         except ApiError as error:
             await self._replan_if_stale(api, error)
 
@@ -146,7 +146,7 @@ class SliceSync:
         self, api: Api, wanted: DesiredSlices, index: int, stored: StoredSlice, header: JsonObject
     ) -> None:
         try:
-            answer = await self._written(stored.name, self._writer.update(api, stored, header, wanted.content(index)))
+            answer = await self._written(stored.name, self._writer.update(stored, header, wanted.content(index)))
         except ApiError as error:
             self._replan_if_refused(wanted, index, stored.name, error, stored)
             await self._replan_if_stale(api, error)
@@ -156,7 +156,7 @@ class SliceSync:
     async def _create(self, api: Api, wanted: DesiredSlices, index: int, header: JsonObject) -> None:
         name = slice_name(self._driver, self._node, index, self._attempts.get(index, 0))
         try:
-            answer = await self._written(name, self._writer.create(api, name, header, wanted.content(index)))
+            answer = await self._written(name, self._writer.create(name, header, wanted.content(index)))
         except ApiError as error:
             self._replan_if_refused(wanted, index, name, error, stored=None)
             if error.reason == "AlreadyExists":
@@ -177,9 +177,9 @@ class SliceSync:
         self.writes += 1
         return answer
 
-    async def _delete_and_cache(self, api: Api, stored: StoredSlice) -> None:
+    async def _delete_and_cache(self, stored: StoredSlice) -> None:
         with self.cache.writing(stored.name):
-            await self._writer.delete(api, stored)
+            await self._writer.delete(stored)
             self.cache.deleted(stored)
         self.writes += 1
 

@@ -12,12 +12,13 @@ from loguru import logger
 
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient, decode
-from dragoman.kube.client.versions import Api
+from dragoman.kube.client.versions import API_VERSION, DRA_ROOT
 from dragoman.kube.slices.cache import SliceList, SliceObject
-from dragoman.kube.slices.compare import flat
 from dragoman.kube.slices.plan import StoredSlice
 from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import JsonObject, api_path, field_selector
+
+COLLECTION = f"{DRA_ROOT}/resourceslices"
 
 
 class SliceWriter:
@@ -36,29 +37,28 @@ class SliceWriter:
         """Field selector of this node's and driver's slices."""
         return field_selector({"spec.nodeName": self._node, "spec.driver": self._driver})
 
-    async def fetch(self, api: Api) -> SliceList:
+    async def fetch(self) -> SliceList:
         """List the slices of this node and driver."""
-        path = collection(api)
-        listed = decode(path, await self._client.get(path, {"fieldSelector": self.selector}), SliceList)
+        listed = decode(COLLECTION, await self._client.get(COLLECTION, {"fieldSelector": self.selector}), SliceList)
         # After a restart the slices exist already, so the Node is first read when they have been deleted, perhaps
         # together with the Node. Remember now that they had an owner, so that they are not recreated without one.
         if any(item.stored().metadata.get("ownerReferences") for item in listed.items or ()):
             self._needs_owner = True
         return listed
 
-    async def create(self, api: Api, name: str, pool: JsonObject, content: JsonObject) -> StoredSlice:
+    async def create(self, name: str, pool: JsonObject, content: JsonObject) -> StoredSlice:
         """Create a slice owned by the Node."""
         metadata: JsonObject = {"name": name}
         if owner := await self._owner_references():
             metadata["ownerReferences"] = owner
-        return await self._send("POST", collection(api), self._body(api, metadata, pool, content))
+        return await self._send("POST", COLLECTION, self._body(metadata, pool, content))
 
-    async def update(self, api: Api, old: StoredSlice, pool: JsonObject, content: JsonObject) -> StoredSlice:
+    async def update(self, old: StoredSlice, pool: JsonObject, content: JsonObject) -> StoredSlice:
         """Replace a slice's content; taints that stay keep the time at which they were added."""
-        path = api_path(collection(api), old.name)
-        return await self._send("PUT", path, self._body(api, old.metadata, pool, _with_times(content, old.spec)))
+        path = api_path(COLLECTION, old.name)
+        return await self._send("PUT", path, self._body(old.metadata, pool, _with_times(content, old.spec)))
 
-    async def delete(self, api: Api, old: StoredSlice) -> None:
+    async def delete(self, old: StoredSlice) -> None:
         """Delete a slice with its UID and resourceVersion as preconditions. A missing slice is not an error."""
         body = {
             "apiVersion": "v1",
@@ -66,7 +66,7 @@ class SliceWriter:
             "preconditions": {"uid": old.uid, "resourceVersion": old.resource_version},
         }
         try:
-            await self._client.request("DELETE", api_path(collection(api), old.name), body=body)
+            await self._client.request("DELETE", api_path(COLLECTION, old.name), body=body)
         except ApiError as error:
             if error.status != 404 or error.not_served:
                 raise
@@ -93,23 +93,18 @@ class SliceWriter:
         self._needs_owner = True
         return str(node["metadata"]["uid"])
 
-    def _body(self, api: Api, metadata: JsonObject, pool: JsonObject, content: JsonObject) -> JsonObject:
+    def _body(self, metadata: JsonObject, pool: JsonObject, content: JsonObject) -> JsonObject:
         spec = {"driver": self._driver, "nodeName": self._node, "pool": pool, **content}
-        return {"apiVersion": api.api_version, "kind": "ResourceSlice", "metadata": metadata, "spec": spec}
+        return {"apiVersion": API_VERSION, "kind": "ResourceSlice", "metadata": metadata, "spec": spec}
 
     async def _send(self, method: str, path: str, body: JsonObject) -> StoredSlice:
         return decode(path, await self._client.request(method, path, body=body), SliceObject).stored()
 
 
-def collection(api: Api) -> str:
-    """Return the API path of all slices."""
-    return f"{api.root}/resourceslices"
-
-
 def _with_times(content: JsonObject, spec: JsonObject) -> JsonObject:
     """Return the new content, in which each taint that the stored ``spec`` has too keeps its ``timeAdded``."""
     times = {}
-    for device in map(flat, spec.get("devices") or ()):  # ``flat`` converts a device of v1beta1 to the shape of v1
+    for device in spec.get("devices") or ():
         for taint in device.get("taints") or ():
             if taint.get("timeAdded"):
                 times[_taint_key(device.get("name"), taint)] = taint["timeAdded"]
@@ -120,17 +115,14 @@ def _with_times(content: JsonObject, spec: JsonObject) -> JsonObject:
 
 
 def _timed(device: JsonObject, times: dict[tuple[Any, ...], str]) -> JsonObject:
-    """Return the device with the known ``timeAdded`` in its taints. API version v1beta1 has them under ``basic``."""
-    inner = device.get("basic", device)
-    if not inner.get("taints"):
+    """Return the device with the known ``timeAdded`` in its taints."""
+    if not device.get("taints"):
         return device
 
     taints = []
-    for taint in inner["taints"]:
+    for taint in device["taints"]:
         time = times.get(_taint_key(device["name"], taint))
         taints.append(taint if time is None else {**taint, "timeAdded": time})
-    if "basic" in device:
-        return {**device, "basic": {**inner, "taints": taints}}
     return {**device, "taints": taints}
 
 

@@ -78,8 +78,6 @@ def fit_counter_sets(sets: Iterable[CounterSet], taken: Collection[str], warn: W
 def _fit(device: Device, driver: str, server: Server, first: Collection[str], warn: Warn) -> Device:
     if not limits.is_dns_label(device.name):
         raise Unfit("the name is not a DNS label of at most 63 characters")
-    if device.allow_multiple_allocations and not server.takes_shareable:
-        raise Unfit(f"shareable devices need Kubernetes 1.{limits.SHAREABLE_SINCE}, this is 1.{server.minor}")
 
     # Attributes and capacities share one limit. Capacities go first, but leave room for the agent's own attributes.
     room = limits.ENTRIES_PER_DEVICE - len(CORE_ATTRIBUTES)

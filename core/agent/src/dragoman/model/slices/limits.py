@@ -21,8 +21,6 @@ BINDING_CONDITIONS = 4
 """Binding conditions of a device, and as many binding failure conditions."""
 VALID_VALUES = 10
 """Entries of ``requestPolicy.validValues``."""
-SHAREABLE_SINCE = 34
-"""Minor version of Kubernetes that knows ``allowMultipleAllocations``."""
 LISTS_SINCE = 36
 """Minor version of Kubernetes that knows list attributes."""
 
@@ -85,11 +83,6 @@ class Server:
     def takes_lists(self) -> bool:
         """Whether list attributes can be published."""
         return self.minor is None or self.minor >= LISTS_SINCE
-
-    @property
-    def takes_shareable(self) -> bool:
-        """Whether shareable devices can be published."""
-        return self.minor is None or self.minor >= SHAREABLE_SINCE
 
 
 def is_dns_label(text: str) -> bool:

@@ -55,10 +55,10 @@ def without_left_out(live: JsonObject, before: JsonObject, owners: Sequence[Json
     return kept
 
 
-def apply_devices(current: JsonObject, patch: JsonObject, manager: str, *, needs_share_id: bool) -> JsonObject:
+def apply_devices(current: JsonObject, patch: JsonObject, manager: str) -> JsonObject:
     """Apply ``status.devices`` of a claim for one field manager."""
     entries: list[JsonObject] = list((patch.get("status") or {}).get("devices") or ())
-    _check_keys(entries, needs_share_id=needs_share_id)
+    _check_keys(entries)
 
     status = dict(current.get("status") or {})
     applied = {device_key(entry): entry for entry in entries}
@@ -81,16 +81,10 @@ def apply_devices(current: JsonObject, patch: JsonObject, manager: str, *, needs
     return {**current, "metadata": metadata, "status": status}
 
 
-def _check_keys(entries: list[JsonObject], *, needs_share_id: bool) -> None:
+def _check_keys(entries: list[JsonObject]) -> None:
     keys = [device_key(entry) for entry in entries]
     if len(set(keys)) != len(keys):
         raise StatusError(500, "", "failed to create typed patch object: .status.devices: duplicate entries for key")
-    if needs_share_id and any(share_id is None for *_, share_id in keys):
-        text = (
-            "failed to create typed patch object: .status.devices: element 0: "
-            'associative list with keys has an element that omits key field "shareID" (and doesn\'t have default value)'
-        )
-        raise StatusError(500, "", text)
 
 
 def _owned(obj: JsonObject, manager: str) -> set[DeviceKey]:

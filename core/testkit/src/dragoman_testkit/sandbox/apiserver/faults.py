@@ -43,8 +43,6 @@ class Faults:
         """The feature gates that are off. Fields behind them are dropped on write."""
         self.undeclared: set[str] = set()
         """Keys of ``spec`` that server-side apply refuses, as it does for a CRD that lacks them."""
-        self.needs_share_id = False
-        """Whether server-side apply refuses entries without ``shareID``, as servers before 1.34 do."""
         self.loose_parameters = False
         """Whether to act as if the opaque parameters of all claims had been sent with whitespace.
 
@@ -117,7 +115,6 @@ class Faults:
         self.undeclared.clear()
         self.spellings.clear()
         self.frozen = False
-        self.needs_share_id = False
         self.loose_parameters = False
         self.expire_after = None
         self._released.set()

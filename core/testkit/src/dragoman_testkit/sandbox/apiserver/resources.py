@@ -34,6 +34,10 @@ class Resource:
         """Plural and group, as failures name it."""
         return f"{self.plural}.{self.group}" if self.group else self.plural
 
+    def in_version(self, obj: JsonObject, version: str) -> JsonObject:
+        """Return an object with the header of a version. All versions that are served have the same shape."""
+        return {**obj, "apiVersion": self.api_version(version), "kind": self.kind}
+
     def api_version(self, version: str = "v1") -> str:
         """Return the ``apiVersion`` of its objects."""
         version = self.version or (OWN_VERSION if self.group == OWN_GROUP else version)

@@ -14,6 +14,7 @@ from typing import Any, Final
 
 import grpc
 
+from dragoman.kubelet._proto import dra_v1_pb2
 from dragoman.model.claims.claim import ClaimRef, PreparedDevice
 from dragoman_testkit.sandbox.kubelet.cache import ClaimCache, Entry
 from dragoman_testkit.sandbox.kubelet.drivers import Drivers, Instance
@@ -112,12 +113,11 @@ class Claims:
     ) -> Mapping[str, Any]:
         """Call a driver, and return its results by claim UID. Raises ``failure`` for any error."""
         instance = self._instance(driver, failure)
-        messages = instance.messages  # the protobuf classes of the API version that the driver speaks
         claims = [
-            messages.Claim(uid=entry.ref.uid, namespace=entry.ref.namespace, name=entry.ref.name) for entry in entries
+            dra_v1_pb2.Claim(uid=entry.ref.uid, namespace=entry.ref.namespace, name=entry.ref.name) for entry in entries
         ]
         self.calls.append((driver, method, tuple(claim.uid for claim in claims)))
-        request = getattr(messages, f"{method}Request")(claims=claims)
+        request = getattr(dra_v1_pb2, f"{method}Request")(claims=claims)
 
         try:
             results: Mapping[str, Any] = (await instance.call(method, request, self._timings.call)).claims
@@ -167,12 +167,10 @@ def _drivers_of(allocation: Mapping[str, Any]) -> list[str]:
 
 
 def _device(message: Any) -> PreparedDevice:
-    # Not every version of the kubelet's API has the field share_id.
-    has_share = "share_id" in message.DESCRIPTOR.fields_by_name and message.HasField("share_id")
     return PreparedDevice(
         requests=tuple(message.request_names),
         pool=message.pool_name,
         device=message.device_name,
         cdi_device_ids=tuple(message.cdi_device_ids),
-        share_id=message.share_id if has_share else None,
+        share_id=message.share_id if message.HasField("share_id") else None,
     )

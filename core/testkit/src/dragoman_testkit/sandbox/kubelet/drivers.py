@@ -15,13 +15,13 @@ import grpc
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.observed import Observed
-from dragoman.kubelet._proto import dra_v1_pb2, dra_v1beta1_pb2, health_v1_pb2, health_v1alpha1_pb2
+from dragoman.kubelet._proto import dra_v1_pb2, health_v1_pb2, health_v1alpha1_pb2
+from dragoman.kubelet.dra import DRA_VERSION
 from dragoman.kubelet.rpc import call
 from dragoman_testkit.sandbox.kubelet.connection import dra_channel
 from dragoman_testkit.sandbox.kubelet.health import HealthCache
 from dragoman_testkit.sandbox.kubelet.pods import Timings, Wipe
 
-DRA_MESSAGES: Final[dict[str, Any]] = {"v1.DRAPlugin": dra_v1_pb2, "v1beta1.DRAPlugin": dra_v1beta1_pb2}
 HEALTH_MESSAGES: Final[dict[str, Any]] = {
     "v1.DRAResourceHealth": health_v1_pb2,
     "v1alpha1.DRAResourceHealth": health_v1alpha1_pb2,
@@ -39,7 +39,8 @@ class Instance:
     def __init__(self, driver: str, endpoint: Path, versions: Sequence[str]) -> None:
         self.driver = driver
         self.endpoint = endpoint
-        self.messages = _dra_messages(driver, versions)
+        if DRA_VERSION not in versions:
+            raise InvalidPlugin(f"driver {driver} does not offer {DRA_VERSION}: {', '.join(versions)}")
         self.health = next((HEALTH_MESSAGES[name] for name in HEALTH_MESSAGES if name in versions), None)
         self.channel = dra_channel(endpoint)
         self.connected = False
@@ -47,7 +48,7 @@ class Instance:
 
     async def call(self, method: str, request: Any, seconds: float) -> Any:
         """Call a method of ``DRAPlugin``. Raises ``grpc.aio.AioRpcError``."""
-        return await call(self.channel, self.messages.DESCRIPTOR, f"DRAPlugin.{method}")(request, timeout=seconds)
+        return await call(self.channel, dra_v1_pb2.DESCRIPTOR, f"DRAPlugin.{method}")(request, timeout=seconds)
 
     async def close(self) -> None:
         """Cancel its tasks and close its connection."""
@@ -147,10 +148,3 @@ class Drivers:
         await self._clock.sleep(self._timings.wipe)
         if self._wipe:
             await self._wipe(driver)
-
-
-def _dra_messages(driver: str, versions: Sequence[str]) -> Any:
-    for version in versions:
-        if version in DRA_MESSAGES:
-            return DRA_MESSAGES[version]
-    raise InvalidPlugin(f"driver {driver} offers none of {', '.join(DRA_MESSAGES)}: {', '.join(versions)}")
