@@ -186,17 +186,6 @@ def run(base: Path, arguments: list[str], unbuffered: str, stdout: int) -> subpr
     )
 
 
-@pytest.mark.parametrize("form", [["--get", "name"], ["-o", "json"]], ids=" ".join)
-def test_half_a_character_is_shown_as_the_sign_for_one_that_is_unknown(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str], form: list[str]
-) -> None:
-    put(tmp_path, "resourceclaims/c/r/d-metadata.json", one("d", "a"))
-    file = tmp_path / "resourceclaims/c/r/d-metadata.json"
-    file.write_text(file.read_text().replace('"fast"', '"name": {"string": "x\\ud800y"}, "fast"'))
-    assert main(["show", "--base", str(tmp_path), *form]) == 0
-    assert "x\ufffdy" in capsys.readouterr().out
-
-
 def test_a_request_without_its_claim_is_wrong_usage(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     put(tmp_path, "resourceclaims/c/r/d-metadata.json", one("d", "a"))
     with pytest.raises(SystemExit) as usage:

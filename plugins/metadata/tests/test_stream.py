@@ -124,6 +124,7 @@ def test_the_order_of_the_stream_decides_not_the_age_of_the_version() -> None:
         (changed(requests=[{"name": "r", "devices": [{"networkData": {"ips": [1]}}]}]), "ips"),
         (changed(requests=[{"name": "r", "devices": [{"attributes": {"a": 1}}]}]), "attribute"),
         (b"\xff", "UTF-8"),
+        (changed(podClaimName="\ud800 is half a character"), "surrogate"),
         (b"[" * 100000, "not JSON"),
     ],
 )

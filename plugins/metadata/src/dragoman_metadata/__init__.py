@@ -1,6 +1,6 @@
 """Writes and reads the files that tell a container about its devices, such as their interface names (KEP-5304).
 
-Workloads import the reader from here, which needs nothing but the standard library. ``dragoman_metadata.writer`` is
+Workloads import the reader from here, which loads neither the kit nor the plugin API. ``dragoman_metadata.writer`` is
 the plugin that the node agent loads.
 """
 

@@ -8,12 +8,12 @@ an error. Values are checked separately, in ``validation``.
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, TypeVar
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+import msgspec
 
 from dragoman_metadata.model import GROUP, KIND, VERSIONS, Device, DeviceMetadata, NetworkData, Request
-
-T = TypeVar("T")
 
 
 class MetadataError(Exception):
@@ -42,7 +42,7 @@ def decode(content: bytes, where: str = "metadata", known: Sequence[str] = VERSI
     Raises ``MalformedMetadata`` or ``UnknownVersions``; both name ``where``.
     """
     skipped = []
-    for document in _documents(content, where):
+    for document, source in _documents(content, where):
         version = _text(document, "apiVersion", where)
         kind = _text(document, "kind", where)
         group, _, short = version.rpartition("/")
@@ -51,15 +51,15 @@ def decode(content: bytes, where: str = "metadata", known: Sequence[str] = VERSI
             continue
         if kind != KIND:
             raise MalformedMetadata(f"{where}: a document of {version} is a {kind!r}, expected {KIND}")
-        return _decode_document(document, where)
+        return _decode_document(source, where)
 
     if skipped:
         raise UnknownVersions(f"{where} has only versions that are not known here: {', '.join(skipped)}")
     raise MalformedMetadata(f"{where} is empty")
 
 
-def _documents(content: bytes, where: str) -> Iterator[Mapping[str, Any]]:
-    """Yield the JSON objects of a file one by one, so that those after the wanted one are never parsed."""
+def _documents(content: bytes, where: str) -> Iterator[tuple[Mapping[str, Any], str]]:
+    """Yield the JSON objects of a file with their text, one by one: those after the wanted one are never parsed."""
     try:
         text = content.decode()
     except UnicodeDecodeError as error:
@@ -68,25 +68,14 @@ def _documents(content: bytes, where: str) -> Iterator[Mapping[str, Any]]:
     decoder, position = json.JSONDecoder(), 0
     while text[position:].strip():
         # raw_decode does not skip the whitespace before a document.
-        position += len(text[position:]) - len(text[position:].lstrip())
+        start = len(text) - len(text[position:].lstrip())
         try:
-            document, position = decoder.raw_decode(text, position)
-            # Only an escape like \ud800 can bring in a surrogate, so most files need no search for them.
-            document = _without_surrogates(document) if "\\u" in text else document
+            document, position = decoder.raw_decode(text, start)
         except (ValueError, RecursionError) as error:
             raise MalformedMetadata(f"{where} is not JSON: {error}") from None
         if not isinstance(document, dict):
             raise MalformedMetadata(f"{where}: a document must be a JSON object")
-        yield document
-
-
-def _without_surrogates(value: Any) -> Any:
-    """Replace lone surrogates with U+FFFD, as Go does. JSON can escape them, but UTF-8 cannot encode them."""
-    if isinstance(value, str):
-        return value.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
-    if isinstance(value, dict):
-        return {_without_surrogates(key): _without_surrogates(member) for key, member in value.items()}
-    return [_without_surrogates(item) for item in value] if isinstance(value, list) else value
+        yield document, text[start:position]
 
 
 def _text(document: Mapping[str, Any], key: str, where: str) -> str:
@@ -135,70 +124,75 @@ def _present(values: Mapping[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in values.items() if value}
 
 
-def _decode_document(document: Mapping[str, Any], where: str) -> DeviceMetadata:
-    read = _Reader(where)
-    identity = read.get(document, "metadata", dict, {})
+def _decode_document(source: str, where: str) -> DeviceMetadata:
+    try:
+        read = msgspec.json.decode(source, type=_Document)
+    except (msgspec.DecodeError, RecursionError) as error:
+        raise MalformedMetadata(f"{where}: {error}") from None
+
+    identity = read.metadata or _Identity()
     return DeviceMetadata(
-        name=read.get(identity, "name", str, ""),
-        namespace=read.get(identity, "namespace", str, ""),
-        uid=read.get(identity, "uid", str, ""),
-        generation=read.get(identity, "generation", int, 0),
-        pod_claim_name=read.get(document, "podClaimName", str, ""),
+        name=identity.name or "",
+        namespace=identity.namespace or "",
+        uid=identity.uid or "",
+        generation=identity.generation or 0,
+        pod_claim_name=read.pod_claim_name or "",
         requests=tuple(
-            Request(
-                name=read.get(request, "name", str, ""),
-                devices=tuple(read.device(device) for device in read.objects(request, "devices")),
-            )
-            for request in read.objects(document, "requests")
+            Request(name=request.name or "", devices=tuple(map(_decode_device, request.devices or ())))
+            for request in read.requests or ()
         ),
     )
 
 
-class _Reader:
-    """Reads the members of JSON objects, and raises ``MalformedMetadata`` for one of the wrong type.
+def _decode_device(device: _Device) -> Device:
+    network = device.network_data
+    return Device(
+        driver=device.driver or "",
+        pool=device.pool or "",
+        name=device.name or "",
+        attributes=device.attributes or {},
+        network_data=None if network is None else _decode_network(network),
+    )
 
-    Null counts as absent, and unknown members are ignored.
-    """
 
-    def __init__(self, where: str) -> None:
-        self._where = where
+def _decode_network(network: _Network) -> NetworkData:
+    return NetworkData(
+        interface_name=network.interface_name or "",
+        ips=network.ips or (),
+        hardware_address=network.hardware_address or "",
+    )
 
-    def get(self, holder: Mapping[str, Any], key: str, type_: type[T], default: T) -> T:
-        value = holder.get(key)
-        if value is None:
-            return default
-        if not isinstance(value, type_) or (type_ is int and isinstance(value, bool)):
-            raise MalformedMetadata(f"{self._where}: {key} is {value!r}, which is of the wrong type")
-        return value
 
-    def objects(self, holder: Mapping[str, Any], key: str) -> Iterable[Mapping[str, Any]]:
-        values = self.get(holder, key, list, [])
-        if not all(isinstance(value, dict) for value in values):
-            raise MalformedMetadata(f"{self._where}: each member of {key} must be an object")
-        return values
+# The JSON of a document. Null counts as absent, and unknown members are ignored.
 
-    def texts(self, holder: Mapping[str, Any], key: str) -> tuple[str, ...]:
-        values = self.get(holder, key, list, [])
-        if not all(isinstance(value, str) for value in values):
-            raise MalformedMetadata(f"{self._where}: each member of {key} must be a string")
-        return tuple(values)
 
-    def device(self, value: Mapping[str, Any]) -> Device:
-        attributes = self.get(value, "attributes", dict, {})
-        if not all(isinstance(attribute, dict) for attribute in attributes.values()):
-            raise MalformedMetadata(f"{self._where}: an attribute must be an object")
-        network = value.get("networkData")
-        return Device(
-            driver=self.get(value, "driver", str, ""),
-            pool=self.get(value, "pool", str, ""),
-            name=self.get(value, "name", str, ""),
-            attributes=attributes,
-            network_data=None if network is None else self.network(self.get(value, "networkData", dict, {})),
-        )
+class _Network(msgspec.Struct, rename="camel"):
+    interface_name: str | None = None
+    ips: tuple[str, ...] | None = None
+    hardware_address: str | None = None
 
-    def network(self, value: Mapping[str, Any]) -> NetworkData:
-        return NetworkData(
-            interface_name=self.get(value, "interfaceName", str, ""),
-            ips=self.texts(value, "ips"),
-            hardware_address=self.get(value, "hardwareAddress", str, ""),
-        )
+
+class _Device(msgspec.Struct, rename="camel"):
+    driver: str | None = None
+    pool: str | None = None
+    name: str | None = None
+    attributes: dict[str, dict[str, Any]] | None = None
+    network_data: _Network | None = None
+
+
+class _Request(msgspec.Struct):
+    name: str | None = None
+    devices: list[_Device] | None = None
+
+
+class _Identity(msgspec.Struct):
+    name: str | None = None
+    namespace: str | None = None
+    uid: str | None = None
+    generation: int | None = None
+
+
+class _Document(msgspec.Struct, rename="camel"):
+    metadata: _Identity | None = None
+    pod_claim_name: str | None = None
+    requests: list[_Request] | None = None
