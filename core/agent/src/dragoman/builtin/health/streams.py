@@ -15,6 +15,7 @@ from loguru import logger
 from dragoman.aio.clock import Clock, wait_for
 from dragoman.kubelet._proto import health_v1_pb2, health_v1alpha1_pb2
 from dragoman.kubelet.rpc import Handler, clean, service
+from dragoman.model.slices.limits import cut
 from dragoman_hookspecs import Health, HealthReport
 
 MESSAGE_BYTES: Final = 1024
@@ -120,4 +121,4 @@ def short_message(message: str) -> str:
     text = clean(message)
     if len(text.encode()) <= MESSAGE_BYTES:
         return text
-    return text.encode()[: MESSAGE_BYTES - 3].decode(errors="ignore") + "..."
+    return cut(text, MESSAGE_BYTES - 3) + "..."

@@ -15,6 +15,7 @@ import msgspec
 from dragoman.model.allocations.envelope import CUT, DISPENSABLE
 from dragoman.model.claims.claim import Condition
 from dragoman.model.claims.status import DeviceStatus
+from dragoman.model.slices.limits import cut
 from dragoman_hookspecs import JsonObject, NetworkData
 
 DATA_BYTES = 10240
@@ -91,7 +92,7 @@ def _condition(condition: Condition, since: str) -> JsonObject:
         "type": condition.type,
         "status": condition.status,
         "reason": _reason(condition.reason),
-        "message": _truncate(condition.message, MESSAGE_BYTES),
+        "message": cut(condition.message, MESSAGE_BYTES),
         "lastTransitionTime": since,
     }
 
@@ -114,7 +115,3 @@ def _network(network: NetworkData | None) -> JsonObject:
     if ips := canonical_ips(network.ips):
         result["ips"] = ips
     return result
-
-
-def _truncate(text: str, limit: int) -> str:
-    return text.encode()[:limit].decode(errors="ignore")

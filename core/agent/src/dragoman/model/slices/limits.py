@@ -6,6 +6,7 @@ import enum
 import re
 from dataclasses import dataclass
 
+from dragoman_allocator import semver
 from dragoman_hookspecs import DragomanError, rules
 
 ENTRIES_PER_DEVICE = 32
@@ -26,13 +27,6 @@ LISTS_SINCE = 36
 
 _IDENTIFIER = re.compile(r"[A-Za-z_][A-Za-z0-9_]{0,31}")
 _LABEL_VALUE = re.compile(r"[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
-# The grammar of semver 2.0.0, one part on each line: MAJOR.MINOR.PATCH, an optional -PRERELEASE, an optional +BUILD.
-_SEMVER = re.compile(
-    r"(?:0|[1-9]\d*)\.(?:0|[1-9]\d*)\.(?:0|[1-9]\d*)"
-    r"(?:-(?:0|[1-9]\d*|\d*[A-Za-z-][0-9A-Za-z-]*)(?:\.(?:0|[1-9]\d*|\d*[A-Za-z-][0-9A-Za-z-]*))*)?"
-    r"(?:\+[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?",
-    re.ASCII,
-)
 
 
 class Unfit(DragomanError):
@@ -118,7 +112,7 @@ def is_label_value(text: str) -> bool:
 
 def is_semver(text: str) -> bool:
     """Return whether this is a version of semver 2.0.0, without ``v`` and leading zeros, of at most 64 bytes."""
-    return len(text) <= STRING_BYTES and _SEMVER.fullmatch(text) is not None
+    return len(text) <= STRING_BYTES and semver.is_version(text)
 
 
 def cut(text: str, limit: int = STRING_BYTES) -> str:
