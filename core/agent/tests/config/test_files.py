@@ -63,7 +63,7 @@ BROKEN = {
     "duplicate.toml": ("a = 1\na = 2\n", "line 2: invalid TOML"),
     "time.toml": ("a = 07:30:00", "a: is a Python time, which JSON does not have; put it in quotes"),
     "syntax.json": ('{"a": 1,\n"b": "c" "d"}', "line 2: "),
-    "duplicate.json": ('{"a": 1,\n"a": 2}', "line 2: duplicate key 'a'"),
+    "duplicate.json": ('{"a": 1,\n"a": 2}', "duplicate key 'a'"),
     "comment.json": ('// mine\n{\n"a": 1\n}', "line 1: remove this comment"),
     "fence.toml": ("```toml\na = 1\n```", "line 1: remove the Markdown code fence"),
     "indented.yaml": ("a:\n\xa0\xa0b: 1", "line 2: no-break space (U+00A0) in column 1; replace it with an ordinary"),

@@ -25,7 +25,6 @@ YAML = yaml.safe_dump_all(PODS, allow_unicode=True)
 FORMS = {
     "yaml": YAML,
     "crlf": YAML.replace("\n", "\r\n"),
-    "joined with marks": YAML.replace("---\n", "---\n\ufeff"),
     "flow": yaml.safe_dump_all(PODS, default_flow_style=True),
     "tabs": json.dumps({"kind": "List", "items": PODS}, indent="\t"),
     "lines": "\n".join(map(json.dumps, PODS)),
@@ -46,7 +45,8 @@ def test_every_form_and_encoding_gives_the_same_objects(form, encoding):
     ("text", "cause"),
     [
         (YAML.encode("latin-1"), "line 5: it is not UTF-8"),
-        (gzip.compress(b"a: 1", mtime=0), "compressed"),
+        (gzip.compress(b"a: 1", mtime=0), "not UTF-8 text"),
+        (YAML.replace("---\n", "---\n\ufeff").encode(), "starts with a byte order mark"),
         (b"```yaml\na: 1\n```", "code fence"),
         (b'// a pod\n{"kind":"Pod"}', "remove the comment"),
         (b"kind: list\nitems: []", "did you mean List"),

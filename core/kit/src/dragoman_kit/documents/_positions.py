@@ -52,8 +52,8 @@ class Positions:
 
     @cached_property
     def _text(self) -> str:
-        """The input with only line feeds as line ends, and without byte order marks at the start of lines."""
-        return decode(self._data).replace("\n\ufeff", "\n").replace("\r\n", "\n").replace("\r", "\n")
+        """The input with only line feeds as line ends."""
+        return decode(self._data).replace("\r\n", "\n").replace("\r", "\n")
 
     @cached_property
     def _documents(self) -> list[Any]:

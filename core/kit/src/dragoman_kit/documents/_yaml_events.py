@@ -9,6 +9,7 @@ document, so the depth and the number of values that aliases add are limited.
 
 from __future__ import annotations
 
+import codecs
 import re
 from collections.abc import Callable, Iterator
 from functools import lru_cache
@@ -60,6 +61,10 @@ def _syntax_error(error: yaml.MarkedYAMLError, data: bytes) -> DocumentError:
     problem = _QUOTED_INPUT.sub("", " ".join(filter(None, (error.problem, error.context))))
     if error.problem_mark is None:
         return DocumentError(problem)
+
+    if (mark := data.find(b"\n" + codecs.BOM_UTF8)) >= 0:
+        problem = "the line starts with a byte order mark; delete it, or pass the files that were joined one by one"
+        return DocumentError(problem, data.count(b"\n", 0, mark) + 2)
 
     # Find the line of the error. At the end of the input, libyaml points past the last line, which is then used.
     number, line = 0, b""

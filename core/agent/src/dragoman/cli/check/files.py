@@ -178,7 +178,7 @@ class _Checker:
                 self._unreadable(file, error)
 
     def _check_unquoted_numbers(self, file: manifests.File, documents: Sequence[manifests.Manifest]) -> None:
-        if unquoted := values.unquoted_numbers(file.content):
+        if unquoted := values.unquoted_numbers(file.text):
             for manifest in documents:
                 self.results.add(manifest, values.changed_by_kubectl(manifest.body, unquoted))
 

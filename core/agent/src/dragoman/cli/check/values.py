@@ -18,7 +18,7 @@ from dragoman_kit.schema import dotted
 
 _Path = tuple[str | int, ...]
 
-_UNQUOTED_NUMBER: Final = re.compile(rb"(?:[:-] |[\[,]) *+(0\d++|\d++[eE]\d++)(?= *+(?:[,\]}#\r\n]|\Z))")
+_UNQUOTED_NUMBER: Final = re.compile(r"(?:[:-] |[\[,]) *+(0\d++|\d++[eE]\d++)(?= *+(?:[,\]}#\r\n]|\Z))", re.ASCII)
 """A YAML value that is digits with a leading zero, such as ``0644``, or with an exponent, such as ``1e3``.
 
 It follows a colon, a hyphen, a bracket or a comma, and ends at a comma, a bracket, a comment or the end of the line.
@@ -37,10 +37,9 @@ def invisible_characters(settings: JsonObject) -> Iterator[Fault]:
             yield ConfigWarning(dotted(path), "begins or ends with a space; delete it unless it is meant")
 
 
-def unquoted_numbers(content: bytes) -> set[str]:
+def unquoted_numbers(text: str) -> set[str]:
     """Return the unquoted values in a YAML file that are text to Dragoman's reader, but numbers to kubectl."""
-    # Without its zero bytes, UTF-16 can be searched too.
-    return {number.decode() for number in _UNQUOTED_NUMBER.findall(content.replace(b"\0", b""))}
+    return set(_UNQUOTED_NUMBER.findall(text))
 
 
 def changed_by_kubectl(body: JsonObject, unquoted: Collection[str]) -> Iterator[Fault]:
