@@ -74,6 +74,14 @@ async def agent_restarts_with_a_broken_file(node):
     node.configure(loging=None, logging={"level": "info"})
 
 
+@fault("EmptyValue", "would lift a restriction", naming=["pools[1].filter.ifNames"])
+async def empty_list_in_a_filter(node):
+    everything = {"name": "all", "filter": {}}
+    node.configure(pools=[everything, {"name": "red", "filter": {"ifNames": []}}])
+    yield
+    node.configure(pools=[everything])
+
+
 @fault("RestartRequired", naming=["health"])
 async def key_is_read_only_at_start(node):
     await node.running_pod("app", "dummy")

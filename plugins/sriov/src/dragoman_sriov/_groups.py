@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Literal
 
 from dragoman_hookspecs import Allocation, Fault, InvalidConfig, JsonObject
 from dragoman_kit.hardware import pci
 from dragoman_kit.host import Selector
+from dragoman_kit.schema import NOT_EMPTY
 
 DEFAULTS = "defaults"
 """The key of a group's defaults in a device's private data."""
@@ -23,11 +24,11 @@ class Group:
 
     name: str
     """The attribute `entry` of its VFs."""
-    pfs: tuple[Selector, ...] = ()
+    pfs: tuple[Selector, ...] = field(default=(), metadata=NOT_EMPTY)
     """Only VFs of a PF that one of these matches."""
-    indexes: tuple[int | str, ...] = ()
+    indexes: tuple[int | str, ...] = field(default=(), metadata=NOT_EMPTY)
     """Only VFs with these numbers, or in ranges such as "0-3"."""
-    selectors: tuple[Selector, ...] = ()
+    selectors: tuple[Selector, ...] = field(default=(), metadata=NOT_EMPTY)
     """Only VFs that one of these matches by `drivers`, `vendorIDs`, `deviceIDs` and `pciAddrs`."""
     link_layer: Literal["Ethernet", "InfiniBand"] | None = None
     """Only VFs of this kind of PF."""
@@ -49,6 +50,11 @@ class Group:
     def __post_init__(self) -> None:
         if faults := tuple(self._faults()):
             raise InvalidConfig(faults)
+
+    @classmethod
+    def if_empty(cls, rest: JsonObject) -> JsonObject:
+        """Return what a group with an empty list is read as: one that matches no PF."""
+        return rest | {"pfs": [Selector.if_empty({})]}
 
     @property
     def defaults(self) -> JsonObject:

@@ -166,17 +166,20 @@ class Inspector:
         return replace(result, notes=(*result.notes, *notes))
 
     def _losses(self) -> Iterator[Loss]:
-        """Yield the settings that a later source of settings (a *layer*) overrides.
+        """Yield the settings that a later source of settings (a *layer*) overrides."""
+        return (replace(loss, layer=self._layer_title(loss.layer)) for loss in self.agent.live.loaded.losses)
+
+    def _layer_title(self, layer: str) -> str:
+        """Return a layer's name for messages.
 
         The NodeConfig's layer is named after the ClusterConfig behind it, if any, since that is what the user wrote.
         The NodeConfig's own name is left out, so that the message is the same on all nodes.
         """
         node_config = self.agent.live.node_config or {}
+        if layer != layer_name(node_config):
+            return layer
         source = text_at(node_config, "metadata", "annotations", SOURCE_ANNOTATION)
-        name = f"{CLUSTER_CONFIG} {source}" if source else NODE_CONFIG
-        for loss in self.agent.live.loaded.losses:
-            is_of_node_config = loss.layer == layer_name(node_config)
-            yield replace(loss, layer=name) if is_of_node_config else loss
+        return f"{CLUSTER_CONFIG} {source}" if source else NODE_CONFIG
 
     def claim_problems(self) -> list[Problem]:
         """Return what is wrong with claims. Raises ``Unavailable`` if the agent is not active."""
@@ -224,6 +227,10 @@ class Inspector:
         if live.node_config_error:
             message = f"the NodeConfig is rejected: {live.node_config_error}"
             yield Problem(reason="InvalidSpec", message=message, advice="correct it, or the ClusterConfig behind it")
+        # Generated settings can repeat one mistake many times, and every node's report has these problems.
+        for fault in live.loaded.empty_values[:_MAX_LOSSES]:
+            message = f"{self._layer_title(fault.layer)}: {fault.path}: {fault.message}"
+            yield Problem(reason="EmptyValue", message=message, advice="until then, that part offers nothing")
         if live.need_restart:
             message = f"a restart is needed for {', '.join(live.need_restart)}"
             advice = "restart the agent"

@@ -9,7 +9,7 @@ the result.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -18,9 +18,10 @@ from loguru import logger
 from dragoman.config.environment import PREFIX
 from dragoman.config.errors import SettingsError
 from dragoman.config.layers import Layer, Stack
-from dragoman.config.loading import Files, Source, check, merged
+from dragoman.config.loading import Files, Loaded, Source, check, merged
 from dragoman.config.model import Settings
 from dragoman.model.spelling import near_miss
+from dragoman_hookspecs import Descriptor
 from dragoman_kit.schema import keys
 
 _NEEDED = ("driverName", "kubernetes", "blockedPlugins", "requiredPlugins")
@@ -29,8 +30,24 @@ _NEEDED = ("driverName", "kubernetes", "blockedPlugins", "requiredPlugins")
 
 def load(source: Source) -> Settings:
     """Load the settings; a part with an error gets its default, unless it is needed. Raises ``SettingsError``."""
+    loaded, ignored = _load(source, plugins=())
+    if ignored:
+        logger.warning("ignoring errors in settings that are not needed here: {}", ignored)
+    return loaded.settings
+
+
+def load_for(source: Source, plugins: Sequence[Descriptor]) -> Settings:
+    """Load the settings to run ``plugins`` with, so that a null in their sections does not lift a restriction."""
+    loaded, _ = _load(source, plugins)
+    for fault in loaded.empty_values:
+        logger.error("{}; until then, that part of the settings allows nothing", fault)
+    return loaded.settings
+
+
+def _load(source: Source, plugins: Sequence[Descriptor]) -> tuple[Loaded, SettingsError | None]:
+    """Return the settings, and the errors in the parts that were left out."""
     try:
-        return source.load().settings
+        return check(source.stack(source.read_files()), plugins), None
     except SettingsError as error:
         ignored = error
 
@@ -38,16 +55,14 @@ def load(source: Source) -> Settings:
     files = source.read_files()
     environ = {name: value for name, value in source.environ.items() if _keeps_variable(source, name)}
     stack = replace(source, environ=environ).stack(files)
-    optional = [layer for layer in _optional_settings(merged(stack)) if _is_valid(layer)]
+    optional = [layer for layer in _optional_settings(merged(stack, plugins)) if _is_valid(layer)]
 
     # The needed keys stay in their own layers, so that an error in one is raised with the name of its file.
     needed = []
     for layer in stack.layers:
         needed.append(replace(layer, data={key: value for key, value in layer.data.items() if _is_needed(key)}))
 
-    loaded = check(Stack([*optional, *needed]))
-    logger.warning("ignoring errors in settings that are not needed here: {}", ignored)
-    return loaded.settings
+    return check(Stack([*optional, *needed]), plugins), ignored
 
 
 def _is_needed(key: object) -> bool:

@@ -23,8 +23,10 @@ from dragoman.config.layers import DEFAULTS, Layer, Stack, origin, walk, without
 from dragoman.config.losses import IgnoredMerge, Loss
 from dragoman.config.model import Paths, Settings
 from dragoman.config.unpooled import unpooled_entries
-from dragoman_hookspecs import InvalidConfig, JsonObject, json_key
+from dragoman.model.installed import section_part
+from dragoman_hookspecs import Descriptor, Fault, InvalidConfig, JsonObject, json_key
 from dragoman_kit import schema
+from dragoman_kit.json_access import object_at
 from dragoman_kit.schema import dotted, types_at
 
 
@@ -41,6 +43,8 @@ class Loaded:
     """Messages for the user."""
     losses: tuple[Loss, ...] = ()
     """The pools, entries and devices that one layer has taken away from another."""
+    empty_values: tuple[LayeredFault, ...] = ()
+    """The nulls and empty lists that would lift a restriction. The part that has one is loaded, and allows nothing."""
 
     def origin(self, path: str) -> str:
         """Return the layer that set a path, or else its nearest parent."""
@@ -167,14 +171,34 @@ class Source:
         return environment
 
 
-def merged(stack: Stack) -> JsonObject:
-    """Return the merged values of a stack without checking them."""
-    return without_nulls(stack.values(), lambda path: types_at(Settings, path))
+def merged(stack: Stack, plugins: Sequence[Descriptor] = ()) -> JsonObject:
+    """Return the merged values of a stack without checking them.
+
+    A null resets its key, unless that would lift a restriction in the section of one of the ``plugins``.
+    """
+    values = stack.values()
+    kept = set()
+    for plugin in plugins:
+        section = (section_part(plugin), plugin.settings_key)
+        kept |= {(*section, *path) for path in schema.empty_paths(plugin.settings, object_at(values, *section))}
+    return without_nulls(values, lambda path: path not in kept and types_at(Settings, path))
 
 
-def check(stack: Stack) -> Loaded:
-    """Validate the merged values of a stack. Raises ``SettingsError`` with the path and layer of every error."""
-    origins, raw = stack.origins(), merged(stack)
+def empty_values(raw: JsonObject, plugins: Sequence[Descriptor], base: str = "") -> list[Fault]:
+    """Return the empty values that would lift a restriction, in the agent's own keys and in the plugins' sections."""
+    faults = schema.empty_errors(Settings, raw, base)
+    for plugin in plugins:
+        section = (section_part(plugin), plugin.settings_key)
+        faults += schema.empty_errors(plugin.settings, object_at(raw, *section), schema.below(base, dotted(section)))
+    return list(dict.fromkeys(faults))  # several plugins may share a section
+
+
+def check(stack: Stack, plugins: Sequence[Descriptor] = ()) -> Loaded:
+    """Validate the merged values of a stack. Raises ``SettingsError`` with the path and layer of every error.
+
+    The sections of the ``plugins`` are searched for empty values.
+    """
+    origins, raw = stack.origins(), merged(stack, plugins)
     try:
         settings = schema.decode(Settings, raw)
     except InvalidConfig as error:
@@ -193,7 +217,15 @@ def check(stack: Stack) -> Loaded:
             layers_that_drop_pools.add(loss.layer)
     unpooled = unpooled_entries(stack.pool_changes, raw, settings.pools)
     losses = (*stack.losses, *(loss for loss in unpooled if loss.layer not in layers_that_drop_pools))
-    return Loaded(settings=settings, origins=origins_of_set, raw=raw, warnings=tuple(stack.warnings), losses=losses)
+    empty = empty_values(raw, plugins)
+    return Loaded(
+        settings=settings,
+        origins=origins_of_set,
+        raw=raw,
+        warnings=tuple(stack.warnings),
+        losses=losses,
+        empty_values=tuple(stack.located(empty)) if empty else (),
+    )
 
 
 def check_file(path: Path) -> Loaded:

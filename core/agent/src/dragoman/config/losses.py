@@ -1,7 +1,6 @@
 """The ways in which a layer of settings takes away devices that an earlier layer offers.
 
-An empty value that lifts a restriction counts too. Each such *loss* is valid and may be intended, so it is a warning of
-``config check`` and a note in ``status``.
+Each such *loss* is valid and may be intended, so it is a warning of ``config check`` and a note in ``status``.
 
 A layer is one source of settings, such as a file. A later layer's list replaces the earlier one, unless it contains the
 *marker* ``dynaconf_merge``. An *entry* is an item of a manager's settings that selects or creates devices.
@@ -15,7 +14,6 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from dragoman.config import list_items
-from dragoman.model import empty_values
 from dragoman_kit.redaction import redact
 from dragoman_kit.schema import dotted
 from dragoman_kit.wording import some
@@ -108,18 +106,6 @@ class UnpooledEntries(Loss):
             f"no pool matches {some(self.labels, 5)} of {self.lower}, so those devices are not published; "
             f"to keep them, add a pool with the filter {{{fields}}}, or put the new network in a ConfigFragment"
         )
-
-
-@dataclass(frozen=True, slots=True)
-class EmptyValue(Loss):
-    """A key whose empty ``value`` takes away a restriction (see ``model.empty_values``)."""
-
-    value: object
-
-    @property
-    def message(self) -> str:
-        """The warning with its advice, without its place."""
-        return empty_values.message(self.value)
 
 
 def ignored_merges(

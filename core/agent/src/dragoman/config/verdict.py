@@ -11,17 +11,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Any
 
 from dragoman.config import spelling
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.host_only import host_only_paths
-from dragoman.config.layers import DEFAULTS, Layer, Stack, origin
+from dragoman.config.layers import Layer, Stack
 from dragoman.config.loading import Files, Loaded, Source, check, layer_name, merged
-from dragoman.config.losses import EmptyValue
 from dragoman.config.model import Settings
-from dragoman.model import device_counts, empty_values
+from dragoman.model import device_counts
 from dragoman.model.embedded_parameters import check_embedded
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, is_unconfigured, section_part
 from dragoman.model.sections import decode_section
@@ -75,30 +74,16 @@ def evaluate(
 
     try:
         stack = source.stack(files, node_config)
-        verdict.raw, verdict.warnings = merged(stack), tuple(stack.warnings)
+        verdict.raw, verdict.warnings = merged(stack, installed.descriptors), tuple(stack.warnings)
         problems = [*misspellings(verdict.raw, installed, in_force), *_section_errors(verdict.raw, installed, in_force)]
         verdict.unchecked = [str(fault) for fault in problems if isinstance(fault, ConfigWarning)]
         faults += stack.located(fault for fault in problems if not isinstance(fault, ConfigWarning))
-        loaded = check(stack)
-        verdict.loaded = replace(loaded, losses=(*loaded.losses, *_empty_values(stack, installed)))
+        verdict.loaded = check(stack, installed.descriptors)
     except SettingsError as error:
         faults += error.faults
 
     verdict.faults = list(dict.fromkeys(faults))
     return verdict
-
-
-def _empty_values(stack: Stack, installed: Installed) -> Iterator[EmptyValue]:
-    """Yield the empty values that lift a restriction, in the agent's own keys and in the plugins' sections."""
-    written = stack.values()  # with the nulls, which the raw settings lack
-    found = list(empty_values.find(Settings, written))
-    for descriptor in installed.descriptors:
-        part, key = section_part(descriptor), descriptor.settings_key
-        found += empty_values.find(descriptor.settings, sections_of(written, part).get(key), (part, key))
-
-    origins = stack.origins() if found else {}
-    for path, value in dict(found).items():  # several descriptors may share a section
-        yield EmptyValue(path, origin(origins, dotted(path), DEFAULTS), value)
 
 
 def misspellings(raw: JsonObject, installed: Installed, in_force: Sequence[JsonObject] = ()) -> Iterator[Fault]:

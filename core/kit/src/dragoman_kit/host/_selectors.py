@@ -4,39 +4,42 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_hookspecs.values import MAC, PCI_ADDRESS, PCI_ID, MacAddress, PciAddress, PciId
 from dragoman_kit import hardware
 from dragoman_kit.hardware import pci
 from dragoman_kit.host import identity, tags
 from dragoman_kit.netlink import LinkInfo
+from dragoman_kit.schema import NOT_EMPTY
 
 _REPRESENTOR = re.compile(r"(c\d+)?pf\d+([vs]f\d+)?")
 """Matches the ``phys_port_name`` of a *representor*: a link that stands for a PF or VF on the card's own switch.
 
 See Documentation/networking/representors.rst in the kernel.
 """
+_NO_PCI_ADDRESS = "ffff:ff:1f.7"
+"""The highest PCI address, in a domain that firmware does not assign."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Selector:
     """Selects the interfaces that match one value of every field given."""
 
-    if_names: tuple[str, ...] = ()
+    if_names: tuple[str, ...] = field(default=(), metadata=NOT_EMPTY)
     """Names or alternative names, with the wildcards `*`, `?` and `[...]`."""
-    drivers: tuple[str, ...] = ()
+    drivers: tuple[str, ...] = field(default=(), metadata=NOT_EMPTY)
     """Kernel drivers such as `mlx5_core`; for a virtual link its type, such as `veth`."""
-    vendor_ids: tuple[PciId, ...] = ()
+    vendor_ids: tuple[PciId, ...] = field(default=(), metadata=NOT_EMPTY)
     """PCI vendor IDs in quotes, such as `"0x15b3"`."""
-    device_ids: tuple[PciId, ...] = ()
+    device_ids: tuple[PciId, ...] = field(default=(), metadata=NOT_EMPTY)
     """PCI device IDs in quotes, such as `"0x1021"`."""
-    pci_addrs: tuple[PciAddress, ...] = ()
+    pci_addrs: tuple[PciAddress, ...] = field(default=(), metadata=NOT_EMPTY)
     """PCI addresses, such as `0000:3b:00.1`."""
-    macs: tuple[MacAddress, ...] = ()
+    macs: tuple[MacAddress, ...] = field(default=(), metadata=NOT_EMPTY)
     """MAC addresses, current or permanent."""
     default_route: bool = False
     """Only the link of the node's default route."""
@@ -44,6 +47,11 @@ class Selector:
     def __post_init__(self) -> None:
         if faults := tuple(self._faults()):
             raise InvalidConfig(faults)
+
+    @classmethod
+    def if_empty(cls, rest: JsonObject) -> JsonObject:
+        """Return what a selector with an empty list is read as: one that matches nothing."""
+        return rest | {"pciAddrs": [_NO_PCI_ADDRESS]}
 
     @property
     def needs_link(self) -> bool:
@@ -89,7 +97,7 @@ class Selector:
         return is_own and any(mac in (link.mac, link.permanent_mac) for mac in map(MAC.parse, self.macs))
 
     def _faults(self) -> Iterator[Fault]:
-        if not any(getattr(self, field.name) for field in fields(Selector)):
+        if not any(getattr(self, criterion.name) for criterion in fields(Selector)):
             yield Fault(
                 "", "needs at least one of ifNames, drivers, vendorIDs, deviceIDs, pciAddrs, macs and defaultRoute"
             )

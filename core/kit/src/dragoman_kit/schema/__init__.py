@@ -10,6 +10,7 @@ and ``below`` format the path of an error, and ``close_keys`` finds the keys tha
 """
 
 from dragoman_kit.schema._annotations import annotations_at, field_types, keys, types_at
+from dragoman_kit.schema._empty_values import NOT_EMPTY, NOT_NULL, empty_errors, empty_paths
 from dragoman_kit.schema._encoding import encode
 from dragoman_kit.schema._json import json_errors
 from dragoman_kit.schema._messages import MISSING_KEY
@@ -19,6 +20,8 @@ from dragoman_kit.schema._validation import UnusableSchema, check_schema, decode
 
 __all__ = [
     "MISSING_KEY",
+    "NOT_EMPTY",
+    "NOT_NULL",
     "Segment",
     "UnusableSchema",
     "annotations_at",
@@ -27,6 +30,8 @@ __all__ = [
     "close_keys",
     "decode",
     "dotted",
+    "empty_errors",
+    "empty_paths",
     "encode",
     "field_types",
     "format_of",

@@ -16,6 +16,7 @@ from dragoman.config import Settings, spelling
 from dragoman.config.host_only import host_only_paths
 from dragoman.config.kinds import CONFIG_FRAGMENT
 from dragoman.config.layers import Layer
+from dragoman.config.loading import empty_values
 from dragoman.model.device_counts import MANY_DEVICES, device_count
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.installed import MANAGER_PART, Installed
@@ -166,7 +167,8 @@ def parse(source: JsonObject, installed: Installed) -> Fragment:
 
     managers = {plugin.settings_key: plugin for plugin in installed.descriptors if isinstance(plugin, DeviceManager)}
     entries: list[Entry] = []
-    faults: list[Fault] = []
+    # The devices of a pool that matches nothing would go into the default pool, so the whole fragment is left out.
+    faults = empty_values(spec["spec"], installed.descriptors, "spec.spec")
     unknown: list[str] = []
     for key, section in additions.device_manager_configs.items():
         if key in managers:

@@ -15,12 +15,10 @@ from dragoman.cli.check.results import Results
 from dragoman.config import Settings
 from dragoman.config.documents import header_errors
 from dragoman.config.layers import Layer
-from dragoman.model import empty_values
 from dragoman.model.installed import MANAGER_PART, Installed
 from dragoman.model.packages import package_note
-from dragoman_hookspecs import ConfigWarning, JsonObject
+from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
-from dragoman_kit.json_access import object_at
 from dragoman_kit.labels import LabelSelector
 
 
@@ -45,8 +43,6 @@ def check(
         places[fragment] = place
         faults_alone = compose(Settings(), [fragment]).left_out.get(fragment, ())
         results.add(place, [*header_errors(document), *faults_alone])
-        for path, value in empty_values.find(Settings, object_at(document, "spec", "spec"), ("spec", "spec")):
-            results.add(place, [ConfigWarning(schema.dotted(path), empty_values.message(value))])
         for key in fragment.unknown:  # the sections of managers that are not installed here
             note = f"{MANAGER_PART}.{key} is not checked: no manager with this key {installed.availability}"
             results.note(place, note + package_note(MANAGER_PART, key))

@@ -223,25 +223,30 @@ class SettingsInputs:
             self._results.warnings += ineffective_blocks(loaded.settings.blocked_plugins, self._installed)
 
             found = [*values.invisible_characters(loaded.raw), *many_devices(loaded, self._installed)]
-            warnings = [(loaded.origin(fault.path), fault) for fault in found]
+            findings = [(loaded.origin(fault.path), fault) for fault in found]
             # ``losses`` are the values of one layer that a later layer overrides.
             for loss in loaded.losses:
                 warning: Fault = ConfigWarning(schema.dotted(loss.path), loss.message)
                 if locate := self._locators.get(loss.layer):
                     self._results.warn(locate(warning))
                 else:
-                    warnings.append((loss.layer, warning))
+                    findings.append((loss.layer, warning))
+            for empty in loaded.empty_values:
+                if locate := self._locators.get(empty.layer):
+                    self._results.faults.append(locate(empty))
+                else:
+                    findings.append((empty.layer, Fault(empty.path, empty.message)))
             blocked = loaded.settings.blocked_plugins
             for unread in _unread_sections(loaded.raw, blocked, self._installed):
-                warnings.append((loaded.origin(unread.path), unread))
+                findings.append((loaded.origin(unread.path), unread))
             # A fragment's section for a plugin that these settings block has no effect either.
             for name, document in self._fragments:
                 added = object_at(document, "spec", "spec")
                 self._results.add(name, _unread_sections(added, blocked, self._installed), "spec.spec")
             # The merging calls any NodeConfig's layer by one generic name. Show the checked object's place instead.
             node_config_layer = layer_name({"kind": NODE_CONFIG})
-            for origin, warning in warnings:
-                self._results.add(place if origin == node_config_layer else origin, [warning])
+            for origin, finding in findings:
+                self._results.add(place if origin == node_config_layer else origin, [finding])
 
             self._valid.settings.append(loaded.raw)
             self._valid.drivers.add(loaded.settings.driver_name)

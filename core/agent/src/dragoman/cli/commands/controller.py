@@ -11,6 +11,7 @@ from pathlib import Path
 import click
 
 from dragoman import logs
+from dragoman.cli import descriptors
 from dragoman.cli.options import Options
 from dragoman.config import Settings, cluster_wide
 from dragoman.config.checks import dns_label, listen_address
@@ -64,6 +65,7 @@ def controller(
     settings = cluster_wide.load(options.source)
     logs.configure("debug" if options.debug else settings.logging.level, settings.logging.format)
     logs.enable_stack_dumps()
+    settings = cluster_wide.load_for(options.source, descriptors.installed(blocked=settings.blocked_plugins))
     lease = Lease(namespace=lease_namespace or _default_namespace(settings)) if leader_elect else None
     _use_one_malloc_arena()
     asyncio.run(_run(settings, listen, lease))
