@@ -74,7 +74,7 @@ def published(slices: Iterable[JsonObject], classes: Sequence[Classes], driver: 
         shapes = generations[pool["name"]].setdefault(pool.get("generation", 0), {})
         for device in objects_at(body, "spec", "devices"):
             bare = {name.removeprefix(f"{driver}/"): value for name, value in object_at(device, "attributes").items()}
-            shape = {key: device[key] for key in ("capacity", "allowMultipleAllocations") if key in device}
+            shape: JsonObject = {key: device[key] for key in ("capacity", "allowMultipleAllocations") if key in device}
             shape["attributes"] = {name: value for name, value in bare.items() if matters(name)}
             shapes[sys.intern(device["name"])] = sys.intern(json.dumps(shape, sort_keys=True))
     return {node: by_generation[max(by_generation)] for node, by_generation in generations.items()}
