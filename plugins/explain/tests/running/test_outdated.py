@@ -8,6 +8,7 @@ from plugins.explain.tests.cluster_folder import DRIVER, device, device_class, h
 
 POOL = {"addressFrom": {"pool": "lan"}}
 SMALL = {"cidr": "192.0.2.0/29", "gateway": "192.0.2.1"}
+WITHDRAWN = "address 192.0.2.2 (new pods get one that the pool contains)"
 
 
 class Listed:
@@ -71,9 +72,14 @@ def via(gateway):
     ("now", "expected"),
     [
         (pool(SMALL), ""),
-        (pool(SMALL | {"start": "192.0.2.5"}), ""),
+        (pool(SMALL | {"exclude": ["192.0.2.3", "192.0.2.4/30", "192.0.2.3 - 192.0.2.5"]}), ""),
+        (pool(SMALL | {"start": "192.0.2.5"}), WITHDRAWN),
+        (pool(SMALL | {"exclude": ["192.0.2.2"]}), WITHDRAWN),
+        (pool(SMALL | {"exclude": ["192.0.2.3/31"]}), WITHDRAWN),
+        (pool(SMALL | {"exclude": ["192.0.2.1 - 192.0.2.4"]}), WITHDRAWN),
+        (pool(SMALL, {"cidr": "2001:db8::/64"}), "IP family IPv4 (new pods get IPv4, IPv6)"),
         (pool(SMALL, **via("192.0.2.1")), ""),
-        (pool({"cidr": "198.51.100.0/24", "gateway": "198.51.100.1"}, SMALL, {"cidr": "2001:db8::/64"}), ""),
+        (pool({"cidr": "198.51.100.0/24", "gateway": "198.51.100.1"}, SMALL), ""),
         (pool(SMALL | {"start": "192.0.2.4", "gateway": "192.0.2.6"}, SMALL | {"end": "192.0.2.3"}), ""),
         (pool({"cidr": "nonsense"}), ""),
         (pool(SMALL | {"cidr": "192.0.2.0/28"}), "prefix 192.0.2.0/29 (new pods get 192.0.2.0/28)"),
@@ -88,6 +94,44 @@ def via(gateway):
 )
 def test_an_address_is_compared_with_its_range_in_the_pool(now, expected):
     assert kept(running(POOL), nic(POOL), now) == expected
+
+
+def test_the_message_names_the_pool_unless_the_class_has_changed_too():
+    edited = pool(SMALL | {"gateway": "192.0.2.6"})
+    (only_pool,) = reported(running(POOL), nic(POOL), edited)
+    (both,) = reported(running(POOL), nic(POOL | {"vlan": 7}), edited)
+
+    assert only_pool.message.startswith("AddressPool lan has changed")
+    assert both.message.startswith("class nic has changed")
+
+
+def assigned(**state):
+    return {"addresses": ["192.0.2.2/29"], "gateways": ["192.0.2.1"], "state": {"pool": "lan"} | state}
+
+
+def test_a_class_may_move_to_another_part_of_the_subnet():
+    upper = pool(SMALL | {"start": "192.0.2.4"}) | {"metadata": {"name": "upper"}}
+    lower = pool(SMALL | {"end": "192.0.2.3"})
+    assert kept(running(POOL, addresses=assigned()), nic({"addressFrom": {"pool": "upper"}}), lower, upper) == ""
+
+
+@pytest.mark.parametrize(
+    ("owner", "state", "is_outdated"),
+    [
+        (None, {}, True),
+        ("StatefulSet", {}, True),
+        ("ReplicaSet", {}, False),
+        (None, {"reservation": "r"}, False),
+        (None, {"reservation": "r", "pool": "former"}, True),
+        (None, {"reservation": "r", "network": "former"}, True),
+    ],
+)
+def test_a_pod_that_would_get_a_stable_address_is_outdated_until_it_has_one(owner, state, is_outdated):
+    claim = running(POOL, pod="db-24", addresses=assigned(**state))
+    claim["metadata"]["ownerReferences"] = [{"kind": "Pod"}] if owner else []
+    pod = {"kind": "Pod", "metadata": {"name": "db-24", "ownerReferences": [{"kind": owner}]}}
+
+    assert ("not stable yet" in kept(claim, pod, nic(POOL), pool(SMALL, stable="yes"))) == is_outdated
 
 
 def test_a_second_range_with_a_wider_subnet_needs_more_than_new_pods():

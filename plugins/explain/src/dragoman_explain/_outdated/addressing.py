@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import contextlib
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_interface, ip_network
 
 from dragoman_explain._outdated.records import MALFORMED, Change, PodLink, compare
@@ -41,7 +41,12 @@ def of_pool(link: PodLink, spec: JsonObject) -> Iterator[Change]:
 
     Each address is compared with its own range, because a pool may have several subnets and routers.
     """
-    for address in map(ip_interface, link.assignment.addresses):
+    addresses = list(map(ip_interface, link.assignment.addresses))
+    families = {address.version for address in addresses}
+    if families and (added := {_subnet(entry).version for entry in spec["ranges"]} - families):
+        yield from compare("IP family", _family_names(families), _family_names(families | added))
+
+    for address in addresses:
         ranges = [entry for entry in spec["ranges"] if _subnet(entry).version == address.version]
         own_ranges = _own_ranges(ranges, address.ip)
 
@@ -58,6 +63,43 @@ def of_pool(link: PodLink, spec: JsonObject) -> Iterator[Change]:
             gateways_by_range = [_range_gateways(spec, entry) for entry in own_ranges]
             if gateways_by_range and gateways not in gateways_by_range:
                 yield from compare(_GATEWAY, gateways, gateways_by_range[0])
+
+
+def _family_names(versions: Iterable[int]) -> list[str]:
+    return [f"IPv{version}" for version in versions]
+
+
+def withdrawn(link: PodLink, specs: Sequence[JsonObject]) -> Iterator[Change]:
+    """Yield the link's addresses that none of these pools can assign, and that others may therefore be given."""
+    for address in (ip_interface(text).ip for text in link.assignment.addresses):
+        if not any(_can_assign(spec, address) for spec in specs):
+            yield Change("address", str(address), "one that the pool contains")
+
+
+def _can_assign(spec: JsonObject, address: _Address) -> bool:
+    if address in _next_hops([*spec["ranges"], *(spec.get("routes") or ())]):
+        return False
+    ranges = (entry for entry in spec["ranges"] if address in _subnet(entry) and _assigns(entry, address))
+    return any(not any(_excludes(text, address) for text in entry.get("exclude") or ()) for entry in ranges)
+
+
+def _excludes(exclusion: str, address: _Address) -> bool:
+    """Return whether an entry of ``exclude``, which is an address, a network or ``FIRST-LAST``, has the address."""
+    first, dash, last = exclusion.replace(" ", "").partition("-")
+    if dash:
+        return int(ip_address(first)) <= int(address) <= int(ip_address(last))
+    return address in ip_network(first, strict=False)
+
+
+def not_stable_yet(link: PodLink, name: str, spec: JsonObject) -> list[Change]:
+    """Return a change if the pool ``name`` is stable, but keeps no reservation of the link's addresses."""
+    had = link.assignment
+    if not had.addresses or values.BOOLEAN.normalise(spec.get("stable")) is not True:
+        return []
+    is_same_network = (had.network or "default") == (spec.get("network") or "default")
+    if had.is_reserved and had.pool == name and is_same_network:
+        return []
+    return [Change("an address", "that is not stable yet", "another one, which then stays")]
 
 
 def _own_ranges(ranges: list[JsonObject], address: _Address) -> list[JsonObject]:

@@ -54,7 +54,7 @@ def _causes(outdated: Outdated, subject: str = "") -> Iterator[Cause]:
     # The inner dictionaries are ordered sets of pod names.
     groups: defaultdict[tuple[str, Sequence[Change]], dict[str, None]] = defaultdict(dict)
     for link in sorted(outdated, key=lambda link: (link.pod != subject, link.pod)):
-        groups[link.network, outdated[link]][link.pod] = None
+        groups[_what_changed(link, outdated[link]), outdated[link]][link.pod] = None
 
     for (network, changes), pods in groups.items():
         steps = [change.fix_first for change in changes if change.fix_first]
@@ -63,6 +63,13 @@ def _causes(outdated: Outdated, subject: str = "") -> Iterator[Cause]:
             text=f"{network} has changed, and {_who_keeps(list(pods), subject)} {' and '.join(map(str, changes))}",
             advice=f"{', then '.join(steps)}; until then, old and new pods may not reach the same hosts or each other",
         )
+
+
+def _what_changed(link: PodLink, changes: Sequence[Change]) -> str:
+    """Name the pool if nothing else has changed. A Multus definition's pool is generated, and unknown to its user."""
+    if link.network.startswith("class ") and all(change.pool for change in changes):
+        return f"AddressPool {changes[0].pool}"
+    return link.network
 
 
 def _who_keeps(pods: Sequence[str], subject: str) -> str:

@@ -28,6 +28,8 @@ class Change(NamedTuple):
     new: str
     fix_first: str = ""
     """What the user must correct first, before recreating the pod. Empty if recreating the pod is enough."""
+    pool: str = ""
+    """The AddressPool whose edit has caused it, if the link's class still names the same pool."""
 
     def __str__(self) -> str:
         return f"{self.setting} {self.old} (new pods get {self.new})"
@@ -64,6 +66,12 @@ class Assignment(NamedTuple):
     gateways: Sequence[str] = ()
     records_gateways: bool = False
     """Whether the status has ``gateways``. The first releases did not record them."""
+    pool: str = ""
+    """The AddressPool that assigned the addresses."""
+    network: str = ""
+    """That pool's ``spec.network`` at the time. Empty for the default network."""
+    is_reserved: bool = False
+    """Whether an AddressReservation keeps the addresses."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
@@ -77,6 +85,8 @@ class PodLink:
     """The network or class that the user has asked for."""
     created: str
     """The claim's creation timestamp."""
+    has_named_claim: bool
+    """Whether the user created the claim, so that it outlives the pod."""
     device: str
     device_class: str
     request: str
@@ -127,6 +137,7 @@ def _link(claim: JsonObject, device: ReportedDevice, status: StatusData, pod: st
         # report_as is the network name that the class sets, such as a Multus definition's namespace/name.
         network=f"network {device.report_as}" if device.report_as else f"class {device.device_class}",
         created=str(claim["metadata"].get("creationTimestamp") or ""),
+        has_named_claim=not _is_generated(claim),
         device=device.name,
         device_class=device.device_class,
         request=device.request,
@@ -151,8 +162,18 @@ def _assignment(status: StatusData, data: JsonObject) -> Assignment:
         return Assignment()
     next_hops = [route["gateway"] for route in answer.routes or () if route.get("gateway")]
     return Assignment(
-        answer.addresses, (*answer.gateways, *next_hops), records_gateways="gateways" in data["addresses"]
+        answer.addresses,
+        (*answer.gateways, *next_hops),
+        records_gateways="gateways" in data["addresses"],
+        pool=text_at(answer.state, "pool"),
+        network=text_at(answer.state, "network"),
+        is_reserved="reservation" in answer.state,
     )
+
+
+def _is_generated(claim: JsonObject) -> bool:
+    owner_kinds = {owner.get("kind") for owner in objects_at(claim, "metadata", "ownerReferences")}
+    return bool(text_at(claim, "metadata", "generateName")) or "Pod" in owner_kinds
 
 
 def _compared(parameters: JsonObject) -> JsonObject:

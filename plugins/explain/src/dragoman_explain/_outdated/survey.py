@@ -16,8 +16,8 @@ from functools import cached_property
 from dragoman_explain._outdated import addressing, devices
 from dragoman_explain._outdated.records import MALFORMED, Change, Offer, PodLink, pod_links, requests_of, selectors_of
 from dragoman_hookspecs import JsonObject, ObjectKind, ObjectReader, merge_parameters, select_parameters
-from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, RESOURCE_CLAIMS, RESOURCE_SLICES
-from dragoman_kit.json_access import object_at
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, PODS, RESOURCE_CLAIMS, RESOURCE_SLICES
+from dragoman_kit.json_access import object_at, objects_at
 
 Outdated = Mapping[PodLink, Sequence[Change]]
 """The changes for each outdated link."""
@@ -45,6 +45,8 @@ class Survey:
         self._driver = driver
         self._namespaces = namespaces
         self._outdated: dict[str, Outdated] = {}
+        self._members: dict[str, set[str]] = {}
+        """The names of the StatefulSets' pods, by namespace."""
 
     def of_node(self, node: str) -> Outdated:
         """Return the outdated links of one node, or of all for ""."""
@@ -114,11 +116,36 @@ class Survey:
             yield from addressing.of_parameters(old, new)
             pool = addressing.pool_name(new)
             if pool and pool in self._pools:
-                yield from addressing.of_pool(link, self._pools[pool]["spec"])
+                edited_pool = pool if pool == addressing.pool_name(old) else ""
+                yield from (change._replace(pool=edited_pool) for change in self._pool_changes(link, pool))
             else:
                 yield from newest.changes(link)
             if device_class:
                 yield from devices.changes(link, offers, new)
+
+    def _pool_changes(self, link: PodLink, name: str) -> list[Change]:
+        """Return how the link's addresses differ from those that a new link would get from the pool ``name``."""
+        spec = self._pools[name]["spec"]
+        if changes := list(addressing.of_pool(link, spec)):
+            return changes
+
+        # The class may have moved to another part of the subnet, while the link's own pool still has the address.
+        specs = [self._pools[pool]["spec"] for pool in {name, link.assignment.pool} if pool in self._pools]
+        if changes := list(addressing.withdrawn(link, specs)):
+            return changes
+
+        changes = addressing.not_stable_yet(link, name, spec)
+        return changes if changes and (link.has_named_claim or self._is_of_stateful_set(link.pod)) else []
+
+    def _is_of_stateful_set(self, pod: str) -> bool:
+        # The name rules out most other pods, which saves listing their namespace.
+        if not pod.rpartition("-")[2].isdigit():
+            return False
+        namespace, _, name = pod.partition("/")
+        if namespace not in self._members:
+            pods = self._list(PODS, namespace)
+            self._members[namespace] = {body["metadata"]["name"] for body in pods if _has_stateful_set(body)}
+        return name in self._members[namespace]
 
     def _parameters(self, link: PodLink, device_class: JsonObject) -> JsonObject:
         """Return the parameters that the link's claim would get with the class as it is today."""
@@ -142,10 +169,14 @@ class Survey:
     def _pools(self) -> dict[str, JsonObject]:
         return {body["metadata"]["name"]: body for body in self._list(ADDRESS_POOLS)}
 
-    def _list(self, kind: ObjectKind) -> Iterable[JsonObject]:
-        if (objects := self._objects.list(kind)) is None:
+    def _list(self, kind: ObjectKind, namespace: str = "") -> Iterable[JsonObject]:
+        if (objects := self._objects.list(kind, namespace)) is None and kind not in self.unread:
             self.unread.append(kind)
         return objects or ()
+
+
+def _has_stateful_set(pod: JsonObject) -> bool:
+    return any(owner.get("kind") == "StatefulSet" for owner in objects_at(pod, "metadata", "ownerReferences"))
 
 
 def _requests_class(claim: JsonObject, name: str) -> bool:
