@@ -11,6 +11,10 @@ spec:
           device.driver == "net.dragoman.dev" &&
           device.attributes["net.dragoman.dev"].deviceManager == "netdev" &&
           has(device.attributes["net.dragoman.dev"].rdma) && device.attributes["net.dragoman.dev"].rdma
+    - cel:  # not the devices of Multus definitions, which refuse other classes
+        expression: >-
+          !has(device.attributes["net.dragoman.dev"].pool) ||
+          device.attributes["net.dragoman.dev"].pool != "dragoman.dev/fragments"
 ---
 apiVersion: resource.k8s.io/v1
 kind: ResourceClaimTemplate

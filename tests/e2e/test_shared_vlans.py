@@ -5,15 +5,12 @@ import json
 import pytest
 
 import dragoman_bridge
-import dragoman_macvlan
 from dragoman.model.claims import parameters
 from dragoman.model.claims.claim import OpaqueConfig
-from dragoman_hookspecs import CheckConfig, InvalidConfig
-from dragoman_kit.schema import decode
+from dragoman_hookspecs import InvalidConfig
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
-from dragoman_multus._definition.generated import class_config, class_parameters
-from dragoman_testkit.bench import Bench, allocate
+from dragoman_multus._definition.generated import class_config
 from tests.e2e import objects
 from tests.e2e.trial import UPLINK
 
@@ -42,28 +39,6 @@ async def test_a_bridge_or_trunk_is_one_device_which_leaves_other_managers_their
 
     await trial.until(lambda: len(managers()) >= 4, "the devices are published")
     assert managers() == ["bridge", "ipvlan", "macvlan", "vlan"]
-
-
-@pytest.mark.parametrize(
-    ("plugin", "config", "wishes"),
-    [
-        (dragoman_bridge.plugin, {"bridge": "br1", "vlan": 100}, [{}, {"vlan": 5}, {"vlanTrunk": [5]}]),
-        (dragoman_macvlan.plugin, {"master": f"{UPLINK}.100"}, [{}, {"vlan": 5}]),
-    ],
-)
-async def test_a_class_that_happens_to_select_the_device_gets_nothing(make_trial, tmp_path, plugin, config, wishes):
-    await make_trial()
-    network = served("lan", type=plugin.type, **config).network
-    bench = Bench.of(plugin, decode(plugin.settings, network.link.settings[plugin.type]), tmp_path, 120)
-    (device,) = bench.scan().devices
-
-    def refusal(given):
-        allocation = allocate(device, parameters.decode(given, plugin.parameters))
-        return bench.manager.check_config(CheckConfig(device=device, allocation=allocation))
-
-    assert refusal(class_parameters(network)) is None
-    for given in wishes:
-        assert "only the VLANs of Multus definitions" in str(refusal(given))
 
 
 @pytest.mark.parametrize("config", [{"vlan": 100}, {"vlanTrunk": [{"id": 100}]}])

@@ -1,7 +1,7 @@
 """Hand-written classes and claims beside a Multus definition, in every combination, with tagged frames on a trunk.
 
-The administrator offers VLANs 100 and 101, and the definition has 102. A class that selects by parent may get either
-device, so each is tried. As in ``test_tenant_rules``, the managers are called directly.
+The administrator offers VLANs 100 and 101, and the definition has 102. As in ``test_tenant_rules``, the managers
+are called directly. ``e2e/test_definition_devices`` shows that other classes do not get the definition's device.
 """
 
 import contextlib
@@ -80,7 +80,6 @@ def classes(bench, of_definition):
     yield of_definition, shared, {DEFINED}
     for (values, of_values), (rules, of_rules) in itertools.product(VALUES, RULES):
         yield values | rules, own, of_values | of_rules
-        yield values | rules, shared, set()
 
 
 def accepted(plugin, bench, device, of_class, of_claim):

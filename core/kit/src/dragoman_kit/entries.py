@@ -21,7 +21,7 @@ MAX_DEVICES = 65536
 SHARED_VLANS = "shared-vlans-"
 """Begins the name of the entry whose device offers all VLANs to the VLAN networks of Multus.
 
-That device keeps no VLAN from other devices, and only a class with the parameter ``reportAs`` may use it.
+That device keeps no VLAN from other devices.
 """
 
 

@@ -1,24 +1,36 @@
 """Names and formats that several plugins must agree on.
 
-They are the status that the controller writes on a NetworkAttachmentDefinition, the extended resources that align a
-container with the NUMA node of its devices (*NUMA tokens*), and the shared device that counts a node's VFs.
+They are the status that the controller writes on a NetworkAttachmentDefinition, the classes that may use its devices,
+the extended resources that align a container with the NUMA node of its devices (*NUMA tokens*), and the shared device
+that counts a node's VFs.
 """
 
 from __future__ import annotations
 
 import hashlib
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
 
-__all__ = ["NUMA_TOKEN_PREFIX", "STATUS_ANNOTATION", "NetworkState", "NetworkStatus", "VfCount", "numa_token"]
+__all__ = [
+    "NUMA_TOKEN_PREFIX",
+    "STATUS_ANNOTATION",
+    "DefinitionEntry",
+    "NetworkState",
+    "NetworkStatus",
+    "VfCount",
+    "numa_token",
+]
 
 STATUS_ANNOTATION: Final = "multus.dragoman.dev/status"
 NUMA_TOKEN_PREFIX: Final = "numa.dragoman.dev/"  # noqa: S105 - not a secret
 """The start of every name that ``numa_token`` returns."""
+_GENERATED: Final = "multus."
+"""Begins the name of each DeviceClass and ConfigFragment that is generated from a definition."""
 
 
 class NetworkState(StrEnum):
@@ -60,6 +72,38 @@ class NetworkStatus:
         if self.state is None:
             return self.message
         return f"{self.state}{_SEPARATORS[self.state]}{self.message}" if self.message else self.state.value
+
+
+@dataclass(frozen=True, slots=True)
+class DefinitionEntry:
+    """An entry of a manager's settings that exists only for Multus definitions, whose devices refuse other classes.
+
+    The VFs of an extended resource are not such devices: their fragment comes from the resource, and any class may
+    select them.
+    """
+
+    definitions: frozenset[str]
+    """The definitions that share the entry, as ``namespace/name``."""
+
+    @classmethod
+    def of(cls, fragments: Iterable[tuple[str, str]]) -> DefinitionEntry | None:
+        """Return the entry that these ConfigFragments have, or None unless all were generated from definitions.
+
+        Each fragment is given as its name and its annotation ``dragoman.dev/origin``, or "".
+        """
+        definitions = set()
+        for name, origin in fragments:
+            if not name.startswith(_GENERATED):
+                return None
+            # The controller's fragments have the origin "network NAMESPACE/NAME". Converted ones have none, and are
+            # named multus.NAMESPACE.NAME.
+            definitions.add(origin.removeprefix("network ") or name.removeprefix(_GENERATED).replace(".", "/", 1))
+        return cls(frozenset(definitions)) if definitions else None
+
+    def serves(self, device_class: str, report_as: str) -> bool:
+        """Return whether a class may use the devices. ``report_as`` is its parameter ``reportAs.name``, or ""."""
+        # A generated class selects only its own entry. Its fragment may still be on the way, if it shares that entry.
+        return device_class.startswith(_GENERATED) or report_as in self.definitions
 
 
 def numa_token(resource: str) -> str:

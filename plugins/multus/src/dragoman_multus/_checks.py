@@ -24,7 +24,7 @@ from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.schema import json_errors
 from dragoman_kit.wording import similar_names
 from dragoman_multus._controller.conflicts import Footprints, footprint
-from dragoman_multus._definition import addressing, translate
+from dragoman_multus._definition import addressing, foreign_classes, translate
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 from dragoman_multus._definition.network import Network, NetworkName
 from dragoman_multus._json.go_json import Unsupported, shown
@@ -48,6 +48,7 @@ def register(request: RegisterChecks) -> None:
     request.add_settings("multus", checker.rules.add_settings)
     request.add("k8s.cni.cncf.io/v1", "NetworkAttachmentDefinition", checker.definitions)
     request.add_matching(_CLAIMS_AND_CLASSES, checker.claims)
+    request.add_matching(foreign_classes.KINDS, foreign_classes.check)
     request.add("*", "*", checker.workloads)
     request.add_matching(mentions.KEY_PATTERN, checker.other_documents)
     request.add_references(checker.references)

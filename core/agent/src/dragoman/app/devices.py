@@ -30,7 +30,7 @@ from dragoman.model.devices.host_links import Topology
 from dragoman.model.devices.publication import Amend, Publication, Publishing
 from dragoman.model.errors import Unavailable
 from dragoman.model.slices.limits import Server
-from dragoman_hookspecs import Taint
+from dragoman_hookspecs import Allocation, Taint
 
 _REGISTRATION_OVERDUE = 10.0
 """Seconds after which the node reports that its devices wait for the kubelet. After a boot they wait for about five."""
@@ -72,7 +72,13 @@ class NodeDevices:
             adjust=self._adjust,
         )
         self.advertised = Advertised(
-            hooks=hooks, inventory=self.inventory, taints=taints, rows=ledger.rows, rules=self._rules, amend=amend
+            hooks=hooks,
+            inventory=self.inventory,
+            taints=taints,
+            rows=ledger.rows,
+            rules=self._rules,
+            amend=amend,
+            class_refusal=self._class_refusal,
         )
         self.facts = NodeFactsTracker(NodeReader(kube.client, clock, live.now.node), self.inventory, clock)
         self.publisher = Publisher(source=self._publication, sink=kube.slices, first=self.facts.wait_first, clock=clock)
@@ -142,6 +148,10 @@ class NodeDevices:
         """
         placement = self._live.placement()
         return placement.adjust(lists, rows, topology) if placement else lists
+
+    def _class_refusal(self, manager: str, allocation: Allocation) -> str:
+        placement = self._live.placement()
+        return placement.class_refusal(manager, allocation) if placement else ""
 
     def _rules(self) -> Publishing:
         """Return the present inputs of publishing. The devices of ConfigFragments have pools of their own."""

@@ -14,20 +14,23 @@ from dragoman.config import Settings
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.host_links import Topology
 from dragoman.model.devices.pools import PoolConfig
-from dragoman_hookspecs import Device, Fault, Inventory
+from dragoman_hookspecs import Allocation, Device, Fault, Inventory
 
 Lists = Mapping[str, Inventory]
 """What the managers have found, by their type."""
 
 
 class DevicePlacement(Protocol):
-    """Decides which devices of added entries are offered, and in which pools."""
+    """Decides which devices of added entries are offered, in which pools, and to which classes."""
 
     def adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
         """Return the lists without the added devices that must not be offered."""
 
     def pools(self, device: Device, manager: str) -> Sequence[PoolConfig]:
         """Return the pools for an added device, or nothing for one of the node's own."""
+
+    def class_refusal(self, manager: str, allocation: Allocation) -> str:
+        """Return why an added device does not serve the allocation's class, or ""."""
 
 
 class SettingsExtension(Protocol):

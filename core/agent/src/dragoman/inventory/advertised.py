@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 
 from dragoman.hooks import Hooks, PluginMissing
 from dragoman.inventory.scanner import NodeInventory
@@ -15,7 +16,7 @@ from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.pools import pins
 from dragoman.model.devices.publication import Amend, Decision, DecisionCache, Publication, Publishing, publication
 from dragoman.model.slices.attributes import without_core_attributes
-from dragoman_hookspecs import Taint
+from dragoman_hookspecs import Allocation, Taint
 
 
 class Advertised:
@@ -23,6 +24,7 @@ class Advertised:
 
     ``rules`` returns the current settings for publishing, and ``rows`` the ledger's prepared devices. ``amend`` may
     change what is decided for a device. A prepared device is *pinned* to the device pool that it was allocated from.
+    ``class_refusal`` returns why a manager's device does not serve an allocation's class, or "".
     """
 
     def __init__(
@@ -34,6 +36,7 @@ class Advertised:
         rows: Callable[[], Sequence[AllocationRow]],
         rules: Callable[[], Publishing],
         amend: Amend | None = None,
+        class_refusal: Callable[[str, Allocation], str] = lambda *_: "",
     ) -> None:
         self._hooks = hooks
         self._inventory = inventory
@@ -41,6 +44,7 @@ class Advertised:
         self._rows = rows
         self._rules = rules
         self._amend = amend
+        self._class_refusal = class_refusal
         self._decisions: DecisionCache = {}
 
     def publication(self) -> Publication:
@@ -81,4 +85,5 @@ class Advertised:
             distribution=info.distribution,
             version=info.version,
             logical_pool=decision.pool,
+            class_refusal=partial(self._class_refusal, decision.manager),
         )

@@ -54,7 +54,6 @@ from dragoman_kit.host import created_links, host_links, identity, tags
 from dragoman_kit.host._snapshot import take_snapshot
 from dragoman_kit.managers import _host_link
 from dragoman_kit.managers._companions import Companions, Mover
-from dragoman_kit.managers._shared_vlans import foreign_class_error
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 from dragoman_kit.netlink._link_snapshot import as_snapshot
 from dragoman_kit.pod import Leases, _autoconfigured, _links, move_back, move_in
@@ -140,9 +139,6 @@ class NetdevManager(Generic[S]):
     @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
         """Check the common parameters, also for callers other than the agent."""
-        # A device that exists only for the VLANs of Multus definitions is refused to all other classes.
-        if error := foreign_class_error(request):
-            return error
         faults = check_parameters(request.allocation.parameters)
         return InvalidConfig(faults) if faults else None
 

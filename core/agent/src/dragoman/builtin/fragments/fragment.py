@@ -93,6 +93,11 @@ class Fragment:
         return str(self.source["name"])
 
     @property
+    def object_name(self) -> str:
+        """Its ``metadata.name``. That differs from ``name`` for a drop-in, which is known by its path."""
+        return str(self.source.get("objectName", self.name))
+
+    @property
     def is_drop_in(self) -> bool:
         """Whether it is a file of the node."""
         return bool(self.source.get("dropIn"))
@@ -148,7 +153,9 @@ def _mapping_or_empty(value: object) -> Mapping[str, Any]:
 
 def of_drop_in(file: Layer) -> JsonObject:
     """Return the ``source`` of a file's fragment. It is named by its path, and is older than those of the cluster."""
-    return {"name": file.name, "created": "", "spec": file.data.get("spec") or {}, "dropIn": True}
+    object_name = _mapping_or_empty(file.data.get("metadata")).get("name") or ""
+    spec = file.data.get("spec") or {}
+    return {"name": file.name, "objectName": str(object_name), "created": "", "spec": spec, "dropIn": True}
 
 
 def parse(source: JsonObject, installed: Installed) -> Fragment:

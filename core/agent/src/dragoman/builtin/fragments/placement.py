@@ -23,10 +23,11 @@ from dragoman.model.causes import text_only_warnings
 from dragoman.model.devices.host_links import LinkUsage, Topology, host_conflict, moved_link
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, assign, matches
 from dragoman.model.installed import Installed
-from dragoman_hookspecs import Device, DeviceManager, Inventory, Problem
+from dragoman_hookspecs import Allocation, Device, DeviceManager, Inventory, Problem
 from dragoman_kit.causes import not_offered
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.managers._occupancy import Occupancy
+from dragoman_kit.networks import DefinitionEntry
 
 DEFAULT_POOL: Final = PoolConfig(name=FRAGMENTS_POOL, filter=PoolFilter())
 """The pool of a fragment's device that matches none of that fragment's pools. No other pool can have this name."""
@@ -36,7 +37,7 @@ Lists = Mapping[str, Inventory]
 
 
 class Placement:
-    """Answers the core's two questions about the fragments' devices: ``pools`` and ``adjust``.
+    """Answers the core's questions about the fragments' devices: ``pools``, ``class_refusal`` and ``adjust``.
 
     ``settings`` are the node's own, without the fragments.
     """
@@ -64,6 +65,19 @@ class Placement:
             if matches(pool.filter, device, manager):
                 return (pool,)
         return (DEFAULT_POOL,)
+
+    def class_refusal(self, manager: str, allocation: Allocation) -> str:
+        """Return why a device of a Multus definition does not serve the allocation's class, or ""."""
+        key = self._key(allocation.device, manager)
+        fragments = self._added[key].fragments if key is not None and key in self._added else []
+        entry = DefinitionEntry.of((fragment.object_name, fragment.origin) for fragment in fragments)
+        report_as = allocation.parameters.report_as
+        if entry is None or entry.serves(allocation.device_class, report_as.name if report_as else ""):
+            return ""
+        return (
+            "it belongs to a Multus definition; use that definition's class, or let this class select its own devices "
+            "by pool or entry, and recreate the pod"
+        )
 
     def adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
         """Return the lists without those devices of fragments that conflict with a device that has precedence.

@@ -273,6 +273,7 @@ class _Checker:
                 continue
 
             kind = str(body.get("kind"))
+            is_matched = is_wanted and self.plugin_kinds.add_matching(manifest)
             if closest(kind, _CONFIG_KINDS, _TYPO_SIMILARITY) and _may_be_ours(body):
                 # The checks of settings are not run on an object that is not plain JSON, such as one nested too deeply.
                 if too_deep := json_errors(body):
@@ -281,7 +282,6 @@ class _Checker:
                 else:
                     self.settings.add_object(name, body)
             else:
-                is_matched = is_wanted and self.plugin_kinds.add_matching(manifest)
                 self._other_object(file, manifest, is_matched=is_matched)
 
     def _other_object(self, file: manifests.File, manifest: manifests.Manifest, *, is_matched: bool) -> None:

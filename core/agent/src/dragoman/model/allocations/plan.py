@@ -9,7 +9,7 @@ A *result* is one entry of the claim's allocation: a device for one of its reque
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
@@ -55,6 +55,8 @@ class Known:
     """The version of that distribution."""
     logical_pool: str | None = None
     """The device pool from the settings that the device is in."""
+    class_refusal: Callable[[Allocation], str] = field(default=lambda _: "", compare=False)
+    """Returns why the device does not serve an allocation's class, or ""."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -147,8 +149,20 @@ def plan_claim(
     # The status shows that the claim was prepared before, perhaps by a release that accepted more. Such a claim comes
     # here again if its rows were lost or had to be freed, and its pod must get its devices back.
     if not any(entry.data is not None for entry in claim.entries_of(driver)):
+        _check_classes(claim, planned)
         _check_enforced(claim, driver, list(zip(results, devices, strict=True)))
     return planned
+
+
+def _check_classes(claim: Claim, planned: Sequence[PlannedDevice]) -> None:
+    """Raise ``UnusableClaim`` if a device is reserved for other classes."""
+    for entry in planned:
+        allocation = entry.allocation
+        if not allocation.admin_access and (reason := entry.known.class_refusal(allocation)):
+            raise UnusableClaim(
+                f"device {entry.key.device} does not serve DeviceClass {allocation.device_class}, which request "
+                f"{allocation.request} of {claim.ref} uses: {reason}"
+            )
 
 
 def _check_enforced(claim: Claim, driver: str, allocated: Sequence[tuple[AllocationResult, Known]]) -> None:
