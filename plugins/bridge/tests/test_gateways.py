@@ -241,6 +241,32 @@ def test_cni0_gets_its_gateway_at_the_attach_if_no_cluster_network_uses_it(host,
         assert addresses("cni0") == list(GATEWAYS)
 
 
+@pytest.mark.parametrize("loss", ["address flush dev cni0", "link delete cni0"])
+@pytest.mark.parametrize("has_flannel", [False, True])
+@pytest.mark.parametrize("event", ["none", "restart", "upgrade", "reboot"])
+def test_a_lost_gateway_returns_at_once_only_to_a_cni0_without_cluster_network(
+    host, tmp_path, event, has_flannel, loss
+):
+    bench = manager(tmp_path, if_name="cni0", create=True)
+    record = bench.prepare(claim(bench, gateway_addresses=GATEWAYS))
+    if has_flannel:
+        run_flannel()
+    with netns.pod() as pod:
+        record = bench.attach(record, pod.netns)
+        stored = tmp_path / "cluster-bridge"
+        if event == "upgrade":  # from 0.1.7, which has no such file
+            stored.unlink()
+            manager(tmp_path, if_name="cni0", create=True).recover(record, complete=True)
+        elif event == "reboot":  # The node may have got a cluster network.
+            stored.write_text(stored.read_text().replace(sysctl("../kernel/random/boot_id"), "earlier"))
+
+        change(loss)
+        if event != "none":
+            bench = manager(tmp_path, if_name="cni0", create=True)
+        bench.recover(record, complete=True)
+        assert addresses("cni0") == ([] if has_flannel or event == "reboot" else list(GATEWAYS))
+
+
 def test_a_deleted_cni0_gets_its_gateway_back_only_after_the_address_of_the_cluster_network(host, tmp_path):
     bench = manager(tmp_path, if_name="cni0", create=True)
     record = bench.prepare(claim(bench, gateway_addresses=GATEWAYS[:1]))

@@ -16,11 +16,11 @@ import functools
 import threading
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from ipaddress import ip_interface
 from pathlib import Path
 from typing import NamedTuple
 
-from dragoman_bridge import _gateways, _kernel, _ports
+from dragoman_bridge import _cluster_bridge, _gateways, _kernel, _ports
+from dragoman_bridge._cluster_bridge import ClusterBridge
 from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
 from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._ports import PortSpec
@@ -28,10 +28,6 @@ from dragoman_hookspecs import DeviceError, rules
 from dragoman_kit.host import bring_up_facing_pods, created_links, host_links, identity, tags
 from dragoman_kit.host.nat_exemptions import Exemption, NatExemptions, between_ports, through_gateway_port
 from dragoman_kit.netlink import LinkInfo, Netlink, step
-
-_CLUSTER_BRIDGE = "cni0"
-"""The bridge of Flannel and other cluster networks. Their CNI plugin fails every pod of the node if this bridge gets
-another address before the plugin's own. The plugin runs after a claim's prepare, and before its attach."""
 
 
 class Stage(enum.Enum):
@@ -96,11 +92,14 @@ class Bridges:
     Methods raise ``DeviceError``, except ``find``, ``vlan_problem`` and ``differences``, which raise ``OSError``.
     """
 
-    def __init__(self, owner: str, proc: Path, of_the_node: NodeBridges, exemptions: NatExemptions) -> None:
+    def __init__(
+        self, owner: str, proc: Path, of_the_node: NodeBridges, cni0: ClusterBridge, exemptions: NatExemptions
+    ) -> None:
         """``owner`` begins the tags of our links. ``of_the_node`` remembers the node's bridges, also missing ones."""
         self._owner = f"{owner}-bridges"
         self._proc = proc
         self._of_the_node = of_the_node
+        self._cni0 = cni0
         self._exemptions = exemptions
         self._lock = threading.Lock()
 
@@ -159,7 +158,7 @@ class Bridges:
                 yield f"gateway link {gateway.name} is down"
         for spec in specs:
             yield from _ports.differences(host.netlink, spec, host.ports.get(spec.name), bridge, filtering.default_vlan)
-        yield from _missing_gateways(host.netlink, wanted, bridge, gateway)
+        yield from self._missing_gateways(host.netlink, wanted, bridge, gateway)
 
     def connect(self, wanted: Connection) -> None:
         """Complete or repair a connection. Nothing happens if its veth pair does not exist."""
@@ -185,9 +184,20 @@ class Bridges:
             gateway = self._vlan_gateway(netlink, wanted, bridge) if wanted.gateway_vlan else bridge
             for exemption in self._needed_exemptions(bridge, gateway):
                 self._exemptions.ensure(exemption)
-            _gateways.add(netlink, self._proc, gateway, _addable_gateways(netlink, wanted, bridge))
+            _gateways.add(netlink, self._proc, gateway, self._addable_gateways(netlink, wanted, bridge))
 
             _ports.connect(netlink, self._proc, wanted.port, port, bridge)
+
+    def observe_cni0(self, connections: Iterable[Connection]) -> None:
+        """Learn whether the cluster network uses ``cni0``, from the connections with a gateway on it."""
+        for wanted in connections:
+            if wanted.bridge != _cluster_bridge.NAME or not wanted.gateways or wanted.stage is Stage.ON_HOST:
+                continue
+            with self._lock, step(f"read the addresses of bridge {wanted.bridge}"), Netlink() as netlink:
+                if bridge := netlink.link(wanted.bridge):
+                    # Gateways are first added at an attach, so those on the bridge show that it was not flushed since.
+                    is_intact = not _gateways.missing(netlink, bridge, wanted.gateways)
+                    self._cni0.observe(netlink, bridge, has_network_run=is_intact or wanted.stage is Stage.ATTACHING)
 
     def release(self, wanted: Connection) -> None:
         """Delete what no port needs any more, after the veth pair of ``wanted`` was deleted."""
@@ -238,6 +248,23 @@ class Bridges:
             bring_up_facing_pods(netlink, self._proc, link)
             _ports.connect(netlink, self._proc, spec, port, bridge)
         return link
+
+    def _missing_gateways(
+        self, netlink: Netlink, wanted: Connection, bridge: LinkInfo, gateway: LinkInfo | None
+    ) -> Iterator[str]:
+        """Yield a difference for each gateway address that is due and missing."""
+        if wanted.bridge == _cluster_bridge.NAME and wanted.stage is Stage.ON_HOST:
+            return
+        for address in _gateways.missing(netlink, gateway, wanted.gateways):
+            is_held_back = address not in self._addable_gateways(netlink, wanted, bridge)
+            why = ", which must not be added before the cluster network's own address" if is_held_back else ""
+            yield f"link {wanted.gateway_link} lacks the gateway address {address}{why}"
+
+    def _addable_gateways(self, netlink: Netlink, wanted: Connection, bridge: LinkInfo) -> Sequence[str]:
+        """Return the gateway addresses that cannot get ahead of the cluster network's own address."""
+        if wanted.bridge != _cluster_bridge.NAME or wanted.stage is Stage.ATTACHING:
+            return wanted.gateways
+        return () if wanted.stage is Stage.ON_HOST else self._cni0.restorable(netlink, bridge, wanted.gateways)
 
     def _needed_exemptions(self, bridge: LinkInfo, gateway: LinkInfo | None) -> Iterator[Exemption]:
         """Yield a bridge's exemptions from the node's NAT. ``gateway`` is the bridge, or the node's link in a VLAN."""
@@ -293,33 +320,6 @@ def _ports_of(netlink: Netlink, bridge: LinkInfo) -> dict[str, Port]:
 def _access_vlans(ports: Iterable[Port]) -> set[int]:
     """Return the VLANs of the ports' untagged frames."""
     return {vlan.id for port in ports for vlan in port.vlans if vlan.flags & _kernel.PVID}
-
-
-def _missing_gateways(
-    netlink: Netlink, wanted: Connection, bridge: LinkInfo, gateway: LinkInfo | None
-) -> Iterator[str]:
-    """Yield a difference for each gateway address that is due and missing."""
-    if wanted.bridge == _CLUSTER_BRIDGE and wanted.stage is Stage.ON_HOST:
-        return
-    for address in _gateways.missing(netlink, gateway, wanted.gateways):
-        is_held_back = address not in _addable_gateways(netlink, wanted, bridge)
-        why = ", which must not be added before the cluster network's own address" if is_held_back else ""
-        yield f"link {wanted.gateway_link} lacks the gateway address {address}{why}"
-
-
-def _addable_gateways(netlink: Netlink, wanted: Connection, bridge: LinkInfo) -> Sequence[str]:
-    """Return the gateway addresses that cannot get ahead of the cluster network's own address."""
-    if wanted.bridge != _CLUSTER_BRIDGE or wanted.stage is Stage.ATTACHING:
-        return wanted.gateways
-    if wanted.stage is Stage.ON_HOST:
-        return ()
-
-    # The bridge may have lost that address since the attach, and then waits for it again. The CNI plugin refuses any
-    # other IPv4 address, even if its IPv6 address is still there. It accepts IPv6 addresses of other subnets.
-    versions = {address.version for address in _gateways.of_the_node(netlink, bridge)}
-    if 4 in versions:
-        return wanted.gateways
-    return [address for address in wanted.gateways if ip_interface(address).version in versions]
 
 
 def _add_pair(tag: str, mac: str, mtu: int, netlink: Netlink, name: str) -> None:

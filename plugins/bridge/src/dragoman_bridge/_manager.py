@@ -21,6 +21,7 @@ from dragoman_bridge import _kernel, _ports, _uplinks
 from dragoman_bridge._br_netfilter import filtered_versions
 from dragoman_bridge._bridges import Bridges, Connection, Reading, Stage
 from dragoman_bridge._calico import CalicoCheck
+from dragoman_bridge._cluster_bridge import ClusterBridge
 from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._node_firewall import NodeFirewall, PodLink
 from dragoman_bridge._parameters import check_parameters, own
@@ -74,7 +75,9 @@ class Bridge(NetdevManager[BridgeSettings]):
         self._exemptions = NatExemptions(
             self._owner, context.host.proc, context.logger, lambda: bool(filtered_versions(context.host.proc))
         )
-        self._bridges = Bridges(self._owner, context.host.proc, self._of_the_node, self._exemptions)
+        self._bridges = Bridges(
+            self._owner, context.host.proc, self._of_the_node, ClusterBridge(context), self._exemptions
+        )
         self._firewall = NodeFirewall(context.host.proc, self._exemptions)
         self._calico = CalicoCheck(context)
         self._in_use: dict[str, Connection] = {}
@@ -206,6 +209,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         wanted = replace(self._connection(request.record), stage=Stage.ATTACHING)
         if any(self._drift([wanted])):
             self._bridges.connect(wanted)
+        self._bridges.observe_cni0([wanted])
         if not own(request.record.allocation.parameters).leave_down:
             return super().attach_device(request)
 
@@ -231,6 +235,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         outcomes = list(super().recover_devices(request))
         connections = [self._connection(record) for record in request.records]
         self._in_use |= {wanted.port.tag: wanted for wanted in connections}
+        self._bridges.observe_cni0(connections)
 
         for index, (record, drift) in enumerate(zip(request.records, self._drift(connections), strict=True)):
             if drift and outcomes[index].outcome is not Recovery.LOST:
