@@ -240,6 +240,14 @@ class TestNodeAccess(LinkPluginContract):
             ip(command, place=link)
             repair(bench, link)
             assert ip(f"route get 203.0.113.1 from {POD[0]}", place=link)[0]["gateway"] == NODE[0]
+
+        ip("link set net1 down", place=link)
+        bench.repair(link)
+        assert bench.verify(link) == [""]
+        ip("link set net1 up", place=link)
+        repair(bench, link)
+        assert ip(f"route get 203.0.113.1 from {POD[0]}", place=link)[0]["gateway"] == NODE[0]
+
         bench.detach(link)
         assert ip("rule show", place=link) == before
 

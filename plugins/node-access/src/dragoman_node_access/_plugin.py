@@ -172,7 +172,7 @@ class NodeAccess:
                     _node_links.add_route(netlink, node_link.index, route)
                 masqueraded = self._node_links.masquerade_address(netlink, node_link)
 
-            return_path = _return_paths.needed(pod, pod_link.index, access, masqueraded)
+            return_path = _return_paths.needed(pod, pod_link, access, masqueraded)
             _return_paths.write(pod, _metric(link), pod_link.index, return_path)
 
             # Remove what earlier addresses needed.
@@ -282,9 +282,7 @@ class NodeAccess:
         missing = {address for address in access.node_addresses if in_pod.get(address) != mac}
         for address in missing | self._outdated(link, host, access, in_pod):
             yield f"the pod's neighbour entry for {address} is missing or outdated"
-        if _return_paths.read(pod, metric) != _return_paths.needed(
-            pod, pod_link.index, access, host.masquerade_address
-        ):
+        if _return_paths.read(pod, metric) != _return_paths.needed(pod, pod_link, access, host.masquerade_address):
             yield "the pod's rule for its replies to the node's other pods is missing or outdated"
 
 

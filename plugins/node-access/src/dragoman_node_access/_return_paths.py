@@ -42,13 +42,15 @@ def masquerade_address(netlink: Netlink, node_link: LinkInfo) -> str | None:
     return source
 
 
-def needed(pod: Netlink, index: int, access: Access, masqueraded: str | None) -> ReturnPath:
-    """Return what the pod's link with this index needs. ``masqueraded`` is None if the node forwards no replies."""
+def needed(pod: Netlink, link: LinkInfo, access: Access, masqueraded: str | None) -> ReturnPath:
+    """Return what the pod's link needs. ``masqueraded`` is None if the node forwards no replies."""
+    if not link.up:  # The kernel takes no route over it.
+        return ReturnPath()
     routes = [route for route in access.routes if route.destination.version == 4]
     if not routes or masqueraded is None or ip_address(masqueraded) in access.node_addresses:
         return ReturnPath()
     # If the pod reaches that address through the link's router, its own connections there must keep going that way.
-    if (pod.look_up_route(masqueraded) or {}).get("oif") == index:
+    if (pod.look_up_route(masqueraded) or {}).get("oif") == link.index:
         return ReturnPath()
     gateway = min(str(route.source) for route in routes)
     sources = frozenset(str(route.destination.network_address) for route in routes)
