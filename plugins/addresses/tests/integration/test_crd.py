@@ -24,7 +24,7 @@ RANGE, ROUTE = (POOL[key]["items"]["properties"] for key in ("ranges", "routes")
 
 
 @pytest.mark.parametrize(("fields", "model"), [(POOL, _PoolSpec), (RANGE, _RangeSpec), (ROUTE, _RouteSpec)])
-def test_it_has_the_same_fields_and_no_default_that_older_agents_would_refuse(fields, model):
+def test_it_has_the_same_fields_and_no_defaults(fields, model):
     assert set(fields) == set(schema.keys(model))
     assert not [name for name, each in fields.items() if "default" in each]
 

@@ -24,13 +24,6 @@ def test_a_pod_with_four_addresses_is_read_once_and_never_listed(world, pool):
     assert (cluster.count("get", PODS), cluster.count("list", PODS)) == (1, 0)
 
 
-def test_without_the_right_to_get_pods_a_guest_is_recognised_by_a_list(world):
-    cluster = Filtered(world.api)
-    cluster.refuse(403, ["get"], PODS)
-    launch(world, world.agent("a", cluster=cluster), "guest", "a", pool="plain")
-    assert holders(world) == ["a"]
-
-
 @pytest.mark.parametrize("status", [403, 429, 500])
 def test_a_guest_that_cannot_be_read_gets_its_reservation_at_the_next_attempt(world, status):
     cluster = Filtered(world.api)

@@ -47,7 +47,7 @@ def test_a_block_that_came_and_went_without_an_event_is_forgotten(api, blocks, c
         ({"observedGeneration": 1, "otherGateways": []}, ["get", "list"]),
         ({"observedGeneration": 2}, ["get", "list"]),
     ],
-    ids=["accepted", "edited since", "controller of 0.1.3"],
+    ids=["accepted", "edited since", "refused"],
 )
 def test_other_pools_are_read_only_if_the_controller_has_not_compared_them(api, cache, status, requests):
     api.put(

@@ -45,7 +45,7 @@ class RestoredObjects:
             self._unlabel_once_in_use(reservation)
 
     def _unlabel_once_in_use(self, reservation: Reservation) -> None:
-        """Remove the label of a restored reservation once its pod runs. An agent before 0.1.4 leaves it on."""
+        """Remove the label of a restored reservation once its pod runs. Agents before 0.1.4 stored such objects."""
         pod = find_pod(self._cluster, reservation.namespace, reservation.holders[0].pod) or {}
         if (pod.get("status") or {}).get("phase") == "Running":
             reservation.taken_over().write(self._cluster)

@@ -6,8 +6,8 @@ that has a reservation, and must create one before a pod gets the address (pkg/s
 reservations protect our addresses even from an IPPool that does not exist yet.
 
 whereabouts' clean-up deletes our reservations, because they name no pod that it serves (pkg/reconciler/iploop.go), and
-the node creates them again. A finalizer would prevent that, but would also block the removal of whereabouts after a
-rollback or a lost node.
+the node creates them again. A finalizer would prevent that, but would also block the removal of whereabouts once a
+node is lost or Dragoman is uninstalled.
 """
 
 from __future__ import annotations

@@ -3,12 +3,12 @@
 An address is *stable* if its owner, such as a StatefulSet's pod, gets it again after it is recreated. The reservation's
 name follows from the owner, so the API server keeps it unique. A node becomes its *holder* by an update that names the
 version it read, so at most one node has the addresses. Each address is also an AddressBlock that belongs to the
-reservation instead of a node, which keeps every other agent, of any release, from assigning it.
+reservation instead of a node, which keeps every other agent from assigning it.
 
 A *lease* is the agent's record of the addresses of one device of a claim.
 
 A virtual machine's reservation has a second holder during a migration. The second holder becomes the first when the
-first leaves, so a program that knows only one holder still sees that the addresses are in use.
+first leaves.
 
 A node creates a reservation without addresses, so one that has some in its first generation was restored from a
 manifest. It gets a label at its next write, and keeps that until a pod has the addresses again. Meanwhile its owner may

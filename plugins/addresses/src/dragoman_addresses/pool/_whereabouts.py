@@ -244,7 +244,7 @@ class Whereabouts:
         except ApiRefused as error:
             if error.status != HTTPStatus.FORBIDDEN:
                 raise DeviceError(f"cannot write an OverlappingRangeIPReservation of whereabouts: {error}") from error
-            # An earlier release's RBAC rules forbid this. The IPPools' entries still protect the address, as they did.
+            # The chart's writeWhereabouts=false forbids this, and so does an API server that is starting.
         return set()
 
     def _restore(self, wanted: Sequence[OverlappingReservation], existing: Collection[str]) -> set[int]:

@@ -91,8 +91,7 @@ class NodeBlocks:
         self._node = node
         self._owner = owner
         self._holder = holder_label(driver, owner["uid"] if owner else node)
-        # Blocks on a named network get a label value of their own. That hides them from an older agent after a
-        # rollback, which cannot read such blocks and would delete them.
+        # Blocks on a named network are stored with a label value of their own.
         self._named_holder = f"{self._holder}.named"
         self._holders = (self._holder, self._named_holder)
         self._random = random.SystemRandom()
