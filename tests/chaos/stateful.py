@@ -62,9 +62,10 @@ class Stateful:
             until(lambda: not (self._lost or self._doubtful), "the pods without a record are gone", TIMEOUT)
 
     def drain(self) -> None:
-        """Delete the StatefulSet, which must free its addresses."""
+        """Delete the StatefulSet and turn ``stable`` off, which must free its addresses without the retention time."""
         self._churning = False
         until(lambda: self._api.delete("StatefulSet", _NAME) or True, "the StatefulSet is deleted")
+        until(lambda: self._api.patch("AddressPool", _NAME, {"spec": {"stable": False}}), "the pool is not stable")
 
     def _step(self) -> None:
         with self._lock, contextlib.suppress(OSError, ApiError):

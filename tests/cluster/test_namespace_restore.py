@@ -90,7 +90,7 @@ def reserved_for(case):
 def delete_namespace(case):
     case.api.delete("Namespace", case.namespace)
     case.until(lambda: not case.api.get("Namespace", case.namespace), "the namespace is gone")
-    case.node.kubectl("delete", "addressreservations", "--all")  # that of the named claim is retained
+    case.node.kubectl("delete", "addressreservations", "--all")  # They are retained after their owners.
 
 
 def create_unless_present(case, body):
@@ -143,6 +143,10 @@ def test_restored_pods_have_their_addresses_before_and_after_their_adoption(shop
     assert addresses(shop, *KEPT, "db-2") == [*before, without_reservation]
 
     shop.api.patch("StatefulSet", "db", {"spec": {"replicas": 1}})
-    shop.until(lambda: reserved_for(shop) == ["db-0", "guest", "uplink"], "scaling down frees addresses")
+    shop.until(lambda: not shop.api.get("Pod", "db-1") and not shop.api.get("Pod", "db-2"), "it is scaled down")
+    shop.api.patch("StatefulSet", "db", {"spec": {"replicas": 3}})
+    assert addresses(shop, *KEPT, "db-2") == [*before, without_reservation]
+
     shop.api.delete("StatefulSet", "db")
-    shop.until(lambda: reserved_for(shop) == ["guest", "uplink"], "deleting frees the last")
+    shop.api.patch("AddressPool", "kept", {"spec": {"stable": False}})
+    shop.until(lambda: reserved_for(shop) == ["guest", "uplink"], "the addresses that no pod has are freed")

@@ -7,7 +7,7 @@ from dragoman_addresses.controller._conflicts import Conflicts, problems
 from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.spec import read_pool
+from dragoman_addresses.spec import read_pool, read_pools
 from dragoman_kit.nodes import NodeState
 from tests.objects.addresses import address_pool, claim
 
@@ -99,7 +99,38 @@ def test_a_pod_with_a_nodes_address_is_found_unless_it_is_on_a_named_network():
 def test_an_address_from_before_the_pools_network_was_edited_counts_on_the_new_one():
     found = [*usages(pooled("x")), *usages(pooled("y", network="blue", **TWO))]
 
-    assert {each.usage.pod for each in Conflicts(found, {}, {"lan": "blue"}).duplicates()} == {"x", "y"}
+    pools = read_pools([address_pool("lan", "192.0.2.0/24", network="blue")])
+
+    assert {each.usage.pod for each in Conflicts(found, {}, pools).duplicates()} == {"x", "y"}
+
+
+@pytest.mark.parametrize(
+    ("old_ranges", "bystander", "is_stable", "is_reserved"),
+    [
+        (None, None, False, True),
+        (["198.51.100.0/24"], None, False, True),
+        ([{"cidr": "192.0.2.0/24", "exclude": [IP]}], None, False, True),
+        (["192.0.2.0/24"], None, False, False),
+        (None, {"parent": "eth1"}, False, True),
+        (None, {"parent": "eth2"}, False, False),
+        (None, None, True, False),
+    ],
+    ids=["deleted", "renumbered", "excluded", "unchanged", "same link", "other link", "kept for another pod"],
+)
+def test_an_address_that_lost_its_pool_is_reserved_on_every_network_that_may_be_its_wire(
+    old_ranges, bystander, is_stable, is_reserved
+):
+    bodies = [address_pool("office", "192.0.2.0/24", network="office")]
+    bodies += [address_pool("lan", *old_ranges, network="lan")] if old_ranges else []
+    pools = read_pools(bodies)
+    found = [*usages(pooled("x", network="lan"))]
+    if bystander:
+        found += usages(claim("y", "192.0.2.99/24", pool="office", network="office", **bystander))
+    address = ipset.number(IP, "office")
+
+    reserved = Conflicts(found, {}, pools).reserved(pools["office"], stable=[address] if is_stable else [])
+
+    assert reserved == ([address] if is_reserved else [])
 
 
 def test_an_event_names_no_pod_of_another_tenant():

@@ -233,8 +233,9 @@ def test_a_converted_stateful_set_keeps_its_address_beside_annotated_pods_of_the
 
     case.api.delete("StatefulSet", "db")
     case.delete("db-0", "peer")
-    case.until(lambda: not cluster.api.list("AddressReservation"), "the stable address is freed")
     pool_name = native["AddressPool"]["metadata"]["name"]
+    cluster.api.patch("AddressPool", pool_name, {"spec": {"stable": False}})
+    case.until(lambda: not cluster.api.list("AddressReservation"), "the stable address is freed")
     cluster.api.patch("AddressPool", pool_name, {"metadata": {"annotations": {"dragoman.dev/allow-delete": "true"}}})
     cluster.kubectl("delete", "--ignore-not-found", f"--namespace={case.namespace}", "--filename=-", stdin=native_file)
     cluster.api.delete("NetworkAttachmentDefinition", "lan")

@@ -56,10 +56,11 @@ def wait_until_kept(world, blocks=2):
 def test_a_pod_without_an_owner_takes_its_restored_reservation_which_is_then_freed_as_usual(world, paths):
     before, backup = back_up_and_delete(world)
     restore(world, backup, *paths)
-    world.controller()
+    request = orphan(world, "db-0", "b")
+    world.controller(retention_seconds=1)
     wait_until_kept(world)
     agent = world.agent("b", wait=20)
-    lease = agent.assign(orphan(world, "db-0", "b"))
+    lease = agent.assign(request)
     assert identity(lease) == identity(before)
     agent.release(lease)
     until(lambda: not world.holders() and not world.cidrs(), "it is freed, because there is no StatefulSet")

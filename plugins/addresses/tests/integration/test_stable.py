@@ -13,7 +13,7 @@ from dragoman_hookspecs import (
     DeviceError,
     DragomanError,
 )
-from tests.objects.addresses import NODES, OUT_OF_SERVICE
+from tests.objects.addresses import NODES, OUT_OF_SERVICE, address_pool, claim
 
 from .world import CLAIMS, DRIVER, OWNER, PODS, SETS, identity, until
 
@@ -186,19 +186,75 @@ def test_of_nodes_that_race_for_one_owner_only_one_wins(world):
 
 
 @pytest.mark.variation
-def test_addresses_are_freed_when_their_owner_is_scaled_down_or_gone_but_not_while_in_use(world):
+def test_addresses_are_freed_when_their_owner_is_gone_but_not_by_a_scale_down_or_while_in_use(world):
     world.controller(retention_seconds=0)
-    a = world.agent("a")
-    leases = [a.assign(*world.schedule(f"db-{number}", "a")) for number in range(3)]
+    a = world.agent("a", wait=20)
+    leases = [a.assign(*world.schedule(f"db-{number}", "a")) for number in range(2)]
     named = a.assign(*world.schedule("web", "a", claim="uplink"))
-    world.edit(f"{SETS}/db", replicas=1)
-    for lease in (named, *leases[:2]):
+    world.edit(f"{SETS}/db", replicas=0)
+    for number, lease in enumerate(leases):
+        world.api.delete(f"{PODS}/db-{number}")
         a.release(lease)
-    until(lambda: world.holders() == [None, "a", None] and len(world.cidrs()) == 6, "db-1 is freed")
-    world.api.delete(f"{SETS}/db")
+    until(lambda: world.holders() == [None, None, "a"], "the pods have ended")
     world.api.delete(f"{CLAIMS}/uplink")
-    a.release(leases[2])
+    a.release(named)
+    until(lambda: world.holders() == [None, None] and len(world.cidrs()) == 4, "only the claim's addresses are freed")
+
+    returned = a.assign(*world.schedule("db-1", "a"))
+    assert identity(returned) == identity(leases[1])
+    world.api.delete(f"{SETS}/db")
+    until(lambda: world.holders() == ["a"], "db-0 is freed")
+    world.api.delete(f"{PODS}/db-1")
+    a.release(returned)
     until(lambda: not world.holders() and not world.cidrs(), "all are freed")
+
+
+@pytest.mark.variation
+def test_a_pool_that_is_no_longer_stable_frees_unheld_addresses_at_once_and_a_deleted_pool_keeps_them(world):
+    world.api.create(POOLS, address_pool("deleted", "203.0.113.0/24", stable=True))
+    a = world.agent("a")
+    ended = [a.assign(*world.schedule("db-0", "a", pool=pool)) for pool in ("stable", "deleted")]
+    running = a.assign(*world.schedule("web", "a", claim="uplink"))
+    world.api.delete(f"{PODS}/db-0")
+    world.api.delete(f"{SETS}/db")
+    for lease in ended:
+        a.release(lease)
+    world.controller()
+
+    world.api.delete(f"{POOLS}/deleted")
+    until(lambda: world.reasons("") == ["AddressPoolMissing"], "the reservation without a pool is reported")
+    assert len(world.holders()) == 3  # The StatefulSet is gone, but its retention time is not over.
+
+    world.edit(f"{POOLS}/stable", stable=False)
+    until(lambda: world.holders() == [None, "a"], "the unheld reservation is deleted")
+    a.release(running)
+    until(lambda: [each["spec"]["pool"] for each in world.api.list(RESERVATIONS)] == ["deleted"], "and the other")
+
+    world.api.create(POOLS, address_pool("deleted", "203.0.113.0/24", stable=True))
+    until(lambda: not world.reasons(""), "the problem clears")
+
+
+@pytest.mark.parametrize("node", ["a", pytest.param("b", marks=pytest.mark.variation)])
+def test_the_pool_of_a_renamed_definition_does_not_assign_the_address_of_a_running_pod(world, node):
+    only = {"cidr": "203.0.113.0/24", "start": "203.0.113.9", "end": "203.0.113.9"}
+    world.api.create(POOLS, address_pool("lan", only, network="lan"))
+    agents = {name: world.agent(name) for name in "ab"}
+    old = agents["a"].assign(*world.schedule("old", "a", pool="lan"))
+    if node == "b":  # Only the controller can tell another node.
+        reported = claim("old", *old.assigned.addresses, pool="lan", network="lan", namespace="shop")
+        spec = {"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "lan"}}]}}
+        stored = world.api.create(CLAIMS, {"metadata": reported["metadata"], "spec": spec})
+        world.api.update(f"{CLAIMS}/old-nic/status", stored | {"status": reported["status"]})
+        world.controller()
+        until(lambda: world.api.get(f"{POOLS}/lan").get("status", {}).get("used"), "the controller runs")
+
+    world.api.delete(f"{POOLS}/lan")
+    renamed = address_pool("office", only, network="office")
+    renamed["metadata"]["annotations"] = {"dragoman.dev/origin": "network shop/office"} if node == "b" else {}
+    world.api.create(POOLS, renamed)
+
+    with pytest.raises(DeviceError, match="is exhausted"):
+        agents[node].assign(*world.schedule("new", node, pool="office"))
 
 
 def test_a_claim_that_returns_within_the_retention_time_keeps_its_address_even_if_blocks_were_deleted(world):

@@ -42,7 +42,7 @@ class Controller:
     def by_scan(self):
         usages = [usage for record in self.watches.claims.snapshot().values() for usage in record.usages]
         nodes = {name: node.addresses for name, node in self.watches.nodes.snapshot().items()}
-        conflicts = Conflicts(usages, nodes, {name: pool.network for name, pool in self.pools.items()})
+        conflicts = Conflicts(usages, nodes, self.pools)
         blocks = IpSet(block.network for block in self.watches.blocks.snapshot().values())
         occupancy = Occupancy(
             used=IpSet.of(usage.address for usage in usages if usage.pool), blocks=blocks, kept=IpSet()

@@ -10,6 +10,9 @@ is the bare IP address.
 Of a static or DHCP address only the link is known, and the links to one network can have other names on other nodes.
 So such an address counts against every pool's network, unless the ``Wiring`` shows that its link leads to another one.
 
+The same holds for an *orphan*, a pooled address whose pool was deleted or no longer contains it. A renamed Multus
+definition leaves orphans: its new pool has the old range under another network name.
+
 Pools with different network names may still be on one *wire*, or physical network. That is assumed if their pods share
 a link.
 """
@@ -18,7 +21,7 @@ from __future__ import annotations
 
 import itertools
 from collections import defaultdict
-from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from dragoman_addresses import ipset
@@ -89,7 +92,8 @@ class Duplicate:
 class Conflicts:
     """A comparison of the addresses that claims and nodes have.
 
-    ``nodes`` has the addresses of each node, by name. ``networks`` has the present network of each pool, by name.
+    ``nodes`` has the addresses of each node, by name. ``pools`` are the valid pools as they are now, by name; None if
+    they are unknown.
 
     ``wiring`` is inferred from ``usages`` by default. A caller that passes only some of the cluster's usages must also
     pass the wiring that was inferred from all of them.
@@ -99,7 +103,7 @@ class Conflicts:
         self,
         usages: Iterable[Usage],
         nodes: Mapping[str, Iterable[int]],
-        networks: Mapping[str, str] | None = None,
+        pools: Mapping[str, Pool] | None = None,
         wiring: Wiring | None = None,
     ) -> None:
         usages = list(usages)
@@ -108,17 +112,21 @@ class Conflicts:
 
         self._pooled: defaultdict[int, list[Usage]] = defaultdict(list)
         self._unpooled: defaultdict[int, list[Usage]] = defaultdict(list)
+        self.orphans: defaultdict[int, list[Usage]] = defaultdict(list)
+        """The uses of addresses that their pool no longer contains, or whose pool is gone, by bare IP address."""
         renamed = []
         for usage in usages:
             if usage.pool:
                 self._pooled[usage.address].append(usage)
                 # Editing a pool's network moves no pod to another wire, so the address counts under both names.
                 network = ipset.network_name(usage.address)
-                present_network = (networks or {}).get(usage.pool, network)
-                if present_network != network:
-                    alias = ipset.on_network(usage.address, present_network)
+                pool = (pools or {}).get(usage.pool)
+                alias = ipset.on_network(usage.address, pool.network if pool else network)
+                if alias != usage.address:
                     renamed.append(alias)
                     self._pooled[alias].append(usage)
+                if pools is not None and not (pool and pool.assigns(alias)):
+                    self.orphans[ipset.on_network(usage.address, "")].append(usage)
             elif usage.link:
                 self._unpooled[usage.address].append(usage)
 
@@ -127,9 +135,20 @@ class Conflicts:
         self._renamed = IpSet.of(renamed)
         """The addresses that were assigned before their pool's network was edited, encoded with the new name."""
 
-    def reserved(self, pool: Pool) -> list[int]:
-        """Return the pool's addresses that a node has, or a claim from another source or an earlier network."""
+    def reserved(self, pool: Pool, stable: Container[int] = ()) -> list[int]:
+        """Return the pool's addresses that a node has, or a claim from another source or an earlier network.
+
+        ``stable`` are the addresses that reservations keep.
+        """
         reserved = set[int]()
+        for bare_address, usages in self.orphans.items():
+            address = ipset.on_network(bare_address, pool.network)
+            # On its own network, an orphan's block protects it. A stable address stays with its owner, who had it
+            # beside the orphan, and so is on another wire.
+            others = (usage for usage in usages if usage.address != address)
+            if address not in stable and any(self._wiring.may_be_on(usage, pool.network) for usage in others):
+                reserved.add(address)
+
         for subnet in pool.subnets:
             bounds = subnet.bounds
             reserved.update(*self._renamed.within(bounds).intervals)

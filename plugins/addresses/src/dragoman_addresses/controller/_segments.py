@@ -69,8 +69,8 @@ class Segments:
         self._lock = threading.Lock()
         self._followers: list[Changes] = []
         self._wiring = Wiring()
-        self._networks: dict[str, str] = {}
-        """The present network of each pool."""
+        self._pools: dict[str, Pool] = {}
+        """The valid pools."""
         self._mixed: dict[int, set[str]] = {}
         """The segments that were mixed when last read, each with the nodes that have addresses from no pool in it."""
 
@@ -107,14 +107,16 @@ class Segments:
                 for node in self._nodes.get(key)
             }
 
+            conflicts = Conflicts(usages, nodes, self._pools, self._wiring)
             unpooled_on = {usage.node for usage in usages if not usage.pool}
+            unpooled_on.update(usage.node for orphans in conflicts.orphans.values() for usage in orphans)
             networks = {ipset.network_name(usage.address) for usage in usages}
             if unpooled_on or len(networks) > 1:
                 self._mixed[key] = unpooled_on
             else:
                 self._mixed.pop(key, None)
 
-            yield Segment(usages, self._blocks.get(key), Conflicts(usages, nodes, self._networks, self._wiring))
+            yield Segment(usages, self._blocks.get(key), conflicts)
 
     def _claim_changed(self, name: str, old: ClaimRecord | None, new: ClaimRecord | None) -> None:
         with self._lock:
@@ -138,12 +140,13 @@ class Segments:
             self._changed(affected)
 
     def _pool_changed(self, name: str, _old: PoolRecord | None, new: PoolRecord | None) -> None:
-        """Mark the segments of a pool's addresses as changed if the pool's network has changed."""
+        """Mark the segments of a pool's addresses as changed if the pool's network or ranges have changed."""
         with self._lock:
-            before = self._networks.pop(name, None)
+            before = self._pools.pop(name, None)
             if new and isinstance(new.stored.pool, Pool):
-                self._networks[name] = new.stored.pool.network
-            if self._networks.get(name) != before:
+                self._pools[name] = new.stored.pool
+            after = self._pools.get(name)
+            if (after and after.usable) != (before and before.usable):  # The addresses encode the network.
                 claims = self._by_pool.get(name)
                 self._changed([usage.address for claim in claims for usage in claim.usages])
 

@@ -3,8 +3,9 @@
 A *stable* address is one that its *owner*, such as a StatefulSet's pod, gets again after it is recreated. The
 reservation's *holder* is the node and pod that have the address now.
 
-The controller deletes a reservation whose owner is gone, and removes a holder whose node is shut down. It also keeps
-one AddressBlock for each reserved address, which keeps nodes from assigning that address.
+The controller deletes a reservation whose owner is gone or whose pool is no longer stable, and removes a holder whose
+node is shut down. It also keeps one AddressBlock for each reserved address, which keeps nodes from assigning that
+address, and reports the reservations whose pool is gone.
 
 A *restored* reservation was recreated from a backup, and no pod has had its addresses since.
 
@@ -19,7 +20,7 @@ from typing import NamedTuple
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, Shutdowns, read_node
-from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, Watches
+from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, PoolRecord, Watches
 from dragoman_addresses.pool._ipam_claims import ipam_claim_path
 from dragoman_addresses.pool._pods import find_pod, has_pod
 from dragoman_addresses.pool._reservations import (
@@ -33,9 +34,10 @@ from dragoman_addresses.pool._reservations import (
     read_reservation,
 )
 from dragoman_addresses.settings import ControllerSettings
-from dragoman_addresses.spec import BLOCKS
-from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
+from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
+from dragoman_hookspecs import Cluster, Context, Problem, api_path
 from dragoman_kit.controllers import WorkQueue
+from dragoman_kit.wording import some
 
 _OWNER_SECONDS = 30.0
 """The time between two reads of an unused reservation's owner. Those are few, so their kinds are not worth a watch."""
@@ -64,7 +66,9 @@ class Reservations:
         self._cluster = cluster
         self._logger = context.logger
         self._settings = settings
+        self._report_problems = context.report_problems
         self._nodes = watches.nodes
+        self._pools = watches.pools
         self._shutdowns = Shutdowns(watches, settings.grace_seconds)
         self._reservations = watches.reservations
         self._blocks: defaultdict[str, dict[str, BlockRecord]] = defaultdict(dict)
@@ -72,10 +76,35 @@ class Reservations:
         self._missing: dict[str, _Missing] = {}
         """By the name of the reservation."""
         self._queue = WorkQueue(self._reconcile, context.logger, workers=2)
-        self.queues = [self._queue]
+        self._report_queue: WorkQueue[str] = WorkQueue(self._report_missing_pools, context.logger)
+        self.queues = [self._queue, self._report_queue]
+        watches.on_any_change(self._report_soon, self._reservations)
+        watches.subscribe(self._pools, self._pool_changed)
         watches.subscribe(self._reservations, lambda name, *_: self._queue.add(name))
         watches.subscribe(watches.blocks, self._block_changed)
         watches.subscribe(watches.nodes, self._node_changed)
+
+    def _pool_changed(self, name: str, old: PoolRecord | None, new: PoolRecord | None) -> None:
+        if old is None or new is None:
+            self._report_soon()
+
+        was_ordinary = old is not None and _is_ordinary(old.stored)
+        if new and _is_ordinary(new.stored) and not was_ordinary:
+            for key, reservation in self._reservations.snapshot().items():
+                if reservation.pool == name:
+                    self._queue.add(key)
+
+    def _report_soon(self) -> None:
+        self._report_queue.add("missing pools", after=BATCH_SECONDS)
+
+    def _report_missing_pools(self, _key: str) -> None:
+        """Report the reservations whose pool is gone. They are kept, because the pool may be created again."""
+        by_pool: defaultdict[str, list[str]] = defaultdict(list)
+        for name, reservation in self._reservations.snapshot().items():
+            # The reservation of a running virtual machine ends with its pod, and needs nobody to act.
+            if reservation.owner.kind != MACHINE_INSTANCE and self._pools.get(reservation.pool) is None:
+                by_pool[reservation.pool].append(name)
+        self._report_problems([_pool_missing(pool, names) for pool, names in sorted(by_pool.items())])
 
     def _block_changed(self, key: str, old: BlockRecord | None, new: BlockRecord | None) -> None:
         old_owner = _owner(old) if old else None
@@ -187,29 +216,22 @@ class Reservations:
         """
         owner, namespace = reservation.owner, reservation.namespace
         retention = self._settings.retention_seconds
-        if owner.kind == MACHINE_INSTANCE:
-            # Such a reservation lasts only as long as a pod of the virtual machine holds it.
+        if owner.kind == MACHINE_INSTANCE or self._is_pool_no_longer_stable(reservation):
+            # No node will use it again, and it may be keeping the pool's last address from its own owner.
             unwanted = True
             retention = 0
         elif owner.kind == IPAM_CLAIM:
             unwanted = find(self._cluster, ipam_claim_path(namespace, owner.name)) is None
         elif owner.ordinal is None:  # the owner is a ResourceClaim
             unwanted = find_claim(self._cluster, namespace, owner.name) is None
+        elif self._has_stateful_set(namespace, owner.name):
+            # Like its volumes, a pod's addresses outlast a scale-down. But a pod that runs without holding the
+            # reservation has got another template or pool by now.
+            pod = find_pod(self._cluster, namespace, owner.instance) or {}
+            unwanted = (pod.get("status") or {}).get("phase") == "Running"
         else:
-            stateful_set = self._stateful_set(namespace, owner.name)
-            pod_name = owner.instance
-            if stateful_set is None and reservation.is_restored:
-                # A restore creates the StatefulSet last, so its absence does not show that it was deleted.
-                unwanted = find_pod(self._cluster, namespace, pod_name) is None
-            elif stateful_set and owner.ordinal in _ordinals(stateful_set):
-                # The StatefulSet still has this pod. If the pod runs without holding the reservation, it has got
-                # another template or pool by now.
-                pod = find_pod(self._cluster, namespace, pod_name) or {}
-                unwanted = (pod.get("status") or {}).get("phase") == "Running"
-            else:
-                # The StatefulSet was deleted, or scaled down below this pod.
-                unwanted = True
-                retention = 0
+            # A restore creates the StatefulSet after its pods, so its absence does not show that it was deleted.
+            unwanted = not reservation.is_restored or find_pod(self._cluster, namespace, owner.instance) is None
 
         if not unwanted or waited < retention:
             self._queue.add(reservation.name, after=min(max(retention, 1), _OWNER_SECONDS))
@@ -217,14 +239,30 @@ class Reservations:
             reservation.delete_if_unused(self._cluster)
         return unwanted
 
-    def _stateful_set(self, namespace: str, name: str) -> JsonObject | None:
+    def _is_pool_no_longer_stable(self, reservation: Reservation) -> bool:
+        """Return whether the reservation needs a stable pool, and its pool is valid but not stable."""
+        cached = self._pools.get(reservation.pool)
+        if reservation.owner.can_migrate or cached is None or not _is_ordinary(cached.stored):
+            return False
+        body = find(self._cluster, api_path(POOLS, reservation.pool))
+        return body is not None and _is_ordinary(StoredPool.of(body))
+
+    def _has_stateful_set(self, namespace: str, name: str) -> bool:
         body = find(self._cluster, api_path("/apis/apps/v1/namespaces", namespace, "statefulsets", name))
-        return None if body is None or "deletionTimestamp" in body["metadata"] else body
+        return body is not None and "deletionTimestamp" not in body["metadata"]
 
 
-def _ordinals(stateful_set: JsonObject) -> range:
-    start = (stateful_set["spec"].get("ordinals") or {}).get("start", 0)
-    return range(start, start + stateful_set["spec"].get("replicas", 1))
+def _is_ordinary(stored: StoredPool) -> bool:
+    return isinstance(stored.pool, Pool) and not stored.pool.stable
+
+
+def _pool_missing(pool: str, reservations: list[str]) -> Problem:
+    return Problem(
+        reason="AddressPoolMissing",
+        message=f"AddressPool {pool} does not exist, but reservations keep its addresses: {some(sorted(reservations))}",
+        advice="create it again under that name to keep them; otherwise their pods get other addresses, "
+        "and `kubectl delete addressreservation NAME` frees these",
+    )
 
 
 def _owner(block: BlockRecord) -> _ReservationRef | None:

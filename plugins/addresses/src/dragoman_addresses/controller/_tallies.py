@@ -153,7 +153,7 @@ def _recount(tally: Tally, key: int, segment: Segment, occupancy: Occupancy, ip_
             if ip_pool.is_theirs(bare_address):
                 of_whereabouts.append(address)
 
-    reserved = segment.conflicts.reserved(pool)
+    reserved = segment.conflicts.reserved(pool, stable=occupancy.kept)
     pool_in_segment = replace(pool, usable={family: usable})
     by_family = occupancy.counts(pool_in_segment, IpSet.of(reserved), foreign=IpSet.of(of_whereabouts).intervals)
     counts = by_family[family]

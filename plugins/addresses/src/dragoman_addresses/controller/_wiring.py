@@ -63,11 +63,15 @@ class Wiring:
         return second in self._partners.get(first, ())
 
     def may_be_on(self, usage: Usage, network: str) -> bool:
-        """Return False if something shows that an address from no pool is on another network."""
+        """Return False if something shows that an address is on another network than this one."""
         if usage.link is None:
             return False
-        if known := self._on_link.get((usage.node, usage.link)):
-            return network in known
+        known = self._on_link.get((usage.node, usage.link), ())
+        if network in known:
+            return True
+        # A pooled address is itself what shows a network on its link, and that network may have been renamed.
+        if known and not usage.pool:
+            return False
 
         # A tagged link leads elsewhere if the network has been seen only with other tags. An untagged link shows
         # nothing, because its switch port may be in any VLAN.

@@ -42,7 +42,7 @@ class AddressController:
 
         accounting = Accounting(cluster, self._context_of(Accounting), watches, segments)
         duplicates = Duplicates(cluster, self._context_of(Duplicates), watches, segments)
-        reservations = Reservations(cluster, self._context, watches, self._settings)
+        reservations = Reservations(cluster, self._context_of(Reservations), watches, self._settings)
         restored = RestoredObjects(cluster, self._context, watches)
         dead_nodes = DeadNodes(cluster, self._context, watches, self._settings.grace_seconds)
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)

@@ -9,13 +9,13 @@ Addresses are integers that also encode the name of the pool's layer 2 network, 
 from __future__ import annotations
 
 import struct
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import takewhile
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import AssignAddresses
+from dragoman_addresses.spec import Pool, StoredPool, addresses_of
+from dragoman_hookspecs import AssignAddresses, AssignedAddresses
 
 
 def held(request: AssignAddresses, pool: Pool) -> IpSet:
@@ -50,3 +50,16 @@ def routers(request: AssignAddresses, pool: Pool) -> IpSet:
     """Return the gateways that claims on this node name. A pod that acts as a router may ask for one of them."""
     gateways = {*request.gateways, *(route.gateway for route in request.allocation.parameters.routes)}
     return IpSet.of(ipset.number(gateway, pool.network) for gateway in gateways if gateway)
+
+
+def orphans(leases: Iterable[AssignedAddresses], pools: Iterable[StoredPool], pool: Pool) -> IpSet:
+    """Return the addresses of this node's leases that their own pool no longer contains, on ``pool``'s network.
+
+    The controller reserves them too, but not before it has accepted ``pool``.
+    """
+    valid = {stored.name: stored.pool for stored in pools if isinstance(stored.pool, Pool)}
+    addresses = []
+    for lease in leases:
+        own_pool = valid.get(lease.state.get("pool", ""))
+        addresses += [address for address in addresses_of(lease) if not (own_pool and own_pool.assigns(address))]
+    return IpSet.of(ipset.on_network(address, pool.network) for address in addresses)

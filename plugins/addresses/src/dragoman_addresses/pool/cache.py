@@ -30,6 +30,9 @@ ANY_REFUSAL = range(HTTPStatus.BAD_REQUEST, HTTPStatus.INTERNAL_SERVER_ERROR)
 _SYNC_TIMEOUT = 10.0
 _REREAD_SECONDS = 600.0
 """How late a node sees the edit of a pool in use if no controller runs."""
+_ACCEPT_SECONDS = 5.0
+"""How long claims wait for the controller to accept a generated pool. It normally takes a second."""
+_ACCEPT_POLL_SECONDS = 0.5
 _ADVICE: dict[int, str] = {
     HTTPStatus.NOT_FOUND: "install the AddressPool and AddressBlock CRDs",
     HTTPStatus.FORBIDDEN: "allow the agent to read addresspools and addressblocks",
@@ -55,6 +58,8 @@ class PoolCache:
         """When each pool was last read, in monotonic seconds."""
         self._outdated: set[str] = set()
         """The pools that the next ``keep`` reads again."""
+        self._unaccepted_since: dict[str, float] = {}
+        """When each generated pool was first read without a status for its present spec."""
         self._sources: dict[str, list[str]] = {}
         """For each address that a pod has without the ledger knowing: the pools that could have assigned it."""
 
@@ -91,7 +96,7 @@ class PoolCache:
 
     def pool(self, name: str, namespace: str, all_pools: Callable[[], list[StoredPool]] | None = None) -> Pool:
         """Read a pool for a claim in that namespace. ``all_pools`` lets the attempts of one claim share a list."""
-        stored = self._read(name)
+        stored = self._read_once_accepted(name)
         if stored is None:
             raise DeviceError(f"AddressPool {name} does not exist; create it, or correct addressFrom")
 
@@ -108,6 +113,21 @@ class PoolCache:
             raise DeviceError(f"AddressPool {name} cannot be used: {pool.message}")
         pool.check_namespace(namespace)
         return pool
+
+    def _read_once_accepted(self, name: str) -> StoredPool | None:
+        """Read a pool. If the controller has just generated or changed it, wait briefly for its status.
+
+        Only the status shows the addresses that pods on other nodes have from the pool of a renamed Multus definition.
+        """
+        while True:
+            stored = self._read(name)
+            pool = stored.pool if stored else None
+            if not (isinstance(pool, Pool) and pool.origin and pool.other_gateways is None):
+                self._unaccepted_since.pop(name, None)
+                return stored
+            if time.monotonic() - self._unaccepted_since.setdefault(name, time.monotonic()) >= _ACCEPT_SECONDS:
+                return stored
+            time.sleep(_ACCEPT_POLL_SECONDS)
 
     def all_pools(self) -> list[StoredPool]:
         """List every pool of the cluster."""

@@ -138,6 +138,8 @@ class _Session:
         self._driver = context.driver_name
         self._sources = {lease.id: lease.source for lease in known.leases if lease.id in leases}
         """The pool of each lease."""
+        self._assigned = answers
+        """The addresses of each lease, including the stable ones."""
         self._unrecorded = known.unrecorded
         """Returns the addresses that pods on this node have although the ledger does not know them."""
 
@@ -172,6 +174,7 @@ class _Session:
         # An error in this lookup must fail the claim: a guest taken for an ordinary pod would lose its addresses.
         guest = GuestLink.find(self._context, self._cluster, self._pods, request)
         assigned = self._wait_for_addresses(request, guest, timeout)
+        self._assigned[request.lease.id] = assigned
         if guest:
             self._warning_checks.add(request, functools.partial(guest.warn_unless_kept, assigned))
         return assigned
@@ -213,12 +216,16 @@ class _Session:
                 "not reserved yet; check that dragoman controller runs"
             )
 
+        is_accepted_by_controller = pool.other_gateways is not None
+        orphans = IpSet()
+        if not is_accepted_by_controller:
+            orphans = _known.orphans(self._assigned.copy().values(), all_pools(), pool)
+
         try:
-            return self._assign_from(pool, request, identity, guest)
+            return self._assign_from(pool, request, identity, guest, orphans)
         except Exhausted as error:
             # Normally the controller asks nodes for their free addresses, once it has marked the pool as low. That
             # does not happen while it is down, or if whereabouts has most of the addresses. Then this node asks.
-            is_accepted_by_controller = pool.other_gateways is not None
             controller_asks = pool.low and is_accepted_by_controller
             if not controller_asks and self._asking.acquire(blocking=False):
                 try:
@@ -228,7 +235,12 @@ class _Session:
             raise
 
     def _assign_from(
-        self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None], guest: GuestLink | None
+        self,
+        pool: Pool,
+        request: AssignAddresses,
+        identity: Callable[[], Identity | None],
+        guest: GuestLink | None,
+        orphans: IpSet,
     ) -> AssignedAddresses:
         """Assign from the device's reservation if it has a lasting identity, and otherwise from the node's blocks."""
         # ``held`` are the addresses that nodes and devices have from elsewhere. ``routers`` are gateways, which are
@@ -240,7 +252,9 @@ class _Session:
 
         if lasting := self._lasting_identity(pool, request, identity, guest):
             used = IpSet.of(self._allocator.used(pool.network))
-            choices = Choices(requested=wanted, held=held, avoided=IpSet((*routers.intervals, *used.intervals)))
+            choices = Choices(
+                requested=wanted, held=held, avoided=IpSet((*routers.intervals, *orphans.intervals, *used.intervals))
+            )
             try:
                 return self._stable.assign(request, lasting, pool, choices)
             except CrdOutdated:
@@ -252,7 +266,7 @@ class _Session:
             self._sources[request.lease.id] = pool.name
             allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted)
             # This calls ``allocate`` with what is left of the pool. It also skips the addresses of whereabouts, if any.
-            addresses = self._whereabouts.assign(pool.without(held).without(routers), allocate)
+            addresses = self._whereabouts.assign(pool.without(held).without(routers).without(orphans), allocate)
             return pool.configuration(addresses)
 
     def _lasting_identity(
@@ -288,6 +302,7 @@ class _Session:
         return not self._stable.is_first_holder(lease)
 
     def release(self, lease: str) -> None:
+        self._assigned.pop(lease, None)
         self._allocator.release(lease)
         self._stable.release(lease)
         if source := self._sources.pop(lease, None):
