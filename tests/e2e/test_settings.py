@@ -156,7 +156,7 @@ async def test_a_claim_can_be_released_and_a_running_pod_keeps_its_device_unless
     await trial.until(lambda: not trial.claim_of("red")["status"].get("devices"), "the status is taken back")
 
 
-async def test_an_older_cli_is_refused_too_and_still_gets_the_released_devices(trial: Trial) -> None:
+async def test_the_agent_itself_refuses_a_release_without_force(trial: Trial) -> None:
     trial.start_pod("red", {"podIfName": "net1"})
     await trial.running("red")
     uid = trial.claim_of("red")["metadata"]["uid"]

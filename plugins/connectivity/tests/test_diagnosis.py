@@ -170,8 +170,6 @@ def test_scattered_failures_are_unexplained():
 
 
 def test_loss_that_was_not_measured_is_not_ruled_out():
-    old = report([replace(each, can_count=False) for each in nodes(3)])
-    assert (old.exit_code, "loss, which was not measured" in old.gaps[0]) == (4, True)
     assert report(nodes(3), lambda path: wire.works(path, count=Count(sent=25, answered=25))).exit_code == 4
 
 

@@ -56,7 +56,7 @@ def facts(*plugins, sections=(), devices=(), **more):
 
 def report(name, of_node, **status):
     chain, time = msgspec.to_builtins(diagnose(of_node, Pools(), Pools()).chain), NOW.isoformat()
-    status = {"chain": chain, "chainTime": time, "renewTime": time, "validSeconds": 60, **status}
+    status = {"chain": chain, "renewTime": time, "validSeconds": 60, **status}
     head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeReport", "metadata": {"name": name}}
     return head | {"spec": {"nodeName": name, "driver": objects.DRIVER}, "status": status}
 
@@ -189,14 +189,14 @@ def test_a_warning_says_if_its_facts_lack_entries(count):
 def test_nodes_with_the_same_plugin_share_a_row():
     old, new = facts(plugin("modem")), facts(plugin("modem", version="2"))
     reports = [report("a", old), report("b", old), report("c", new), report("d", facts())]
-    reports += [report("rolled-back", new, chainTime=""), report("dead", new, validSeconds=-1)]
+    reports += [report("chainless", new, chain=None), report("dead", new, validSeconds=-1)]
     rows, notes = grouped(reports, objects.DRIVER, NOW)
     assert {row: nodes for row, nodes in rows.items() if row.name == "modem"} == {
         Row("modem", "dragoman-modem", "1", "loaded"): ["a", "b"],
         Row("modem", "dragoman-modem", "2", "loaded"): ["c"],
         Row("modem", "", "", "not-available"): ["d"],
     }
-    assert [note.partition(",")[0] for note in notes] == ["node rolled-back: not checked", "node dead: not checked"]
+    assert [note.partition(",")[0] for note in notes] == ["node chainless: not checked", "node dead: not checked"]
 
 
 def test_removed_and_replaced_packages_are_told_apart():

@@ -185,10 +185,9 @@ def test_a_failing_claim_is_added_unless_its_node_is_known_to_report_it(reported
     assert [each.reason for each in found.problems] == ["ClaimFailing"] * count
 
 
-@pytest.mark.parametrize(("age", "shown"), [(0, ("node n: blocked",)), (30, ())])
-def test_notes_end_when_an_agent_renews_the_report_without_them(age, shown):
-    found = ClusterObjects(reports=[report(said(), notes=["blocked"], notesTime=ago(age))], read_at=NOW)
-    assert overview(found, "d").notes == shown
+def test_a_reports_notes_are_shown_with_their_node():
+    found = ClusterObjects(reports=[report(said(), notes=["blocked"])], read_at=NOW)
+    assert overview(found, "d").notes == ("node n: blocked",)
 
 
 RENEWAL = {"f:renewTime": {}}

@@ -100,13 +100,13 @@ async def test_a_candidate_leaves_the_active_report_alone_and_stays_until_a_new_
     assert "candidate" not in status(api)
 
 
-async def test_a_missing_right_is_a_problem_only_for_an_agent_that_had_it(api, clock, agent):
+async def test_a_missing_right_is_a_problem_and_is_retried_slowly(api, clock, agent):
     had, never_had = agent("a"), agent("b")
     await had.write([])
     api.faults.forbid("nodereports")
     assert await requests_in(600, api, clock, lambda _: never_had.write([])) < 12
     await had.write([problem()])
-    assert (had.problem.reason, never_had.problem) == ("ReportFailed", None)
+    assert (had.problem.reason, never_had.problem.reason) == ("ReportFailed", "ReportFailed")
     api.faults.clear()
     await clock.advance(10)
     await had.write([problem()])

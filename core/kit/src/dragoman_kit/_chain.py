@@ -32,7 +32,7 @@ class Step(enum.StrEnum):
     SETTINGS_VALID = "SettingsRejected"
     """Also fails for settings that a later layer replaces.
 
-    That case has no step of its own, because released readers reject a chain with a step that they do not know.
+    That case has no step of its own, because the readers of 0.1.7 reject a chain with a step that they do not know.
     """
     CONFIGURED = "NotConfigured"
     FOUND = "NotFound"
@@ -114,10 +114,7 @@ class NodeChain(_Record, frozen=True, kw_only=True):
 
     @classmethod
     def of(cls, status: JsonObject) -> NodeChain | None:
-        """Read a NodeReport's status. Return None if it has no usable chain, as from an agent or CRD before 0.1.4."""
-        # After a rollback, the earlier agent renews the report but leaves the old chain in it, so the times differ.
-        if status.get("chainTime") != status.get("renewTime"):
-            return None
+        """Read a NodeReport's status. Return None if it has no usable chain."""
         try:
             return msgspec.convert(status.get("chain"), cls)
         except (msgspec.ValidationError, UnicodeError):

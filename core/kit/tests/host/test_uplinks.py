@@ -6,7 +6,7 @@ import socket
 
 import pytest
 
-from dragoman_kit.host._uplinks import protected_among
+from dragoman_kit.host import host_use
 from dragoman_kit.netlink import Netlink
 
 pytestmark = pytest.mark.kernel
@@ -18,7 +18,7 @@ UNICAST, UNREACHABLE = 1, 7
 
 def protected_links():
     with Netlink() as netlink:
-        return protected_among(netlink, netlink.links())
+        return set(host_use(netlink, netlink.links()))
 
 
 def add(host: Netlink, name: str, kind: str = "ifb", **options: object) -> int:
@@ -58,7 +58,7 @@ def test_all_lower_links_of_an_uplink_are_protected(host: Netlink) -> None:
     host.set_link(socket.if_nametoindex("wire0"), master=bridge)
     add(host, "port0", master=bridge)
     upper = add(host, "mv0", "macvlan", link=bridge)
-    add(host, "child0", "macvlan", link=add(host, "other0"))
+    add(host, "other0")
     default(host, IPV4, upper)
     assert protected_links() == {"mv0", "br0", "port0", "wire0", "wire1"}
 

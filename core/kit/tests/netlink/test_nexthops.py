@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_hookspecs import Link, Parameters
-from dragoman_kit.host._uplinks import protected_among
+from dragoman_kit.host import host_use
 from dragoman_kit.netlink import NLM_F_CREATE, LinkInfo, Netlink, wire
 from dragoman_kit.pod import move_back, move_in, snapshot
 from dragoman_testkit.netns import Pod
@@ -49,7 +49,7 @@ def add_default(host: Netlink, index: int, family: int, *, group: bool) -> None:
 def test_the_link_of_a_default_route_is_protected(host: Netlink, nic: LinkInfo, family: int, group: bool) -> None:
     add_default(host, nic.index, family, group=group)
     with Netlink() as netlink:
-        assert protected_among(netlink, netlink.links()) == {"eth1", "switch"}
+        assert set(host_use(netlink, netlink.links())) == {"eth1", "switch"}
 
 
 @pytest.mark.parametrize("group", [False, True], ids=["alone", "group"])

@@ -130,4 +130,4 @@ class Reply(_Message, frozen=True, kw_only=True):
     carrier_losses: int | None = None
     """How often the link has lost its carrier, as a running total."""
     can_count: bool = False
-    """Whether the probe can measure loss. That of release 0.1.2 cannot."""
+    """The command of 0.1.7 measures loss only if this is true."""

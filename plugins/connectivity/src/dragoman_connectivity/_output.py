@@ -90,8 +90,8 @@ def notes(report: Report) -> Iterator[str]:
         yield f"Not tested: {listed(_NEVER_TESTED)}."
     if unchecked := [node.name for node in report.nodes if node.link and node.holders is None]:
         yield (
-            f"Address conflicts on {listed(unchecked)} are not ruled out. That takes an Ethernet link, "
-            "an agent of release 0.1.3 or later, and the right to list events."
+            f"Address conflicts on {listed(unchecked)} are not ruled out. That takes an Ethernet link "
+            "and the right to list events."
         )
     if report.scanned:
         yield f"Looked for other hosts on {counted(report.scanned, 'free address')}."

@@ -244,13 +244,12 @@ def test_a_problem_of_the_node_is_shown_to_the_pods_that_it_concerns(explain, fa
     assert "TableFull" not in str(rest)
 
 
-def test_an_older_agents_warning_is_a_cause_only_while_its_node_reports_that_reason(explain):
+def test_a_problem_that_names_no_pod_is_a_note_and_a_past_warning_is_left_out(explain):
     objects = world(link("192.0.2.7/24"))
     event = {"apiVersion": "v1", "kind": "Event", "metadata": {"name": "e"}, "type": "Warning"} | FULL
     event["involvedObject"] = {"kind": "Pod", "name": "web", "uid": "uid-web"}
-    assert explain([*objects, event, node_report(FULL)])[0].endswith("warned it: its table is full")
     assert explain([*objects, event, node_report()]) == explain(objects)
-    first, *_, last = explain([*objects, node_report(FULL)])
+    first, *_, last = explain([*objects, event, node_report(FULL)])
     assert (first, "reports TableFull, which may not concern it" in last) == (RUNS, True)
 
 

@@ -74,7 +74,7 @@ def grouped(
                 if problem.reason == "PackageChanged":
                     remarks[problem.message].append(node)
         else:
-            remarks["not checked, because the agent or the NodeReport CRD is older than 0.1.4"].append(node)
+            remarks["not checked, because its NodeReport lists no plugins"].append(node)
 
     notes = [f"node {some(sorted(nodes))}: {remark}" for remark, nodes in remarks.items()]
     if not notes and not chains:

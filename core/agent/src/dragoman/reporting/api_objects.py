@@ -99,14 +99,6 @@ class ReportStatus(AgentReport, frozen=True, kw_only=True):
     notes_time: dt.datetime | None = None
     candidate: AgentReport | msgspec.UnsetType | None = msgspec.UNSET
 
-    @property
-    def current_notes(self) -> tuple[str, ...]:
-        """The notes, or none if they may be out of date.
-
-        An agent of an earlier release does not know the notes, and leaves old ones in place when it renews the report.
-        """
-        return self.notes if self.notes_time == self.renew_time else ()
-
 
 class UnhealthyDevices(Record, frozen=True, kw_only=True):
     """Published devices that are unhealthy for one cause."""

@@ -144,18 +144,6 @@ def host_addresses() -> list[str]:
         return [*filter(None, map(_nexthops.gateway_of, hops)), *_view.of(netlink).addresses.read(netlink)]
 
 
-def protected_among(netlink: Netlink, links: Sequence[LinkInfo]) -> frozenset[str]:
-    """Return the names of the links with a default route, and of those that they are built on.
-
-    Default routes of all tables and both families count, however they were learnt. A link is built on its ports (bond,
-    bridge, team, VRF), on the link that it is stacked on (VLAN, macvlan; the other end of a veth pair), and on whatever
-    those are built on. To decide whether a link may go into a pod, use ``host_use``.
-    """
-    routes = _default_routes(netlink)
-    protected = _with_lower({index for entry in routes for index in outgoing(entry)}, _below(links))
-    return frozenset(link.name for link in links if link.index in protected)
-
-
 def _default_routes(netlink: Netlink) -> Sequence[Entry]:
     return _view.of(netlink).default_routes.read(netlink, lambda known: _kernel_agrees(netlink, known))
 

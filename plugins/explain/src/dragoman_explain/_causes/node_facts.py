@@ -46,10 +46,7 @@ class NodeFacts:
     why_unchecked: str = ""
     """Why there is no chain."""
     absent: Mapping[tuple[str, str], Problem] = field(default_factory=dict)
-    """Why the node has no device with a certain value, by attribute and value.
-
-    Agents of 0.1.3 report this too, although they report no chain.
-    """
+    """Why the node has no device with a certain value, by attribute and value."""
     published: dict[str, dict[str, set[object]]] = field(default_factory=dict)
     """The values in the node's slices, by manager and attribute."""
 
@@ -175,7 +172,7 @@ class ClusterFacts:
             return NodeFacts(why_unchecked=f"the agent does not report{caveat}; see dragoman status --cluster")
 
         chain = NodeChain.of(body["status"])
-        why = "" if chain else "the agent or the NodeReport CRD is older than 0.1.4; see dragoman status --cluster"
+        why = "" if chain else "the NodeReport lists no managers; see dragoman status --cluster"
         withheld = {(ENTRY, name): cause for name, cause in causes.withheld.items()}
         return NodeFacts(chain=chain, why_unchecked=why, absent={**causes.absent, **withheld})
 

@@ -7,8 +7,7 @@ the answer of ``dragoman explain``, as *causes* (problems with advice) or as mer
 The constants below name only reasons of the agent itself. A plugin's problem is shown with its own advice, unless that
 plugin has already added a cause with the same reason to the report.
 
-A problem that names no pod becomes only a note, with one exception. An agent before 0.1.3 names pods only in events. So
-if the pod has a warning event with the same reason as such a problem, that event becomes a cause.
+A problem that names no pod becomes only a note.
 """
 
 from __future__ import annotations
@@ -151,14 +150,11 @@ def _shown_reasons(report: Report, links: list[Link]) -> set[str]:
 def _add_events(findings: NodeFindings, events: dict[str, str], unattributed: set[str], node: str) -> None:
     """Add the pod's warnings that still hold. ``unattributed`` are the reasons of problems that name no pod."""
     for reason, message in sorted(events.items()):
-        if reason in unattributed:
-            # An agent before 0.1.3 names the pod only in an event, which outlives its cause.
-            findings.causes.append(Cause(text=f"its node still reports {reason}, and warned it: {message}"))
-        elif reason in _LASTING_CAUSES:
+        if reason in _LASTING_CAUSES:
             findings.causes.append(Cause(text=message))
         elif reason in _LASTING_NOTES:
             findings.notes.append(f"its node warned it: {message}")
-    if others := sorted(unattributed - events.keys()):
+    if others := sorted(unattributed):
         findings.notes.append(
             f"its node reports {some(others)}, which may not concern it; see 'dragoman status {node}'"
         )

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Sequence
+from http import HTTPStatus
 from typing import NamedTuple
 
 from loguru import logger
@@ -17,13 +18,14 @@ from dragoman.aio.retries import caller_retries
 from dragoman.app.components import Components
 from dragoman.builtin.device_nodes._variables import RequestVariables, overwritten
 from dragoman.builtin_registry import hookimpl
+from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import decode
 from dragoman.model.allocations.descriptions import is_available
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.reconcile import link_steps
-from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector
+from dragoman_hookspecs import DragomanError, JsonObject, api_path
 from dragoman_kit import device_nodes
 
 
@@ -126,20 +128,19 @@ class _PodWarnings:
 
     async def _read_pod(self, sandbox: Sandbox) -> JsonObject | None:
         """Return the sandbox's pod, or None if it is gone. Retries until the API server answers."""
-        # RBAC rules from before 0.1.6 allow list on pods, but not get.
-        path = api_path("/api/v1/namespaces", sandbox.pod_namespace, "pods")
-        fields = {"spec.nodeName": self._agent.live.now.node, "metadata.name": sandbox.pod_name}
+        path = api_path("/api/v1/namespaces", sandbox.pod_namespace, "pods", sandbox.pod_name)
         backoff = Backoff(1.0, 300.0)
         while True:
             try:
                 with caller_retries():  # this loop retries, so the API client need not
-                    body = await self._agent.side_client.get(path, {"fieldSelector": field_selector(fields)})
-                pods = decode(path, body, dict).get("items") or ()
+                    pod: JsonObject = decode(path, await self._agent.side_client.get(path), dict)
             except DragomanError as error:
+                if isinstance(error, ApiError) and error.status == HTTPStatus.NOT_FOUND:
+                    return None
                 logger.debug("cannot read the containers of {}, will retry: {}", sandbox, error)
                 await self._agent.clock.sleep(jittered(backoff.next()))
             else:
-                return next((pod for pod in pods if pod["metadata"]["uid"] == sandbox.pod_uid), None)
+                return pod if pod["metadata"]["uid"] == sandbox.pod_uid else None
 
 
 def _names_in(pod: JsonObject, claim: str) -> list[str]:

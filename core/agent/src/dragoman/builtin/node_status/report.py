@@ -129,6 +129,8 @@ class NodeReportWriter:
         conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
         # Only an agent's first write removes the ``candidate``. An old agent that has taken the node back leaves the
         # field, which shows why the upgrade failed.
+        # ``notesTime`` and ``chainTime`` are for the commands and the controller of 0.1.7, which otherwise ignore the
+        # notes and the chain. That controller would then generate Multus networks without their routing parameters.
         status = ReportStatus(
             **msgspec.structs.asdict(report),
             conditions=conditions,
@@ -183,9 +185,8 @@ class NodeReportWriter:
         try:
             await self._client.write(status)
         except DragomanError as error:
-            # The manifests of earlier releases have neither the CRD nor the permission, and must keep working. So that
-            # is not a problem unless a write has succeeded before.
-            is_absent = isinstance(error, ApiError) and error.status in {HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND}
+            # An agent works without the CRD, so its absence is a problem only if a write has succeeded before.
+            is_absent = isinstance(error, ApiError) and error.status == HTTPStatus.NOT_FOUND
             message = f"cannot write the NodeReport, so dragoman status --cluster may miss problems: {error}"
             if is_absent and not self._conditions:
                 self.problem = None

@@ -25,7 +25,6 @@ def release(options: Options, claim: str, force: bool) -> None:
         raise click.ClickException(
             f"no claim {claim} (UID, or namespace/name) is prepared on this node; see dragoman allocations -o wide"
         )
-    # An older agent does not return the claim's name.
-    click.echo(f"released {', '.join(answer.released)} of claim {answer.claim or claim}")
+    click.echo(f"released {', '.join(answer.released)} of claim {answer.claim}")
     for taken in answer.taken:
         click.echo(f"pod {taken.pod} keeps running without {taken.device}")

@@ -150,7 +150,7 @@ class _Node:
 
     @property
     def active(self) -> ReportStatus | None:
-        """The active agent's report, unless its pod was replaced by one that writes none, as after a rollback."""
+        """The active agent's report, unless its pod was replaced by one in which the reports are blocked."""
         if self.report is None or self.report.renew_time is None:
             return None
         has_lost_pod = bool(self.report.pod_uid) and self.report.pod_uid not in self.pods
@@ -190,7 +190,7 @@ def _node_notes(nodes: Mapping[str, _Node]) -> tuple[str, ...]:
     names: dict[str, list[str]] = defaultdict(list)
     for name, node in sorted(nodes.items()):
         if report := node.active:
-            for note in report.current_notes:
+            for note in report.notes:
                 names[note].append(name)
     return tuple(f"node {some(affected)}: {note}" for note, affected in names.items())
 

@@ -91,16 +91,13 @@ class Uninstaller:
         return bool(saved)
 
     async def _delete_reports(self, drivers: list[str]) -> None:
-        """Delete the NodeReports, which would still say Healthy.
-
-        A refusal is ignored: the Helm hook of an earlier chart lacks the right, and the CRD is deleted next anyway.
-        """
+        """Delete the NodeReports, which would still say Healthy."""
         try:
             for report in await asyncio.to_thread(self.reader.list, kinds.NODE_REPORTS) or ():
                 if report["spec"]["driver"] in drivers:
                     await self.client.request("DELETE", api_path(_REPORTS, report["metadata"]["name"]))
         except ApiError as error:
-            if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN):
+            if error.status != HTTPStatus.NOT_FOUND:
                 raise
 
     async def _drivers(self, spec: JsonObject) -> list[str]:
