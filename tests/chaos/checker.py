@@ -200,8 +200,6 @@ class Checker:
             self._report(rules.without_device(reading, self._grants, interrupted, self._excused_heirs(reading.node)))
             self._report(self._lenders.see(reading, now, state_lost))
             self._report(self._stable.see(reading))
-            if reading.has_old_agent:
-                self._verdicts.old_boots.add(reading.boot)
             self._unprobed[reading.node] = reading
         first = rules.holdings(readings)
         if any(len(holders) > 1 for holders in first.values()):

@@ -17,7 +17,6 @@ from pathlib import Path
 from typing import Any
 
 from tests.chaos import api_servers, kernel, processes
-from tests.chaos.installation import SINGLE_CDI_SPEC
 from tests.chaos.loop import Loop
 from tests.chaos.lost_nodes import controller_nodes, fence_node, lose_node
 from tests.chaos.overload import overloaded
@@ -35,7 +34,6 @@ log = logging.getLogger("chaos")
 
 _QUICK = ("--disable-openapi-validation", "--skip-schema-validation")
 """Options of Helm. The chart has tests of its own, and these checks cost seconds each time."""
-_CRDS = "files/crds"
 _AFTER_STATE = 60.0
 """Seconds for a node to rebuild its ledger, and for the workload to replace the pods that it could not restore."""
 _HOLDS = {
@@ -61,7 +59,6 @@ class Injector:
         self.begun: list[Fault] = []
         self.done: Counter[str] = Counter()
         self.on_state_lost: Callable[[str, set[str]], None] = lambda *_: None
-        self.on_single_specs_rolled_back: Callable[[], None] = lambda: None
         self.exclusive: dict[str, Callable[[Fault], None]] = {}
         self._cluster = cluster
         self._values = dict(values)
@@ -253,20 +250,12 @@ class Injector:
 
     @contextlib.contextmanager
     def _rollback(self) -> Iterator[None]:
-        """Go back to the chart and image of release 0.1.1, and after a while forward again with ``helm rollback``.
-
-        The CRDs stay, because the old ones would hide the fields for which an old agent must refuse a pool.
-        """
+        """Go back to the last release's chart and image, and after a while forward with ``helm rollback``."""
         until(lambda: not self._state_faults, "no node is losing its state", 900)
         values = self._values | {"image.tag": agent_image.RELEASED}
-        had_single_specs = values.pop(SINGLE_CDI_SPEC, True)  # the release would refuse the key
-        with self._api, tempfile.TemporaryDirectory() as chart:
-            shutil.copytree(agent_image.released_chart(), chart, dirs_exist_ok=True)
-            shutil.copytree(helm.CHART / _CRDS, Path(chart, _CRDS), dirs_exist_ok=True)
+        with self._api:
             revision = json.loads(self._cluster.helm("status", helm.NAME, "--output=json"))["version"]
-            self._cluster.install(values, *_QUICK, chart=Path(chart))
-        if had_single_specs:
-            self.on_single_specs_rolled_back()
+            self._cluster.install(values, *_QUICK, chart=agent_image.released_chart())
         yield
         with self._api:
             self._cluster.helm("rollback", helm.NAME, str(revision))

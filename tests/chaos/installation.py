@@ -11,7 +11,6 @@ if TYPE_CHECKING:
     from tests.cluster.harness.nodes.cluster import Cluster
 
 
-SINGLE_CDI_SPEC = "settings.singleCdiSpec"
 GRACE = 120
 """Seconds that a deleted Node keeps its addresses: longer than any fault leaves its pods running."""
 

@@ -63,8 +63,6 @@ class Reading:
     namespaces: tuple[Namespace, ...] = ()
     nri: frozenset[str] = frozenset()
     agents: int = 1
-    has_old_agent: bool = False
-    """One of release 0.1.1, which has no network policy."""
 
 
 def read(node: str, init: int) -> Reading:
@@ -102,7 +100,6 @@ def read(node: str, init: int) -> Reading:
         namespaces=tuple(namespaces),
         nri=_nri_connections(init),
         agents=len(agents),
-        has_old_agent=any(map(_is_old, agents)),
     )
 
 
@@ -135,13 +132,6 @@ def interrupted_attaches(root: Path) -> set[str]:
         claims = {claim for _, claim, _, state in _ledger_rows(root / STATE) if state == "ATTACHING"}
         return {each for each in claims if not any((root / CDI).glob(f"*-guard_{each}_*"))}
     return set()
-
-
-def _is_old(agent: Path) -> bool:
-    with contextlib.suppress(OSError):
-        packages = {path.name for path in agent.glob("root/opt/dragoman/lib/*/site-packages/dragoman*")}
-        return bool(packages) and "dragoman_policy" not in packages
-    return False
 
 
 def _ledger_rows(state: Path) -> list[tuple[str, ...]]:

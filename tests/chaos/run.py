@@ -66,7 +66,7 @@ def run(
         try:
             values = installation.values(cluster) | installation.of_a_run()
             if separate_cdi_specs or (bug and bug.separate_cdi_specs):
-                values[installation.SINGLE_CDI_SPEC] = False
+                values["settings.singleCdiSpec"] = False
             values |= planted.plant(bug, cluster.control_plane.disk / "planted") if bug else {}
             with Injector(cluster, values) as injector, Loop(lambda: _link_pod_logs(cluster), 2.0):
                 outcome.begun, outcome.done = injector.begun, injector.done
@@ -103,7 +103,6 @@ def _exercise(
             stateful.state_lost(node)
 
         injector.on_state_lost = state_lost
-        injector.on_single_specs_rolled_back = load.replace_pods
         restores = Restores(cluster, injector, checker, load)
         injector.exclusive = {
             BACKUP: lambda _: restores.back_up(),

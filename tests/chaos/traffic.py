@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from tests.chaos import kernel
-from tests.chaos.rules import MULTUS, OLD_RELEASE, Finding
+from tests.chaos.rules import MULTUS, Finding
 from tests.cluster.harness.scenarios import flows
 
 if TYPE_CHECKING:
@@ -48,16 +48,13 @@ class Verdicts:
 
     def __init__(self) -> None:
         self.isolated: set[Target] = set()
-        self.old_boots: set[int] = set()
-        """The boots in which an agent of release 0.1.1 has run."""
         self._lost: Counter[Target] = Counter()
 
     def see(self, target: Target, *, forbidden: bool, allowed: bool) -> Iterator[Finding]:
         """Take whether each flow has passed."""
         where = f"{target.pod} at {target.address}"
         if forbidden:
-            is_excused = target.boot in self.old_boots and target not in self.isolated
-            yield Finding("forbidden flow passed", where, OLD_RELEASE if is_excused else "")
+            yield Finding("forbidden flow passed", where)
         elif allowed:
             self.isolated.add(target)
         self._lost[target] = 0 if allowed else self._lost[target] + 1

@@ -184,16 +184,6 @@ class Workload:
                     log.info("pod %s may be left without a record", slot.pod)
                     slot.expires = min(slot.expires, time.monotonic() + _LINGER)
 
-    def replace_pods(self) -> None:
-        """Recreate the pods after a while, as the changelog says for a rollback to a release before 0.1.3.
-
-        The residents stay, to show that a pod which is left out keeps its links and guards.
-        """
-        with self._lock:
-            for slot in self._slots:
-                if slot.created and not slot.shape.resident:
-                    slot.expires = min(slot.expires, time.monotonic() + _LINGER)
-
     @contextlib.contextmanager
     def going_back(self, scheduled: set[str]) -> Iterator[None]:
         """Pause for a restore of etcd, then go on with the pods of the backup. Those not ``scheduled`` are deleted."""

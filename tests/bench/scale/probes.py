@@ -8,6 +8,7 @@ import math
 import os
 import ssl
 import statistics
+import sys
 import time
 from collections.abc import Callable, Sequence
 
@@ -124,7 +125,7 @@ def command(site: Site, *words: str) -> Figures:
     """Measure one run of ``dragoman``."""
     traffic, peak = _watch_traffic(site, "command"), 0.0
     log = site.node.disk / f"logs/{words[0]}.log"
-    arguments = [site.product.python, "-m", "dragoman", *words, f"--kubeconfig={site.kubeconfig}"]
+    arguments = [sys.executable, "-m", "dragoman", *words, f"--kubeconfig={site.kubeconfig}"]
     with log.open("w") as output, site.node.spaces.start(arguments, stdout=output, stderr=output) as process:
         # The peak in a child's resource usage is at least that of its parent.
         while not (exited := os.wait4(process.pid, os.WNOHANG))[0]:

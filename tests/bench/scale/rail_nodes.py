@@ -5,6 +5,7 @@ The real agent finds the cards in a fake sysfs, so pods are scheduled but never 
 
 from __future__ import annotations
 
+import sys
 from pathlib import Path
 
 import yaml
@@ -26,7 +27,7 @@ MEASURED_PODS = 6
 def set_up_real_node(site: Site, *, vfs: int) -> None:
     """Start the agent and the controller, with ``vfs`` VFs on each card."""
     site.install({"multus.resources": list(RESOURCES.values())}, _add_cards(site, vfs))
-    convert = [site.product.python, "-m", "dragoman", "multus", "convert", "-f", "-"]
+    convert = [sys.executable, "-m", "dragoman", "multus", "convert", "-f", "-"]
     fragments = site.node.run(*convert, stdin=yaml.safe_dump_all(_node_policy(rail, vfs) for rail in RESOURCES))
     site.node.kubectl("apply", "--filename=-", stdin=fragments)
     for rail, resource in RESOURCES.items():
@@ -37,19 +38,17 @@ def set_up_real_node(site: Site, *, vfs: int) -> None:
     site.start("controller", "agent")
     until(lambda: _healthy_vfs(site) == len(RESOURCES) * vfs, "all VFs are published")
     probes.create_gated(site, [pod("first")])  # nodes count their VFs once a pod asks for many
-    if site.product.counts_vfs:
-        until(lambda: VfCount.DEVICE in _first_requests(site), "new claims ask for the count of VFs first")
+    until(lambda: VfCount.DEVICE in _first_requests(site), "new claims ask for the count of VFs first")
     probes.settle(site, "agent")
     probes.settle(site, "controller")
 
 
 def copy_in_each_order(site: Site) -> dict[str, copies.NodeCopier]:
-    """Have the agent publish in each order that it knows, and return what copies the node as it is then."""
+    """Have the agent publish in each order, and return what copies the node as it is then."""
     copiers = {BY_NAME: copies.NodeCopier(site.api)}
-    if site.product.interleaves:
-        _set_order(site, interleave=True)
-        copiers[INTERLEAVED] = copies.NodeCopier(site.api)
-        _set_order(site, interleave=False)
+    _set_order(site, interleave=True)
+    copiers[INTERLEAVED] = copies.NodeCopier(site.api)
+    _set_order(site, interleave=False)
     return copiers
 
 

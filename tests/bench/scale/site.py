@@ -10,7 +10,6 @@ import json
 import shutil
 import sys
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -27,9 +26,7 @@ from tests.cluster.harness.nodes import files, parts
 from tests.cluster.harness.nodes.node import Node
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.projects import multus
-from tests.cluster.harness.tools import run
 from tests.cluster.harness.waiting import until
-from tests.compat import releases
 
 TIMEOUT = 600
 SCHEDULER, API_SERVER, CONTROLLER_MANAGER = "kube-scheduler", "kube-apiserver", "kube-controller-manager"
@@ -40,36 +37,18 @@ _USERS = {
 }
 
 
-@dataclass(frozen=True)
-class Product:
-    """The Dragoman to measure."""
-
-    python: str = sys.executable
-    chart: Path = helm.CHART
-    has_trunks: bool = True
-    counts_vfs: bool = True
-    interleaves: bool = True
-
-    @classmethod
-    def of_commit(cls, commit: str, folder: Path) -> Product:
-        run(["git", "-C", helm.CHART, "archive", f"--output={folder / 'chart.tar'}", commit])
-        shutil.unpack_archive(folder / "chart.tar", folder / "chart")
-        python, is_later = releases.create_environment(commit, folder / "environment"), commit != releases.V0_1_3
-        return cls(python, folder / "chart", has_trunks=is_later, counts_vfs=is_later, interleaves=False)
-
-
 class Site:
     """The running cluster. Its clients are ``agent``, ``controller`` and ``command``."""
 
-    def __init__(self, node: Node, product: Product) -> None:
-        self.node, self.api, self.product = node, node.api, product
+    def __init__(self, node: Node) -> None:
+        self.node, self.api = node, node.api
         self.meters = {client: Meter(node.spaces) for client in _USERS}
         self.kubeconfig = self._write_kubeconfig("command", "admin")
 
     def install(self, values: Mapping[str, Any], sysfs: Path = Path("/sys")) -> None:
         """Apply the chart with Multus support, and define the agent and the controller without starting them."""
         values = {"multus.namespaces": ["*"], "multus.coexist": False, **values}
-        manifests = helm.objects(helm.template(values, "--no-hooks", chart=self.product.chart))
+        manifests = helm.objects(helm.template(values, "--no-hooks"))
         agents, controllers = manifests.pop("DaemonSet/dragoman-agent"), manifests.pop("Deployment/dragoman-controller")
         self.api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": helm.NAME}})
         for manifest in manifests.values():
@@ -144,7 +123,7 @@ class Site:
             for variable in container["env"]
             if "value" in variable and not variable["name"].startswith("DRAGOMAN_PATHS__")
         }
-        command = [self.product.python, "-m", "dragoman", "--config", file, *container["args"], *options]
+        command = [sys.executable, "-m", "dragoman", "--config", file, *container["args"], *options]
         self.node.parts[program] = Part(program, command, log=self.node.disk / f"logs/{program}.log", env=env)
 
     def _write_kubeconfig(self, client: str, token: str) -> Path:
@@ -155,7 +134,7 @@ class Site:
 
 
 @contextlib.contextmanager
-def fresh_site(product: Product, logs: Path) -> Iterator[Site]:
+def fresh_site(logs: Path) -> Iterator[Site]:
     """Yield a cluster without Dragoman. Afterwards, the folder ``logs`` has those of its programs and the audit log."""
     with fresh_disk() as disk, contextlib.ExitStack() as stack:
         node = Node(disk)
@@ -163,7 +142,7 @@ def fresh_site(product: Product, logs: Path) -> Iterator[Site]:
         stack.callback(shutil.copytree, disk / "logs", logs, dirs_exist_ok=True)
         stack.callback(node.stop)
         node.start(kubelet={"featureGates": {}})
-        site = Site(node, product)
+        site = Site(node)
         for meter in site.meters.values():
             stack.callback(meter.close)
         yield site

@@ -30,7 +30,7 @@ def measure(
     networks = [Network(100 + number, next(subnets)) for number in range(vlans)]
     # The first network stays outside the trunk, so that its pod runs on a kernel without VLANs.
     trunks = {"multus.trunks": {TRUNK: [f"{networks[1].vlan}-{networks[-1].vlan}"]}}
-    site.install(trunks if use_trunk and site.product.has_trunks else {})
+    site.install(trunks if use_trunk else {})
     _set_up_real_node(site, networks)
     record("size", {"nodes": nodes, "networks": vlans, "pods": pods, "devices on a node": len(site.devices())})
 

@@ -15,7 +15,7 @@ _NUMBERS = itertools.count(1)
 
 @pytest.fixture(scope="package")
 def session_cluster(request):
-    """Three nodes with the agent's standard image and that of release 0.1.1."""
+    """Three nodes with the agent's standard image and that of the last release."""
     require_root()
     images = [agent_image.archives() / f"{agent_image.STANDARD}.tar", agent_image.released_archive()]
     with (

@@ -1,4 +1,4 @@
-"""Network policy on three nodes, with the shipped chart. The tests share a release that begins as 0.1.1."""
+"""Network policy on three nodes, with the shipped chart. The tests share a release that is upgraded first."""
 
 import itertools
 import time
@@ -52,33 +52,30 @@ def define(case):
 
 @pytest.fixture(scope="module")
 def upgraded(session_cluster):
-    """Upgrade with a selected pod running. Yields whether its forbidden flow passed before, and its address."""
+    """Upgrade from the last release with selected pods running. Yields their addresses."""
     cluster = session_cluster
     cluster.repair()
     cluster.switch.ip(f"address add {SWITCH}/24 dev uplink0")
     values = VALUES | {"image.tag": agent_image.RELEASED, "agent.minReadySeconds": 0, "uninstall.enabled": False}
     cluster.install(values, "--wait", chart=agent_image.released_chart())
-    flows.install_crd(cluster.control_plane)  # as another enforcer would have
     case = Case(cluster.control_plane, None, "policy-upgrade")
     case.open()
     multus.wait_for_policies(case.api)
     define(case)
     addresses = [start(case, f"old-{n}", cluster.nodes[n], SERVER, annotated=bool(n)) for n in range(2)]
     case.running("old-0", "old-1")
-    were_open = all(flows.passes(cluster.switch, each, CLOSED, 5) for each in addresses)
+    assert not any(flows.passes(cluster.switch, each, CLOSED, 1) for each in addresses)
     with multus.installed(cluster, VALUES):
-        yield were_open, addresses
+        yield addresses
         case.close()
     for name in (multus.CRD, flows.POLICY_CRD):
         cluster.api.delete("CustomResourceDefinition", name)
     cluster.switch.ip(f"address delete {SWITCH}/24 dev uplink0")
 
 
-def test_an_upgrade_from_a_release_without_policy_isolates_running_pods(cluster, upgraded):
-    were_open, addresses = upgraded
-    assert were_open
-    for address in addresses:
-        until(lambda: not flows.passes(cluster.switch, address, CLOSED, 1), f"{address} is isolated")  # noqa: B023  # called at once
+def test_running_pods_stay_isolated_after_an_upgrade(cluster, upgraded):
+    for address in upgraded:
+        assert not flows.passes(cluster.switch, address, CLOSED, 1)
         assert flows.passes(cluster.switch, address, OPEN, 5)
 
 

@@ -14,7 +14,6 @@ from tests.cluster.harness.nodes.node import UPLINKS
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.projects import multus
 from tests.cluster.harness.waiting import until
-from tests.compat.releases import LAST
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 
@@ -42,11 +41,10 @@ def shapes():
 
 @pytest.fixture
 def fleet(cluster):
-    cluster.import_images(agent_image.released_archive(LAST))
     fleet, api = Fleet(cluster), cluster.api.within(NAMESPACE)
     try:
-        cluster.install(values(cluster) | {"image.tag": LAST[:7]}, chart=agent_image.released_chart(LAST))
-        wait_for_release(fleet, LAST[:7])
+        cluster.install(values(cluster) | {"image.tag": agent_image.RELEASED}, chart=agent_image.released_chart())
+        wait_for_release(fleet, agent_image.RELEASED)
         api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         api.apply({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}})
         multus.wait_for_policies(api)
@@ -132,7 +130,7 @@ def test_pods_keep_starting_and_keep_their_routes_in_an_upgrade_and_a_rollback(c
     new_routes = read_new()
 
     cluster.helm("rollback", helm.NAME)
-    wait_for_release(fleet, LAST[:7])
+    wait_for_release(fleet, agent_image.RELEASED)
     check_service(fleet)
     assert (read_old(), read_new()) == (old_routes, new_routes)
     cluster.kubectl("delete", f"--namespace={NAMESPACE}", "pod", "old", "new")

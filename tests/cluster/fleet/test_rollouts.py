@@ -36,7 +36,7 @@ class Release:
         self._api = cluster.api.within(helm.NAME)
 
     def install(self, values):
-        """Install release 0.1.1."""
+        """Install the last release."""
         (self._gates / "sitecustomize.py").write_text(GATE)
         values = values | {"image.tag": RELEASED, "controller.enabled": False, "uninstall.enabled": False}
         values["plugins.tests.hostPaths"] = [{"path": str(self._gates)}]

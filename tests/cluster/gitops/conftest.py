@@ -8,13 +8,12 @@ from tests.cluster.gitops.flux import Flux
 from tests.cluster.gitops.site import Site, given_folder
 from tests.cluster.harness.programs import agent_image
 from tests.cluster.harness.session import running_node
-from tests.compat.releases import LAST
 
 
 @pytest.fixture(scope="module")
 def site(request, tmp_path_factory):
     """Request it only after ``given_folder``, so that a skipped test starts no node."""
-    images = [agent_image.archives() / f"{agent_image.STANDARD}.tar", agent_image.released_archive(LAST)]
+    images = [agent_image.archives() / f"{agent_image.STANDARD}.tar", agent_image.released_archive()]
     folder = tmp_path_factory.mktemp("repositories")
     with running_node(request.session, images) as node, repositories.serving(node, folder):
         yield Site(node, folder)

@@ -48,8 +48,8 @@ class Flux:
         source = {"kind": "GitRepository", "name": NAMESPACE}
         self._create("Kustomization", sourceRef=source, path="./cluster", prune=True, interval="10m")
 
-    def commit_example(self, commit, *, image=None, **spec):
-        """Commit the example for a commit of the chart. ``image`` and ``spec`` replace parts of the HelmRelease."""
+    def commit_example(self, commit, values=(), *, image=None, **spec):
+        """Commit the example for a commit of the chart. The other arguments replace parts of the HelmRelease."""
         shutil.copy(EXAMPLE / "kustomizations.yaml", self.kustomizations)
         self.site.write_network(self.network)
 
@@ -57,7 +57,7 @@ class Flux:
         source["spec"] |= {"url": self.site.charts.url, "ref": {"commit": commit}}
         # One batch of nodes, and no image to pull. A test that needs a failure waits this long.
         release["spec"] |= {"timeout": "90s"} | spec
-        release["spec"]["values"] |= NODE_VALUES | {"image": NODE_VALUES["image"] | (image or {})}
+        release["spec"]["values"] |= NODE_VALUES | {"image": NODE_VALUES["image"] | (image or {})} | dict(values)
         self._release.parent.mkdir(exist_ok=True)
         self._release.write_text(yaml.safe_dump_all([namespace, source, release]))
         return self.site.own.commit()
@@ -86,9 +86,9 @@ class Flux:
             error.add_note(yaml.safe_dump(conditions()))
             raise
 
-    def deploy(self, commit):
+    def deploy(self, commit, values=()):
         """Commit the example, and wait until Flux has applied all of it."""
-        own = self.commit_example(commit)
+        own = self.commit_example(commit, values)
         self.wait_for("HelmRelease", True, commit[:12])
         self.wait_for("Kustomization", True, own, "dragoman-network")
 

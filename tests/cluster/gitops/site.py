@@ -16,7 +16,6 @@ from tests.cluster.harness.nodes.cluster import CHART_VALUES
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.tools import Failed
 from tests.cluster.harness.waiting import until
-from tests.compat.releases import LAST
 
 EXAMPLE = helm.DEPLOY / "examples" / "flux"
 NODE_VALUES = {
@@ -52,7 +51,7 @@ class Site:
         self.tenant.create(objects.template("lan", objects.request("net", "lan")))
 
         self.own, self.charts = Repository(folder / "own"), Repository(folder / "dragoman")
-        self.released = self.charts.commit_chart(agent_image.released_chart(LAST), LAST[:7])
+        self.released = self.charts.commit_chart(agent_image.released_chart(), agent_image.RELEASED)
         self.current = self.charts.commit_chart(helm.CHART, agent_image.STANDARD)
         self.unpushed = self.charts.commit_chart(helm.CHART, "unpushed")
 

@@ -22,7 +22,7 @@ def install(argo_cd, commit, values):
     argo_cd.wait_until_synced("dragoman", commit)
 
 
-def test_0_1_6_is_upgraded_while_a_pod_keeps_its_link(argo_cd):
+def test_the_last_release_is_upgraded_while_a_pod_keeps_its_link(argo_cd):
     site = argo_cd.site
     install(argo_cd, site.released, VALUES)
     site.write_network(site.own.folder / "network")

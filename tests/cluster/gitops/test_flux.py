@@ -5,7 +5,6 @@ import pytest
 from tests.cluster.gitops.site import commands
 from tests.cluster.harness.programs import agent_image
 from tests.cluster.harness.waiting import until
-from tests.compat.releases import LAST
 
 pytestmark = pytest.mark.extended
 (JOB_LOG,) = commands("operate/uninstall.md", "With Flux")
@@ -16,12 +15,12 @@ def status(site):
     return " ".join(site.shell("dragoman status --cluster", check=False).split())
 
 
-def test_0_1_6_is_upgraded_while_a_pod_keeps_its_link(flux):
+def test_the_last_release_is_upgraded_while_a_pod_keeps_its_link(flux):
     site = flux.site
     flux.deploy(site.released)
     site.start_pod("first")
     link = site.link("first")
-    assert list(site.ready_agents().values()) == [LAST[:7]]
+    assert list(site.ready_agents().values()) == [agent_image.RELEASED]
 
     flux.deploy(site.current)
 

@@ -48,9 +48,9 @@ def test_a_wrong_image_is_corrected_by_a_commit(flux):
     site.delete_pods("first")
 
 
-def test_a_deleted_release_of_0_1_6_has_a_way_out(flux):
+def test_a_deleted_release_whose_hook_prints_its_log_has_a_way_out(flux):
     site = flux.site
-    flux.deploy(site.released)
+    flux.deploy(site.current, {"uninstall": {"printLogs": True}})
     site.shell("kubectl delete helmrelease dragoman --namespace flux-system --wait=false")
     log = site.node.parts["helm-controller"].log
     until(lambda: "OutputContainerLogsForPodList" in log.read_text(), "helm-controller panics")

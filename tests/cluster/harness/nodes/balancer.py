@@ -78,7 +78,7 @@ def write_settings(disk: Path) -> None:
 
 
 def write_authority(disk: Path, *, with_root: bool) -> None:
-    """Write what clients trust. Releases before 0.1.5, to which tests roll back, cannot connect without the root."""
+    """Write what clients trust. A cluster may publish the intermediate authority alone."""
     authority = parts.authority(disk)
     names = ("intermediate", "root") if with_root else ("intermediate",)
     authority.write_text("".join(authority.with_stem(name).read_text() for name in names))

@@ -15,13 +15,13 @@ from packaging.markers import Marker
 
 from tests.cluster.harness.programs import cache, runtime
 from tests.cluster.harness.tools import again, run
+from tests.compat.releases import LAST
 
 REPOSITORY = "dragoman.invalid/dragoman"
 STANDARD, EXTENDED = "standard", "extended"
 """Tags: the image as shipped, and that image with the example plugin added as docs/start/install.md describes."""
-_RELEASE_COMMIT = "cd14149860b19ba0fc075188f303b81882ed5c87"
-RELEASED = _RELEASE_COMMIT[:7]
-"""Tag: release 0.1.1, built from git history. The tests that use it need a release without network policy."""
+RELEASED = LAST[:7]
+"""Tag: the last release, built from git history."""
 
 WORKSPACE = Path(__file__).parents[4]
 _KEEP_SECONDS = 1800
@@ -91,30 +91,28 @@ def run_in(image: str, architecture: str, *command: str) -> str:
         _buildah("rm", container)
 
 
-def released_archive(commit: str = _RELEASE_COMMIT) -> Path:
-    """Return the archive of a release's image, by default 0.1.1's. Its tag is the commit's first seven digits."""
-    return _release(commit) / f"{commit[:7]}.tar"
+def released_archive() -> Path:
+    """Return the archive of the last release's image."""
+    return _release() / f"{RELEASED}.tar"
 
 
-def released_chart(commit: str = _RELEASE_COMMIT) -> Path:
-    """Return the folder of a release's chart, by default 0.1.1's."""
-    return _release(commit) / "deploy" / "chart"
+def released_chart() -> Path:
+    """Return the folder of the last release's chart."""
+    return _release() / "deploy" / "chart"
 
 
-def _release(commit: str) -> Path:
-    tag = commit[:7]
-
+def _release() -> Path:
     def fill(folder: Path, _: Path) -> None:
         with tempfile.TemporaryDirectory() as scratch:
             source = Path(scratch)
             # Fails in a shallow clone, which lacks the commit.
-            run(["git", "-C", WORKSPACE, "archive", f"--output={source / '.tar'}", commit])
+            run(["git", "-C", WORKSPACE, "archive", f"--output={source / '.tar'}", LAST])
             run(["tar", "--extract", f"--file={source / '.tar'}", f"--directory={source}"])
-            name, archive = f"{REPOSITORY}:{tag}", folder / f"{tag}.tar"
+            name, archive = f"{REPOSITORY}:{RELEASED}", folder / f"{RELEASED}.tar"
             _build_workspace(source, name, archive, _locked_wheels(source), _debian(NATIVE))
             shutil.copytree(source / "deploy", folder / "deploy")
 
-    return cache.kept(f"released-image-{tag}-{_BASE_TAG}", fill)
+    return cache.kept(f"released-image-{RELEASED}-{_BASE_TAG}", fill)
 
 
 def _documented_dockerfile() -> str:
