@@ -32,7 +32,7 @@ class Slots(NetdevManager):
                         capacity=capacity, allow_multiple_allocations=True)
         return Inventory(devices=(device,))
 
-    def assign_addresses(self, name, records):  # a helper with the name of a later hook
+    def assign_addresses(self, name, records):  # a helper with the name of another kind's hook
         seen = sorted([r.plan["slot"], r.allocation.parameters.own.vrf, r.allocation.device.private] for r in records)
         (self.context.state_dir / "new").write_text(json.dumps(seen))
         (self.context.state_dir / "new").rename(self.context.state_dir / name)

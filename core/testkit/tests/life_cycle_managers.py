@@ -250,8 +250,8 @@ class KeepsPodsMtu(Linked):
 
 
 class OwnHelper(Linked):
-    def verify_devices(self, names):
-        """Written before the hook existed."""
+    def verify_links(self, names):
+        """A helper, although link plugins have a hook of this name."""
         raise AssertionError(names)
 
 

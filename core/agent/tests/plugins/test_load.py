@@ -7,6 +7,9 @@ from typing import Any
 import pytest
 
 from dragoman.plugins import PluginSet, PluginState, PluginStatus, Sections, StartupRefused, discover, load
+from dragoman.plugins.hookcheck import KINDS, hook_errors
+from dragoman_hookspecs import Descriptor
+from dragoman_hookspecs.hooks import HOOKS
 
 GOOD = 'plugin = DeviceManager(type="{0}", settings_key="{0}", create=Manager)'
 WRITER = """
@@ -205,6 +208,10 @@ HOOK_FAULTS = {
         "    def free_device(self, request): return None",
         "has a method free_device that is not marked @hookimpl",
     ),
+    "optional hook without the mark": (
+        "    def verify_devices(self, request): return []",
+        "has a method verify_devices that is not marked @hookimpl",
+    ),
     "no method": (
         "    plan_device = hookimpl(type('Hook', (), {'__call__': lambda self, request: {}})())",
         "plan_device is marked @hookimpl but is not a method",
@@ -225,6 +232,13 @@ def test_a_plugin_with_a_wrong_hook_is_refused_whole(fault: str, site: Any, load
     assert [plugin.status.name for plugin in plugins] == ["good"]
     assert status_of(plugins, "bad").state is PluginState.FAILED
     assert reason in status_of(plugins, "bad").reason
+
+
+@pytest.mark.parametrize("name", HOOKS)
+def test_an_unmarked_method_is_an_error_if_it_is_named_like_a_hook_of_the_plugins_own_kind(name: str) -> None:
+    plugin = type("Plugin", (), {name: lambda self, request: None})()
+    refusing = {each for each, kind in KINDS.items() if f"{name} that is not marked" in str(hook_errors(plugin, kind))}
+    assert refusing == (set(KINDS) if HOOKS[name].kind is Descriptor else {HOOKS[name].kind})
 
 
 def test_a_manager_without_the_hooks_of_a_manager_is_refused_and_they_are_named(site: Any, loaded: Any) -> None:

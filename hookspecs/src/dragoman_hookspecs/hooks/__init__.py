@@ -124,10 +124,14 @@ RESERVED_NAMES = frozenset(
         *("start", "stop", "apply_settings", "register_commands", "run_controller"),
         *("discover_devices", "watch_devices", "watch_health", "check_config", "plan_device", "setup_device"),
         *("attach_device", "detach_device", "free_device", "recover_devices", "device_metadata", "container_edits"),
-        *("write_metadata", "remove_metadata"),
+        *("verify_devices", "check_link", "admit_device", "plan_link", "before_attach", "after_attach"),
+        *("describe_claim", "before_detach", "after_detach", "verify_links", "sweep_links", "check_takeover"),
+        *("recover_addresses", "assign_addresses", "release_addresses", "attach_addresses", "detach_addresses"),
+        *("check_standby", "write_metadata", "remove_metadata", "prune_metadata", "report_pod"),
+        *("register_checks", "register_bundle", "register_explainers"),
     }
 )
-"""The hooks of API 0.1.0: an unmarked method with one of these names is a forgotten ``@hookimpl``.
+"""The names that a plugin may not give to a method without ``@hookimpl``, if they are hooks of its kind.
 
-Never add to this set. An older plugin may use the name of a later hook for a helper method.
+A new hook stays out of this set, because an existing plugin may have a helper method of that name.
 """

@@ -46,8 +46,8 @@ def hook_errors(plugin: object, kind: str) -> Sequence[str]:
     errors = [error for name, method in marked.items() for error in _method_errors(name, method, kind)]
     errors += [
         f"has a method {name} that is not marked @hookimpl: mark it, or give it another name"
-        for name in sorted(RESERVED_NAMES)
-        if name not in marked and inspect.isroutine(inspect.getattr_static(plugin, name, None))
+        for name in sorted(RESERVED_NAMES - marked.keys())
+        if kind in _kinds_of(name) and inspect.isroutine(inspect.getattr_static(plugin, name, None))
     ]
     return [*errors, *_missing_hooks(hooks, kind)]
 

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_hookspecs import InPlace, Link, Record, Recovery, Verified, hooks
+from dragoman_hookspecs import InPlace, Link, Record, Recovery, Verified
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, allocate, host_links
 from dragoman_testkit.contract._observed import assert_described, is_created_in_pod, recovered
@@ -36,7 +36,7 @@ class LifeCycle(ContractBase):
     def test_verification_finds_nothing_and_changes_nothing_while_the_device_is_as_claimed(
         self, bench: Bench, prepared: Record, pod: Pod, tmp_path: Path
     ) -> None:
-        if not _verifies(bench):
+        if not bench.has("verify_devices"):
             pytest.skip("the manager has no verify_devices")
         assert bench.verify() == []
         _assert_clean(self, bench, prepared, pod)
@@ -229,14 +229,9 @@ def _repair(bench: Bench, record: Record) -> Record:
         return repaired
 
 
-def _verifies(bench: Bench) -> bool:
-    """Return whether the manager has ``verify_devices``. An older manager may have a plain method of that name."""
-    return hasattr(getattr(bench.manager, "verify_devices", None), f"{hooks.PROJECT}_impl")
-
-
 def _verify(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> Verified:
     """Return the result of ``verify_devices``, and assert that the hook has changed nothing."""
-    if not _verifies(bench):
+    if not bench.has("verify_devices"):
         return Verified()
     before = _state(suite, pod)
     (verified,) = bench.verify(record)
