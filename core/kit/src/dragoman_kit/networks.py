@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import Final
+from typing import ClassVar, Final
 
 from dragoman_hookspecs import JsonObject
 
@@ -82,6 +82,9 @@ class DefinitionEntry:
     select them.
     """
 
+    ANNOTATION: ClassVar[str] = "multus.dragoman.dev/definition"
+    """On an object that the controller has generated: its definition, as ``namespace/name``."""
+
     definitions: frozenset[str]
     """The definitions that share the entry, as ``namespace/name``."""
 
@@ -89,15 +92,14 @@ class DefinitionEntry:
     def of(cls, fragments: Iterable[tuple[str, str]]) -> DefinitionEntry | None:
         """Return the entry that these ConfigFragments have, or None unless all were generated from definitions.
 
-        Each fragment is given as its name and its annotation ``dragoman.dev/origin``, or "".
+        Each fragment is given as its name and its ``ANNOTATION``, or "".
         """
         definitions = set()
-        for name, origin in fragments:
+        for name, annotation in fragments:
             if not name.startswith(_GENERATED):
                 return None
-            # The controller's fragments have the origin "network NAMESPACE/NAME". Converted ones have none, and are
-            # named multus.NAMESPACE.NAME.
-            definitions.add(origin.removeprefix("network ") or name.removeprefix(_GENERATED).replace(".", "/", 1))
+            # A converted fragment has no annotation, and is named multus.NAMESPACE.NAME.
+            definitions.add(annotation or name.removeprefix(_GENERATED).replace(".", "/", 1))
         return cls(frozenset(definitions)) if definitions else None
 
     def serves(self, device_class: str, report_as: str) -> bool:

@@ -21,7 +21,6 @@ from dragoman_kit import entries
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import DefinitionEntry
 from dragoman_kit.wording import some
-from dragoman_multus._definition.names import ORIGIN_ANNOTATION
 
 KINDS: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass|ResourceSlice|ConfigFragment)\b"""
 """Selects the documents that ``check`` needs, in YAML or JSON."""
@@ -80,7 +79,8 @@ def _definition_entries(fragments: Sequence[JsonObject]) -> dict[str, Definition
     """Return the entries that only definitions have, by name."""
     sources: dict[str, list[tuple[str, str]]] = defaultdict(list)
     for body in fragments:
-        source = text_at(body, "metadata", "name"), text_at(body, "metadata", "annotations", ORIGIN_ANNOTATION)
+        metadata = object_at(body, "metadata")
+        source = text_at(metadata, "name"), text_at(metadata, "annotations", DefinitionEntry.ANNOTATION)
         sections = object_at(body, "spec", "spec", "deviceManagerConfigs")
         for manager in sections:
             for key in object_at(sections, manager):

@@ -23,6 +23,7 @@ from dragoman.model.installed import MANAGER_PART, Installed
 from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.labels import LabelSelector
+from dragoman_kit.networks import DefinitionEntry
 
 KIND: Final = CONFIG_FRAGMENT
 PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
@@ -108,6 +109,11 @@ class Fragment:
         return str(self.source.get("origin", ""))
 
     @property
+    def definition(self) -> str:
+        """The Multus definition that the controller has generated it from, or ""."""
+        return str(self.source.get("definition", ""))
+
+    @property
     def title(self) -> str:
         """What messages call it."""
         return self.origin or f"{KIND} {self.name}"
@@ -143,7 +149,8 @@ def essentials(body: JsonObject) -> JsonObject:
     metadata = _mapping_or_empty(body.get("metadata"))
     annotations = _mapping_or_empty(metadata.get("annotations"))
     created = f"{annotations.get(PRECEDENCE_ANNOTATION) or ''} {metadata.get('creationTimestamp') or ''}".strip()
-    origin = {"origin": annotations[ORIGIN_ANNOTATION]} if annotations.get(ORIGIN_ANNOTATION) else {}
+    keys = {"origin": ORIGIN_ANNOTATION, "definition": DefinitionEntry.ANNOTATION}
+    origin = {key: annotations[annotation] for key, annotation in keys.items() if annotations.get(annotation)}
     return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}, **origin}
 
 

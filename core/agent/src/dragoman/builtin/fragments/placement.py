@@ -70,7 +70,7 @@ class Placement:
         """Return why a device of a Multus definition does not serve the allocation's class, or ""."""
         key = self._key(allocation.device, manager)
         fragments = self._added[key].fragments if key is not None and key in self._added else []
-        entry = DefinitionEntry.of((fragment.object_name, fragment.origin) for fragment in fragments)
+        entry = DefinitionEntry.of((fragment.object_name, fragment.definition) for fragment in fragments)
         report_as = allocation.parameters.report_as
         if entry is None or entry.serves(allocation.device_class, report_as.name if report_as else ""):
             return ""
