@@ -98,16 +98,3 @@ async def test_too_many_devices_are_not_built_at_a_first_start_or_at_a_reload(ma
     await eventually(is_refused, "the change is refused")
     trial.reload(deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": "absent", "count": 5000}]}})
     await eventually(lambda: "gives this manager 5000 devices" in trial.agent.log.read_text(), "the agent warns")
-
-
-@pytest.mark.variation
-async def test_status_has_a_note_on_a_multus_rules_key_without_a_value(make_trial):
-    rules = {"red": {"parents": ["eth1"], "subnets": None}, "blue": None}
-    trial = await make_trial(pluginConfigs={"multus": {"rules": rules}})
-    await trial.start()
-    (note,) = (await trial.show("status"))["notes"]
-    assert "multus.rules.red.subnets: has no value" in note
-
-    trial.reload(pluginConfigs={"multus": {"rules": {f"team{n}": {"vlans": None} for n in range(50)}}})
-    await trial.until(lambda: "30 more warnings" in str(trial.api.list("nodereports")), "the report stays short")
-    assert "multus.rules.team0.vlans: has no value" in (await trial.run("status", "--cluster")).out

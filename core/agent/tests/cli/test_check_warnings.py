@@ -89,17 +89,19 @@ def test_what_a_container_asks_for_decides_on_that_warning(test, container, word
     ("rules", "path"),
     [
         ({"red": {"parents": ["eth1"], "subnets": None}}, "multus.rules.red.subnets"),
-        ({"*": {"parents": None}}, "parents"),
+        ({"*": {"vlans": None}}, "vlans"),
+        ({"*": {"parents": None}}, ""),
         ({"red": {"sourceCheck": {"netRaw": None}}}, "multus.rules.red.sourceCheck.netRaw"),
         ({"red": {"subnets": [], "sourceCheck": {}}, "blue": None, "default": None}, ""),
     ],
 )
 @pytest.mark.parametrize("is_chart", [True, False])
-def test_a_key_of_a_multus_rule_without_a_value_is_a_warning(rules, path, is_chart):
+def test_a_key_of_a_multus_rule_without_a_value_is_an_error_if_it_allows_more(rules, path, is_chart):
     section = {"multus": {"namespaces": ["red"], "rules": rules}}
-    found = warnings(section if is_chart else {"pluginConfigs": section})
-    assert [f"{path}: has no value" in each for each in found] == [True] * bool(path)
-    assert [each for each in found if is_chart and "pluginConfigs" in each] == []
+    document = section if is_chart else {"pluginConfigs": section}
+    result = CliRunner().invoke(main, ["config", "check", "--strict", "-"], input=yaml.safe_dump(document))
+    assert (result.exit_code, f"{path}: has no value" in result.output) == ((1, True) if path else (0, False))
+    assert not (is_chart and "pluginConfigs" in result.output)
 
 
 @pytest.mark.variation

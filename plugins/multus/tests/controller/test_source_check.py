@@ -25,7 +25,9 @@ def of_class(*arguments, **rule):
     return evaluated(*arguments, **rule).objects[-1]["spec"]["config"][0]["opaque"]["parameters"]
 
 
-@pytest.mark.parametrize("check", [{}, {"addresses": ["10.1.0.0/28"], "macs": [MAC], "dhcpServer": True}])
+@pytest.mark.parametrize(
+    "check", [{}, {"addresses": ["10.1.0.0/28"], "macs": [MAC], "dhcpServer": True}, {"netRaw": "allow"}]
+)
 def test_the_class_demands_the_check_and_is_locked(check):
     parameters = of_class(MACVLAN, sourceCheck=check)
     assert (parameters["linkPlugins"], parameters["locked"]) == ({"sourceCheck": check}, ["*"])
@@ -59,3 +61,8 @@ def test_choosing_a_mac_becomes_a_privilege(rule, may_choose):
 )
 def test_a_vf_gets_the_cards_spoof_check(config, rule, expected):
     assert of_class(config, **rule).get("spoofCheck") is expected
+
+
+@pytest.mark.parametrize("key", ["vlans", "subnets", "sourceCheck"])
+def test_a_rule_with_a_null_that_would_allow_more_loads_and_refuses_its_definitions(key):
+    assert evaluated(MACVLAN, **{key: None}).refusal.startswith("the chart value multus.rules.team allows nothing")

@@ -50,6 +50,13 @@ def violations(network: Network, settings: MultusSettings) -> Iterator[str]:
     """Yield what the network uses without permission, with the chart values that would allow it."""
     namespace = network.name.namespace
     rule = settings.rule(namespace)
+    if rule and rule.is_closed:
+        key = namespace if namespace in settings.rules else ALL
+        yield (
+            f"the chart value multus.rules.{key} allows nothing, as when a key such as subnets has no "
+            "value (null); give that key a value, or remove it"
+        )
+        return
     if forbidden := list(_forbidden(network, rule or NamespaceRule())):
         if rule is None:
             cause = "may not define networks, unlike namespace default"

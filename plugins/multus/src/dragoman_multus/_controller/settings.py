@@ -6,16 +6,15 @@ The chart writes them from its values under ``multus``. The fields' docstrings b
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final, Literal
 
-from dragoman_hookspecs import HOST_ONLY, InvalidConfig, rules
+from dragoman_hookspecs import HOST_ONLY, InvalidConfig, JsonObject, rules
 from dragoman_hookspecs.values import VLANS, MacAddress, Network, Seconds
+from dragoman_kit.schema import NOT_NULL
 
 ALL: Final = "*"
 ALL_SUBNETS: Final = ("0.0.0.0/0", "::/0")
-_WARN_OF_NULL: Final = {"warn_of": (None,)}
-"""A null resets a key of a rule to its default, which for ``subnets``, ``vlans`` and ``sourceCheck`` allows more."""
 
 Privilege = Literal[
     "*",
@@ -43,48 +42,58 @@ Privilege = Literal[
 class SourceCheck:
     """The parameters of the link plugin `sourceCheck`, which validates their values."""
 
-    addresses: tuple[Network, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    addresses: tuple[Network, ...] = ()
     """Further addresses and prefixes that pods may send from, and answer ARP and neighbour discovery for."""
-    routed: tuple[Network, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    routed: tuple[Network, ...] = ()
     """Further addresses and prefixes that pods may send from, but not answer for."""
-    macs: tuple[MacAddress, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    macs: tuple[MacAddress, ...] = ()
     """Further MACs that pods may use."""
-    router: bool = field(default=False, metadata=_WARN_OF_NULL)
+    router: bool = False
     """Pods may send router advertisements and redirects."""
-    dhcp_server: bool = field(default=False, metadata=_WARN_OF_NULL)
+    dhcp_server: bool = False
     """Pods may send the messages of a DHCP server or relay."""
-    net_raw: Literal["allow", "refuse"] = field(default="allow", metadata=_WARN_OF_NULL)
-    """Whether a pod starts that has not dropped the capability `NET_RAW`."""
+    net_raw: Literal["allow", "refuse"] | None = field(default=None, metadata=NOT_NULL)
+    """Whether a pod starts that has not dropped the capability `NET_RAW`. Unset, the plugin's default applies."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NamespaceRule:
     """What the definitions of a namespace may use. Names may have the wildcards `*` and `?`."""
 
-    parents: tuple[str, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    parents: tuple[str, ...] = ()
     """The `master` of macvlan, ipvlan and vlan. Only `*` allows a definition without one."""
-    bridges: tuple[str, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    bridges: tuple[str, ...] = ()
     """The bridges to join or create."""
-    devices: tuple[str, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    devices: tuple[str, ...] = ()
     """The names, MACs or PCI addresses of the NICs and VFs that a definition names itself."""
-    resources: tuple[str, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    resources: tuple[str, ...] = ()
     """The values of the annotation `k8s.v1.cni.cncf.io/resourceName`."""
-    vlans: tuple[int | str, ...] = field(default=(0,), metadata=_WARN_OF_NULL)
+    vlans: tuple[int | str, ...] = field(default=(0,), metadata=NOT_NULL)
     """VLAN IDs and ranges such as `100-199`, also for trunks; 0 is the untagged network."""
-    subnets: tuple[Network, ...] = field(default=ALL_SUBNETS, metadata=_WARN_OF_NULL)
+    subnets: tuple[Network, ...] = field(default=ALL_SUBNETS, metadata=NOT_NULL)
     """The networks that hold every address which a definition gives to a pod or to the node."""
-    nv_ipam_pools: tuple[str, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    nv_ipam_pools: tuple[str, ...] = ()
     """The pools of nv-ipam. `subnets` does not limit the addresses that they assign."""
-    privileged: tuple[Privilege, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    privileged: tuple[Privilege, ...] = ()
     """The settings that weaken isolation or change the node."""
-    usable_by: tuple[str, ...] = field(default=(), metadata=_WARN_OF_NULL)
+    usable_by: tuple[str, ...] = ()
     """The other namespaces whose pods may use these definitions, or `*`."""
-    source_check: SourceCheck | None = field(default=None, metadata={"link_plugin": "sourceCheck", **_WARN_OF_NULL})
+    source_check: SourceCheck | None = field(default=None, metadata={"link_plugin": "sourceCheck", **NOT_NULL})
     """If set, even to `{}`, new pods on these definitions send only with their own MAC and addresses."""
 
     def __post_init__(self) -> None:
         self.vlan_ranges()  # raises for an invalid entry
         _check_namespaces("usableBy", self.usable_by)
+
+    @classmethod
+    def if_empty(cls, rest: JsonObject) -> JsonObject:
+        """Return a rule that allows nothing. It keeps ``usableBy``, so that the pods of those namespaces learn why."""
+        return {"vlans": [], "subnets": [], "usableBy": rest.get("usableBy") or []}
+
+    @property
+    def is_closed(self) -> bool:
+        """Whether it is the rule from ``if_empty``."""
+        return replace(self, usable_by=()) == NamespaceRule(vlans=(), subnets=())
 
     def vlan_ranges(self) -> list[range]:
         """Return ``vlans`` as ranges. Raises ``InvalidConfig``."""
