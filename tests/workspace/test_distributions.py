@@ -2,9 +2,11 @@
 
 import re
 import tomllib
+from pkgutil import resolve_name
 
 import pytest
 
+from dragoman_hookspecs import LinkPlugin
 from tools import distributions
 from tools.distributions import WORKSPACE
 
@@ -48,6 +50,17 @@ def test_a_plugin_has_one_name_for_folder_distribution_package_and_entry_point(n
 
     assert (plugin.name, entry_point) == (f"dragoman-{name}", name)
     assert re.split("[.:]", target)[0] == plugin.package
+
+
+@pytest.mark.parametrize("plugin", distributions.plugins().values(), ids=distributions.plugins())
+def test_a_link_plugin_for_all_links_is_declared_so_that_a_failed_import_holds_links_back(plugin):
+    groups = project(plugin.folder)["entry-points"]
+    (target,) = groups["dragoman.plugins"].values()
+    exported = resolve_name(target)
+    descriptors = exported if isinstance(exported, tuple) else (exported,)
+
+    for_all_links = [each for each in descriptors if isinstance(each, LinkPlugin) and each.all_links]
+    assert groups.get("dragoman.all_links", {}) == {each.settings_key: target for each in for_all_links}
 
 
 def test_each_command_has_one_owner_because_pip_would_delete_a_shared_one_with_either():

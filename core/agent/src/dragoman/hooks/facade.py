@@ -126,7 +126,10 @@ class Hooks:
             cluster=cluster,
         )
         self.link_plugins = LinkHooks(
-            lambda: self._lifecycle.served, self._lifecycle.not_served, self._lifecycle.settled
+            lambda: self._lifecycle.served,
+            self._lifecycle.not_served,
+            self._lifecycle.settled,
+            unimported=lambda: plugins.unimported_for_all_links,
         )
         self.addresses = AddressHooks(lambda: self._lifecycle.served, cluster)
 

@@ -43,7 +43,8 @@ class LinkHooks:
     """Selects link plugins and calls their hooks. A hook that a plugin lacks does nothing. Errors name the plugin.
 
     ``served`` returns the loaded plugins of all kinds, and ``refused`` those that could not be created. ``settled``
-    waits while a change of settings stops or starts a plugin.
+    waits while a change of settings stops or starts a plugin. ``unimported`` returns the enabled plugins for all links
+    whose import has failed.
     """
 
     def __init__(
@@ -51,7 +52,9 @@ class LinkHooks:
         served: Callable[[], Sequence[PluginCalls]],
         refused: Callable[[], Sequence[tuple[PluginStatus, Descriptor]]],
         settled: Callable[[PluginCalls], Awaitable[None]] = lambda _: asyncio.sleep(0),
+        unimported: Callable[[], Sequence[PluginStatus]] = tuple,
     ) -> None:
+        self._unimported = unimported
         self._settled = settled
         self._refused = refused
         self._served = served
@@ -76,6 +79,9 @@ class LinkHooks:
 
     def required(self, named: Collection[str]) -> list[LinkPlugin]:
         """Like ``wanted``, but raise ``PluginMissing`` if a plugin that should act on the link is unavailable."""
+        if unimported := self._unimported():
+            raise PluginMissing(f"{unimported[0]} acts on all links, and is not loaded: {unimported[0].reason}")
+
         wanted = self.wanted(named)
         missing = set(named) - {plugin.type for plugin in wanted}
 

@@ -14,7 +14,15 @@ from importlib.metadata import EntryPoint
 from packaging.utils import canonicalize_name
 
 from dragoman.model.installed import Installed
-from dragoman.plugins.entrypoints import PluginState, PluginStatus, blocked_reason, in_name_order, inspect, installed
+from dragoman.plugins.entrypoints import (
+    PluginState,
+    PluginStatus,
+    all_links_keys,
+    blocked_reason,
+    in_name_order,
+    inspect,
+    installed,
+)
 from dragoman.plugins.from_images import image_plugins
 from dragoman.plugins.hookcheck import KINDS
 from dragoman.plugins.importing import Rejected, check_descriptor, import_descriptors
@@ -30,6 +38,7 @@ class Entry:
 
     status: PluginStatus
     result: Descriptor | Rejected
+    entry_point: EntryPoint | None = None
 
 
 class Catalog:
@@ -64,6 +73,17 @@ class Catalog:
             if isinstance(entry.result, Rejected) and entry.result.state in _BROKEN
         ]
         return Installed(descriptors, by_name, broken)
+
+    def unimported_for_all_links(self) -> dict[str, PluginStatus]:
+        """Return the link plugins for all links that have no usable descriptor, by their settings key."""
+        usable = {entry.result.settings_key for entry in self._entries if isinstance(entry.result, LinkPlugin)}
+        return {
+            key: entry.status.became(entry.result.state, str(entry.result))
+            for entry in self._entries
+            if isinstance(entry.result, Rejected) and entry.result.state in _BROKEN and entry.entry_point
+            for key in all_links_keys(entry.entry_point)
+            if key not in usable
+        }
 
     def scan(self, entry_points: Iterable[EntryPoint] | None = None) -> list[Entry]:
         """Import and return the plugins that earlier scans did not find, in name order; by default all installed."""
@@ -105,9 +125,10 @@ class Catalog:
             self._reserve(entry, status, f"the name {entry.name}", f"the object {entry.value}")
             descriptors = import_descriptors(entry, self.timeout)
         except Rejected as error:
-            yield Entry(status, error)
+            yield Entry(status, error, entry)
         else:
-            yield from (self._describe(entry, status, descriptor) for descriptor in descriptors)
+            for descriptor in descriptors:
+                yield replace(self._describe(entry, status, descriptor), entry_point=entry)
 
     def _describe(self, owner: object, status: PluginStatus, imported: object) -> Entry:
         """Check an imported descriptor, and reserve its type and settings section. ``owner`` is its entry point."""

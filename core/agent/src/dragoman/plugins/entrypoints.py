@@ -16,6 +16,7 @@ from dragoman.plugins.from_images import image_distributions
 from dragoman_kit.wording import similar_names
 
 GROUP = "dragoman.plugins"
+ALL_LINKS_GROUP = "dragoman.all_links"
 API = "dragoman-hookspecs"
 
 
@@ -149,6 +150,15 @@ def inspect(entry: EntryPoint) -> PluginStatus:
         )
         return status.became(PluginState.INCOMPATIBLE, reason)
     return status
+
+
+def all_links_keys(entry: EntryPoint) -> list[str]:
+    """Return the settings keys of an entry point's link plugins for all links, from metadata alone.
+
+    A distribution declares each in ``ALL_LINKS_GROUP``, with the key as the name and the same value as ``entry``.
+    """
+    declared = entry.dist.entry_points.select(group=ALL_LINKS_GROUP) if entry.dist else ()
+    return [marker.name for marker in declared if marker.value == entry.value]
 
 
 def blocked_reason(entry: EntryPoint) -> str:

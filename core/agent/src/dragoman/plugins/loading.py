@@ -19,7 +19,7 @@ import pluggy
 from loguru import logger
 
 from dragoman.model.embedded_parameters import check_embedded
-from dragoman.model.installed import Installed, is_unconfigured
+from dragoman.model.installed import PLUGIN_PART, Installed, is_unconfigured
 from dragoman.model.packages import package_note
 from dragoman.model.sections import BrokenSettingsClass
 from dragoman.plugins.catalog import Catalog, Entry, is_named
@@ -107,6 +107,8 @@ class PluginSet:
         self.statuses: tuple[PluginStatus, ...] = ()
         self.refused: tuple[tuple[PluginStatus, Descriptor], ...] = ()
         """The plugins that have not been created yet, or could not be created with their settings."""
+        self.unimported_for_all_links: tuple[PluginStatus, ...] = ()
+        """The enabled link plugins for all links that could not be imported. New links wait for them."""
         self._catalog = catalog
         self._context = context
         self._log_level = log_level
@@ -176,6 +178,11 @@ class PluginSet:
         self.loaded += tuple(created)
         added_meanwhile = self.refused[len(waiting) :]  # by another thread
         self.refused = (*still_refused, *added_meanwhile)
+        self.unimported_for_all_links = tuple(
+            status
+            for key, status in self._catalog.unimported_for_all_links().items()
+            if not sections.turns_off(f"{PLUGIN_PART}.{key}")
+        )
 
         # The statuses NOT_AVAILABLE stand for sections without a plugin. Compute them anew for these settings.
         existing = (status for status in self.statuses if status.state is not PluginState.NOT_AVAILABLE)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, section_part
-from dragoman.model.sections import decode_section
+from dragoman.model.sections import decode_section, is_disabled
 from dragoman_hookspecs import Descriptor
 
 
@@ -30,6 +30,11 @@ class Sections:
         """Return the section that the settings have at this path, or None."""
         part, _, key = path.partition(".")
         return (self.managers if part == MANAGER_PART else self.others).get(key)
+
+    def turns_off(self, path: str) -> bool:
+        """Return whether the section at this path disables its plugin. This runs none of the plugin's code."""
+        section = self.configured(path)
+        return path in self.kept or (isinstance(section, Mapping) and is_disabled(section))
 
     def open(self, descriptor: Descriptor) -> tuple[bool, Any]:
         """Decode a plugin's section: whether it is enabled, and its settings. Raises ``InvalidConfig`` with paths."""
