@@ -84,17 +84,15 @@ async def test_a_pod_that_started_without_its_device_gets_a_warning(trial):
 
 
 @pytest.mark.variation
-async def test_a_pod_under_kata_starts_with_a_warning_that_explain_shows(make_trial):
+async def test_a_pod_under_kata_waits_and_explain_shows_why(make_trial):
     trial = await make_trial()
     await trial.start()
     pod = objects.pod("machine", templates={"nic": "nic"})
     pod["spec"]["runtimeClassName"] = "kata-qemu"
     trial.apply(objects.template("nic", NIC), pod)
-    await trial.running("machine")
 
-    await trial.until(lambda: bool(trial.events("machine", "LinkMayBeInvisible")), "the pod is warned")
-    headline = (await trial.run("explain", "pod/machine")).out.splitlines()[0]
-    assert "probably do not see device" in headline
+    await trial.until(lambda: bool(trial.waits("machine")), "the pod waits")
+    assert "runs under Kata Containers" in (await trial.run("explain", "pod/machine")).out
 
 
 async def test_recovery_is_retried_once_the_call_that_timed_out_has_returned(make_trial):

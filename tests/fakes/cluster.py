@@ -28,6 +28,7 @@ class MemoryClaims:
         self.reads = 0
         self.away = False
         self.unreadable: set[str] = set()
+        self.drivers: set[str] = set()
 
     def put(self, claim: Claim) -> None:
         """Create or replace a claim."""
@@ -48,6 +49,10 @@ class MemoryClaims:
         if claim.uid != ref.uid:
             raise ClaimReplaced(f"{ref} was replaced: its uid is {claim.uid}, asked for was {ref.uid}")
         return claim
+
+    async def has_driver(self, name: str) -> bool:
+        """Return whether the name is in ``drivers``."""
+        return name in self.drivers
 
     async def of_node(self) -> NodeClaimsRead:
         """Read all claims: all of them are of pods of this node."""

@@ -33,11 +33,18 @@ class CheckParameters(Protocol):
 
     ``classes`` are the claim's DeviceClasses, as far as they are known. If the claim is allocated, the copy of their
     parameters in its status counts instead. ``managers`` maps a request's name to the types of the managers whose
-    devices the request can get. It leaves out the requests for which that is not known.
+    devices the request can get. It leaves out the requests for which that is not known. ``drivers`` are those that have
+    ResourceSlices. If they are given, parameters for another name that is nearly ``driver`` are an error.
     """
 
     def __call__(
-        self, claim: JsonObject, classes: Sequence[JsonObject], *, driver: str, managers: Mapping[str, Collection[str]]
+        self,
+        claim: JsonObject,
+        classes: Sequence[JsonObject],
+        *,
+        driver: str,
+        managers: Mapping[str, Collection[str]],
+        drivers: Collection[str] = (),
     ) -> ParameterFindings:
         """Check one claim."""
 

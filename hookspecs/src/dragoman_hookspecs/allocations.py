@@ -5,7 +5,7 @@ An ``Allocation`` is what the scheduler chose, with the ``Parameters`` of the cl
 agent stores it in the ledger, and passes it to later hooks.
 
 The metadata ``class_only`` of a parameter lists the values that only a class may set, and a claim may not. ``"*"``
-stands for every value.
+stands for every value. With the metadata ``binding``, a claim cannot change a value that its class sets.
 """
 
 from __future__ import annotations
@@ -118,15 +118,15 @@ class Parameters:
     """
 
     pod_if_name: str | None = None
-    vlan: int | None = field(default=None, metadata={"warn_of": (None,)})
+    vlan: int | None = field(default=None, metadata={"binding": True})
     mtu: int | None = None
-    mac: MacAddress | None = None
-    addresses: tuple[InterfaceAddress, ...] = ()
+    mac: MacAddress | None = field(default=None, metadata={"binding": True})
+    addresses: tuple[InterfaceAddress, ...] = field(default=(), metadata={"binding": True})
     routes: tuple[Route, ...] = ()
     interface_sysctl_ipv4: Mapping[str, SysctlValue] = field(default_factory=dict)
     interface_sysctl_ipv6: Mapping[str, SysctlValue] = field(default_factory=dict)
     inherit: tuple[Annotated[str, INHERITED], ...] = ()
-    address_from: Mapping[str, str] = field(default_factory=dict)
+    address_from: Mapping[str, str] = field(default_factory=dict, metadata={"binding": True})
     rules: tuple[Rule, ...] = ()
     source_routing: bool = False
     keep_cluster_routes: bool = False
@@ -144,19 +144,21 @@ class Parameters:
     # Only a class may turn it on, because a link such as a macvlan passes it on to its parent.
     promiscuous: bool | None = field(default=None, metadata={"class_only": (True,)})
     all_multicast: bool | None = None
-    rate_limit: RateLimit | None = field(default=None, metadata={"warn_of": (None, {})})
+    rate_limit: RateLimit | None = field(default=None, metadata={"binding": True})
     # Only a class may set them: they bypass the kubelet's list of safe sysctls.
     pod_sysctls: Mapping[str, SysctlValue] = field(default_factory=dict, metadata={"class_only": ("*",)})
-    forwarding: bool | None = None
-    dhcp: bool = False
+    forwarding: bool | None = field(default=None, metadata={"binding": True})
+    dhcp: bool = field(default=False, metadata={"binding": True})
     dhcp_default_route: Literal["preferred", "fallback"] | None = None
     # A claim's author chooses the pods' names, and so could take any name in the network's DNS.
     dhcp_send_hostname: bool = field(default=False, metadata={"class_only": (True,)})
     detect_conflicts: bool = False
     # The programs may enforce the node's network policy, and detaching them cannot be undone.
     detach_ebpf: bool = field(default=False, metadata={"class_only": (True,)})
-    requested_addresses: tuple[Annotated[str, HOST_ADDRESS], ...] = field(default=(), metadata={"class_only": ("*",)})
-    ipam_claim: IpamClaim | None = None
+    requested_addresses: tuple[Annotated[str, HOST_ADDRESS], ...] = field(
+        default=(), metadata={"class_only": ("*",), "binding": True}
+    )
+    ipam_claim: IpamClaim | None = field(default=None, metadata={"binding": True})
     report_as: ReportAs | None = None
     own: Any = None
     """An instance of the descriptor's ``parameters`` class, or None if it has none."""

@@ -44,8 +44,8 @@ class RateLimit:
     A burst is the number of bytes that may pass at once, by default those of 10 ms.
     """
 
-    ingress: BitRate | None = field(default=None, metadata={"warn_of": (None,)})
-    egress: BitRate | None = field(default=None, metadata={"warn_of": (None,)})
+    ingress: BitRate | None = field(default=None, metadata={"binding": True})
+    egress: BitRate | None = field(default=None, metadata={"binding": True})
     ingress_burst: int | None = None
     egress_burst: int | None = None
 

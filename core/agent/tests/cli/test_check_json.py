@@ -79,9 +79,9 @@ def test_a_finding_has_its_place(check, name, text, severity, line, subject, pat
     assert code == (severity == "error")
 
 
-def test_a_warning_about_the_charts_values_has_its_line(check):
-    _, findings = check("values.yaml", "agent: {}\nmultus:\n  rules:\n    red:\n      subnets:\n")
-    places = [(each["file"], each["line"]) for each in findings if each["severity"] == "warning"]
+def test_an_empty_value_in_the_charts_values_has_its_line(check):
+    _, findings = check("values.yaml", "agent: {}\nsettings:\n  pools:\n  - name: red\n    filter: {drivers: []}\n")
+    places = [(each["file"], each["line"]) for each in findings if each["severity"] == "error"]
     assert places == [("values.yaml", 5)]
 
 

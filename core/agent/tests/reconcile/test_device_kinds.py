@@ -182,13 +182,19 @@ async def test_a_link_is_not_reported_as_attached_under_gvisor(node, handler):
     assert node.links.inside == {}
 
 
-@pytest.mark.parametrize(("handler", "is_warned"), [("kata", True), ("kata-qemu", True), ("runc", False), ("", False)])
-async def test_a_pod_under_kata_gets_its_link_and_a_warning(node, handler, is_warned):
+@pytest.mark.parametrize("handler", ["kata", "kata-qemu"])
+async def test_a_pod_under_kata_waits(node, handler):
     claim = await prepared(node, "a", "vf0")
     await run(node, sandbox := replace(node.sandbox(claim), runtime_handler=handler))
+    assert "runs under Kata" in await gate(node, sandbox)
+    assert node.links.inside == {}
+
+
+@pytest.mark.parametrize(("device", "has_containers"), [("vf0", True), ("vfio0", False)])
+async def test_kata_is_accepted_for_a_running_pod_and_for_vfio(node, device, has_containers):
+    claim = await prepared(node, "a", device)
+    await run(node, sandbox := replace(node.sandbox(claim), runtime_handler="kata", has_containers=has_containers))
     assert await gate(node, sandbox) is None
-    assert node.links.inside
-    assert [event.reason for event in node.events.events] == ["LinkMayBeInvisible"] * is_warned
 
 
 async def test_device_nodes_are_taken_from_a_running_pod_only_by_force(node):

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman.builtin.claim_problems.tracker import ClaimProblems
-from dragoman.model.claims.claim import AllocationResult
+from dragoman.model.claims.claim import AllocationResult, StatusEntry
 from dragoman_hookspecs import DeviceError
 from tests.fakes.node import opaque
 
@@ -75,17 +75,24 @@ async def test_a_pod_that_waits_for_another_pods_device_is_shown(node):
 
 
 @pytest.mark.parametrize("name", ["net.dragomann.dev", "Net.Dragoman.dev", "dragoman.dev", "net.dragoman.io"])
-async def test_a_misspelt_driver_is_reported_on_the_pod(node, name):
-    claim = await prepared(node, config=(replace(opaque({"locked": ["*"]}, source="FromClass"), driver=name),))
-    (event,) = node.events.events
-    assert (event.subject.name, event.reason, event.warning) == ("a-pod", "ParametersIgnored", True)
-    assert f"opaque.driver {name} " in event.message
-    assert shown(node) == (["ParametersIgnored"], 0)
-    await node.unprepare(claim)
-    assert shown(node) == ([], 0)
+async def test_a_misspelt_driver_is_refused_unless_that_driver_exists(node, name):
+    claim = node.claim("a", "dummy0", config=(replace(opaque({"locked": ["*"]}, source="FromClass"), driver=name),))
+    assert f"opaque.driver {name}," in (await node.prepare(claim)).error
+    assert shown(node) == (["PrepareFailed"], 1)
+
+    node.source.drivers.add(name)
+    assert not (await node.prepare(claim)).error
 
 
-async def test_parameters_of_other_drivers_are_not_reported(node):
+async def test_a_misspelt_driver_is_accepted_in_a_claim_that_was_prepared_before(node):
+    claim = node.claim("a", "dummy0", config=(replace(opaque({}), driver="net.dragoman.io"),))
+    (result,) = claim.results
+    entry = StatusEntry(driver=result.driver, pool=result.pool, device=result.device, data={})
+    node.source.put(replace(claim, entries=(entry,)))
+    assert not (await node.prepare(claim)).error
+
+
+async def test_parameters_of_other_drivers_are_accepted(node):
     similar = "net2.dragoman.dev"
     config = (
         replace(opaque({}), driver="gpu.example.com"),

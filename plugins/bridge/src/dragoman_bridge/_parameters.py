@@ -18,13 +18,13 @@ class BridgeParameters:
 
     # `class_only` lists the values that only a class may set, and no claim; "*" is any. A trunk and the default VLAN
     # are among them, because with those a claim could get round its class's rule for the parameter vlan.
-    vlan_trunk: tuple[int | str, ...] = field(default=(), metadata={"class_only": ("*",)})
+    vlan_trunk: tuple[int | str, ...] = field(default=(), metadata={"class_only": ("*",), "binding": True})
     """VLAN ids, or ranges such as "200-299", that the pod sends and receives with a tag."""
     preserve_default_vlan: bool = field(default=False, metadata={"class_only": (True,)})
     """With ``vlan``, also receive the bridge's default VLAN."""
-    spoof_check: bool = field(default=False, metadata={"class_only": (False,)})
+    spoof_check: bool = field(default=False, metadata={"class_only": (False,), "binding": True})
     """Drop frames that the pod sends from another MAC."""
-    port_isolation: bool = field(default=False, metadata={"class_only": (False,)})
+    port_isolation: bool = field(default=False, metadata={"class_only": (False,), "binding": True})
     """Exchange no frames with other isolated ports."""
     hairpin: bool = False
     """Let the bridge send a frame back to the port that it came from."""

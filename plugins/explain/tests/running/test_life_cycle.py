@@ -40,7 +40,7 @@ def explain(tmp_path):
     [
         ([*pod_with(**DELETED), failing("ClaimFailing")], 3, "cannot end on node node-a, because xyzzy"),
         ([*pod_with(**DELETED), failing("ClaimFailing", "another")], 0, "terminating on node node-a"),
-        ([*pod_with(**DELETED), failing("ParametersIgnored")], 0, "terminating on node node-a"),
+        ([*pod_with(**DELETED), failing("LinkPluginFailing")], 0, "terminating on node node-a"),
         ([*pod_with(GUARDED, **DELETED), failing("ClaimFailing")], 3, "cannot end on node node-a, because xyzzy"),
         ([*pod_with(GUARDED, **IN_GRACE_PERIOD), failing("ClaimFailing")], 3, "terminating on node node-a, but"),
         (pod_with(GUARDED, "Pending", **DELETED), 0, "terminating on node node-a"),

@@ -20,17 +20,17 @@ _RESERVED_GUIDS = (":".join(["00"] * 8), ":".join(["ff"] * 8))
 class SriovParameters:
     """The parameters beside the common ones. What a claim leaves out stays as the VF has it."""
 
-    vlan_qos: int | None = None
+    vlan_qos: int | None = field(default=None, metadata={"binding": True})
     """802.1p priority of the VLAN tag, 0 to 7."""
-    vlan_protocol: VlanProtocol | None = None
+    vlan_protocol: VlanProtocol | None = field(default=None, metadata={"binding": True})
     """Protocol of the VLAN tag."""
     trust: bool | None = field(default=None, metadata={"class_only": (True,)})
     """Let the VF change its MAC and enter promiscuous mode."""
-    spoof_check: bool | None = field(default=None, metadata={"class_only": (False,), "warn_of": (None,)})
+    spoof_check: bool | None = field(default=None, metadata={"class_only": (False,), "binding": True})
     """Drop frames that the VF sends from another MAC."""
-    min_tx_rate: Megabits | None = None
+    min_tx_rate: Megabits | None = field(default=None, metadata={"binding": True})
     """Guaranteed transmit rate in Mbit/s."""
-    max_tx_rate: Megabits | None = field(default=None, metadata={"warn_of": (None,)})
+    max_tx_rate: Megabits | None = field(default=None, metadata={"binding": True})
     """Transmit limit in Mbit/s; 0 is no limit."""
     link_state: LinkState | None = None
     """Whether the VF's carrier follows the PF (``auto``) or is forced on or off."""
@@ -40,7 +40,7 @@ class SriovParameters:
     """Names the ``PCIDEVICE_…`` variables, like a resource of the SR-IOV device plugin: ``example.com/dpdk``."""
     need_vhost_net: bool | None = field(default=None, metadata={"class_only": (True,)})
     """Add ``/dev/vhost-net`` and ``/dev/net/tun``, which DPDK needs for a virtio-user port."""
-    guid: Guid | None = None
+    guid: Guid | None = field(default=None, metadata={"binding": True})
     """Node and port GUID of an InfiniBand VF, such as ``02:00:00:00:00:00:00:01``."""
 
     def __post_init__(self) -> None:

@@ -23,9 +23,10 @@ from loguru import logger
 from dragoman.hooks import PluginMissing
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
+from dragoman.model.claims import runtimes
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
-from dragoman.reconcile import link_steps, runtime_handlers, standby
+from dragoman.reconcile import link_steps, standby
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
@@ -46,7 +47,7 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
 
     ``check_names`` first checks the interface names of the whole claim. A failure may leave an ATTACHING row.
     """
-    runtime_handlers.refuse_gvisor(sandbox)
+    _check_runtime(sandbox)
     netns = _netns(context, sandbox)
 
     reads: list[Awaitable[JsonObject | None]] = []
@@ -68,10 +69,18 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     # Store the ATTACHING row before anything changes, so that a detach can undo whatever follows.
     attachment = await link_steps.plan(context, row, AttachmentRow.of(row.key, sandbox, netns, snapshot))
     context.ledger.put_attachments([attachment])
-    runtime_handlers.warn_of_kata(context.events, row, sandbox)
     await standby.mute(context, row, attachment)  # The target of a guest's migration must not send yet.
     await link_steps.run(context, "before_attach", row, attachment)
     await finish_attach(context, row, attachment)
+
+
+def _check_runtime(sandbox: Sandbox) -> None:
+    """Raise ``DeviceError`` if the sandbox's runtime would hide a link from its containers."""
+    runtime = runtimes.ignoring_links(sandbox.runtime_handler)
+    # Releases up to 0.1.7 started pods under Kata. Their containers must be able to restart in the same sandbox.
+    is_running_already = runtime == runtimes.KATA and sandbox.has_containers
+    if runtime and not is_running_already:
+        raise DeviceError(f"{sandbox} {runtimes.refusal(sandbox.runtime_handler)}")
 
 
 async def finish_attach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:

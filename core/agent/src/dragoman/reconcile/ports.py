@@ -22,6 +22,9 @@ class ClaimSource(Protocol):
     async def read(self, ref: ClaimRef) -> Claim:
         """Read the claim and compare its UID. Raises ``ClaimNotFound``, ``ClaimReplaced`` or ``Unavailable``."""
 
+    async def has_driver(self, name: str) -> bool:
+        """Return whether a driver of this name has a ResourceSlice in the cluster. Raises ``Unavailable``."""
+
 
 class NodeClaims(Protocol):
     """Reads which claims the pods of this node name. Raises ``Unavailable`` or ``Refused``."""

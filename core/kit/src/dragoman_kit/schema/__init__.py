@@ -10,7 +10,7 @@ and ``below`` format the path of an error, and ``close_keys`` finds the keys tha
 """
 
 from dragoman_kit.schema._annotations import annotations_at, field_types, keys, types_at
-from dragoman_kit.schema._empty_values import NOT_EMPTY, NOT_NULL, empty_errors, empty_paths
+from dragoman_kit.schema._empty_values import NOT_EMPTY, NOT_NULL, empty_error, empty_errors, empty_paths
 from dragoman_kit.schema._encoding import encode
 from dragoman_kit.schema._json import json_errors
 from dragoman_kit.schema._messages import MISSING_KEY
@@ -30,6 +30,7 @@ __all__ = [
     "close_keys",
     "decode",
     "dotted",
+    "empty_error",
     "empty_errors",
     "empty_paths",
     "encode",

@@ -30,12 +30,13 @@ Path = tuple[Segment, ...]
 
 def empty_errors(hint: Any, data: object, path: str = "") -> list[Fault]:
     """Return an error for each empty value that its field refuses. ``data`` is JSON for the type ``hint``."""
-    faults = []
-    for keys, value in _find(hint, data):
-        state = "has no value (null)" if value is None else "is empty"
-        message = f"{state}, which would lift a restriction; give it a value, or remove the key if none is meant"
-        faults.append(Fault(below(path, dotted(keys)), message))
-    return faults
+    return [empty_error(below(path, dotted(keys)), value) for keys, value in _find(hint, data)]
+
+
+def empty_error(path: str, value: object) -> Fault:
+    """Return the error for the empty ``value`` of a key that restricts something."""
+    state = "has no value (null)" if value is None else "is empty"
+    return Fault(path, f"{state}, which would lift a restriction; give it a value, or remove the key if none is meant")
 
 
 def empty_paths(hint: Any, data: object) -> list[Path]:

@@ -120,7 +120,7 @@ def _limits_without_network(pod: _Pod, is_replaced: Callable[[str], bool]) -> It
 def _runtime(pod: _Pod) -> Iterator[Fault]:
     name = pod.spec.get("runtimeClassName")
     if name and not _ORDINARY_RUNTIME.fullmatch(str(name)):
-        cause = "the links arrive after the sandbox has started, which fails with gVisor and probably with Kata"
+        cause = "the links arrive after the sandbox has started, which fails with gVisor and Kata"
         yield Fault("spec.runtimeClassName", f"{cause}; if {name} is such a runtime, keep the pod with Multus")
 
 

@@ -1,6 +1,6 @@
 """Finds problems of claims and pods that the ledger does not record, for ``dragoman status`` and the metrics.
 
-Examples are a prepare that failed, parameters with a misspelt driver name, and a pod that waits for its devices.
+Examples are a prepare that failed, and a pod that waits for its devices.
 
 The source is the *engine*, the part of the agent that prepares and attaches devices. It has one worker for each claim,
 whose ``reporter`` holds the claim's current problems and warnings.
@@ -11,15 +11,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from loguru import logger
-
 from dragoman.model.causes import Facts
-from dragoman.model.claims.claim import Claim, ClaimRef, Consumer, base_request
-from dragoman.model.claims.status import Event, Subject
+from dragoman.model.claims.claim import Claim, ClaimRef, Consumer
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Failure
 from dragoman.model.packages import package_note
 from dragoman.model.problems import Problem
-from dragoman.model.spelling import near_miss
 from dragoman.reconcile import reallocated
 from dragoman.reconcile.engine import Engine
 from dragoman_kit.wording import some
@@ -50,13 +46,11 @@ class ClaimProblems:
         self._workers = engine.workers
         self._failed: dict[str, _FailedPrepare] = {}
         """The last failed prepare of each claim, by its UID."""
-        self._ignored: dict[str, str] = {}
-        """By claim UID, the warning about parameters with a misspelt driver name."""
 
     def prepare_ended(self, ref: ClaimRef, claim: Claim | None, failure: Failure | None) -> None:
         """Record the result. ``claim`` is None if it could not be read."""
         if failure is None:
-            self._prepared(ref, claim)
+            self._failed.pop(ref.uid, None)
         # A claim that was deleted or replaced is not a problem, because its pod is going away too.
         elif not isinstance(failure.error, ClaimNotFound | ClaimReplaced):
             self._prepare_failed(ref, claim, failure.reason)
@@ -66,29 +60,9 @@ class ClaimProblems:
         self._failed = self._recent()  # forgets old failures
         self._failed[ref.uid] = _FailedPrepare(ref, consumers, reason, at=self._context.clock.monotonic())
 
-    def _prepared(self, ref: ClaimRef, claim: Claim | None) -> None:
-        """Forget a failure, and warn the claim's pods of parameters that were meant for this driver."""
-        self._failed.pop(ref.uid, None)
-        if claim is None:
-            return
-        names = _misspelt_drivers(claim, self._context.driver)
-        if not names:
-            return
-
-        message = (
-            f"{ref}: the parameters for opaque.driver {some(names)} are ignored, locked and allowed included, "
-            f"because this driver is {self._context.driver}"
-        )
-        self._ignored[ref.uid] = message
-        logger.bind(claim=ref.label).warning("{}", message)
-        for pod in (consumer for consumer in claim.reserved_for if consumer.resource == "pods"):
-            subject = Subject(kind="Pod", namespace=ref.namespace, name=pod.name, uid=pod.uid)
-            self._context.events.enqueue(Event(subject=subject, reason="ParametersIgnored", message=message))
-
     def unprepare_started(self, ref: ClaimRef) -> None:
         """Forget the claim."""
         self._failed.pop(ref.uid, None)
-        self._ignored.pop(ref.uid, None)
 
     def current(self) -> list[Problem]:
         """Return the problems."""
@@ -119,11 +93,6 @@ class ClaimProblems:
                 "so recreate the pod after correcting a class, a network or a claim",
                 claim=failed.claim.uid,
             )
-
-        for uid, message in self._ignored.items():
-            if self._context.ledger.of_claim(uid):
-                advice = "correct the name in the class or the claim, then recreate the claim"
-                yield Problem(reason="ParametersIgnored", message=message, advice=advice, claim=uid)
 
     def _of_pods(self) -> Iterator[Problem]:
         for uid, worker in self._workers.items():
@@ -189,19 +158,3 @@ class ClaimProblems:
                 message=f"the device status of {claims} is out of date: {errors[0]}",
                 advice="check the API server, its admission rules and the agent's permissions",
             )
-
-
-def _misspelt_drivers(claim: Claim, driver: str) -> list[str]:
-    """Return the driver names in the claim's configuration that look like a misspelling of ``driver``.
-
-    Only configuration for the requests that ``driver`` serves counts. A name from which the claim has a device is a
-    real driver, and is left out.
-    """
-    results = claim.results or ()
-    requests: set[str] = set()
-    for result in results:
-        if result.driver == driver:
-            requests.update((result.request, base_request(result.request)))
-
-    named = {config.driver for config in claim.config if not config.requests or requests.intersection(config.requests)}
-    return sorted(name for name in named - {result.driver for result in results} if near_miss(name, [driver]))

@@ -118,10 +118,12 @@ class Charts:
                 continue
 
             self.declared.add_values(values.data)
-            faults = [*_misplaced(values.data), *self._add_classes(values, name)]
+            faults = [
+                *_misplaced(values.data),
+                *empty_values.in_chart_values(values.data),
+                *self._add_classes(values, name),
+            ]
             self._results.faults += [_placed(self._results, manifest, values, fault) for fault in faults]
-            for warning in empty_values.in_chart_values(values.data):
-                self._results.warn(_placed(self._results, manifest, values, warning))
             try:
                 layer = _layer(values.data, name, self._installed)
                 self._settings.add_embedded(layer, partial(_in_values, self._results, manifest, values))

@@ -34,6 +34,7 @@ def check(
     *,
     driver: str,
     managers: Mapping[str, Collection[str]],
+    drivers: Collection[str] = (),
 ) -> ParameterFindings:
     """Check a claim's parameters with the installed plugins. This implements ``CheckParameters``.
 
@@ -44,18 +45,20 @@ def check(
     decoded_classes = [decode(DeviceClass, body) for body in classes]
     all_entries = dict(opaque_configs(decoded_claim.spec.devices.config, "FromClaim"))
     entries = {path: entry for path, entry in all_entries.items() if entry.driver == driver}
-    warnings = list(_misspelt(decoded_claim, all_entries, decoded_classes, driver))
+    misspelt = list(_misspelt(decoded_claim, all_entries, decoded_classes, driver, drivers))
+    warnings = [fault for fault in misspelt if isinstance(fault, ConfigWarning)]
+    errors = [fault for fault in misspelt if not isinstance(fault, ConfigWarning)]
 
     try:
         resolved = list(_requests(decoded_claim, decoded_classes, list(entries.values()), driver, plugins))
     except InvalidConfig as error:
-        return ParameterFindings(errors=error.faults, warnings=warnings)
+        return ParameterFindings(errors=[*errors, *error.faults], warnings=warnings)
     for index, request in enumerate(resolved):
         if types := managers.get(request.name):
             resolved[index] = replace(request, candidates=plugins.named(types))
 
     findings = _findings(decoded_claim, resolved, entries, plugins)
-    return replace(findings, warnings=[*warnings, *findings.warnings])
+    return ParameterFindings(errors=[*errors, *findings.errors], warnings=[*warnings, *findings.warnings])
 
 
 def _findings(
@@ -153,17 +156,32 @@ def _of_class(configs: Sequence[ClaimConfig] | None, driver: str) -> list[Opaque
 
 
 def _misspelt(
-    claim: ResourceClaim, own: Mapping[str, OpaqueConfig], classes: Sequence[DeviceClass], driver: str
+    claim: ResourceClaim,
+    own: Mapping[str, OpaqueConfig],
+    classes: Sequence[DeviceClass],
+    driver: str,
+    drivers: Collection[str],
 ) -> Iterator[Fault]:
-    """Yield a fault for each entry, of the claim or its classes, whose driver is a near miss of ours."""
+    """Yield a fault for each entry, of the claim or its classes, whose driver is a near miss of ours.
+
+    It is an error if the node is sure to refuse it, which depends on the allocation and on the cluster's ``drivers``.
+    """
     entries = dict(own)
     for device_class in classes:
         for path, entry in opaque_configs(device_class.spec.config, ""):
             entries[f"class {device_class.metadata.name}: {path}"] = entry
 
-    results = claim.status.allocation.devices.results if claim.status.allocation else None
-    used = {driver, *(result.driver for result in results or ())}
+    allocated = claim.status.allocation.devices if claim.status.allocation else None
+    results = (allocated.results if allocated else None) or ()
+    copies = [
+        ClaimConfig(requests=each.requests, opaque=each.opaque) for each in (allocated and allocated.config) or ()
+    ]
+    in_force = [*own.values(), *(entry for _, entry in opaque_configs(copies, ""))]
+    our_requests = [result.request for result in results if result.driver == driver]
+    refused = {entry.driver for entry in in_force if any(covers(entry, request) for request in our_requests)}
+
+    real = {driver, *drivers, *(result.driver for result in results)}
     for path, entry in entries.items():
-        if entry.driver not in used and near_miss(entry.driver, [driver]):
-            text = f"is {entry.driver}, so these parameters are ignored; did you mean {driver}?"
-            yield Fault(f"{path.removesuffix('.parameters')}.driver", text)
+        if entry.driver not in real and near_miss(entry.driver, [driver]):
+            finding = Fault if drivers and entry.driver in refused else ConfigWarning
+            yield finding(f"{path.removesuffix('.parameters')}.driver", f"is {entry.driver}; did you mean {driver}?")

@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from dragoman.cli.check.candidates import ANY_DEVICE, Candidates, Plugins
-from dragoman.model.claims import policy, unenforced
+from dragoman.model.claims import binding, policy, unenforced
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective, key_of, merge
 from dragoman.model.spelling import near_miss
@@ -41,7 +41,10 @@ def entry_errors(config: OpaqueConfig, candidates: Candidates, plugins: Plugins)
     refused = [fault for faults in by_kind.values() for fault in faults if key_of(fault) not in accepted_keys]
     certain = [_as_unknown(fault, candidates, plugins) for fault in refused if candidates.can_judge(fault)]
     if config.source == "FromClass":
-        certain += policy.widening_nulls(config.parameters, policy.KEYS - _keys(candidates))
+        locked_plugins = [plugin.type for plugin in plugins.links if plugin.locked]
+        empty = list(binding.empty_values(config.parameters, candidates.kinds, locked_plugins))
+        # A null of the wrong type is reported once, with the more useful message.
+        certain = [*(fault for fault in certain if fault.path not in {each.path for each in empty}), *empty]
     if certain:
         return list(dict.fromkeys(certain))  # several kinds may report the same error
     return list(_unknown_providers(config, plugins))
@@ -90,13 +93,10 @@ def request_errors(
     """
     driver = configs[0].driver
     merged = merge(configs, driver, request)
-    keys = merged.keys()
-    most_known = max(len(keys & kind.keys) for kind in kinds)
-    best_kinds = [kind for kind in kinds if len(keys & kind.keys) == most_known]
 
     # ``effective`` is the agent's own merging and validation. If that passes, the manager's own check runs.
     verdicts: list[Sequence[Fault]] = []
-    for kind in best_kinds:
+    for kind in best_kinds(kinds, merged):
         manager = plugins.managers.get(kind.type)
         try:
             _, parameters = effective(
@@ -117,6 +117,12 @@ def request_errors(
             verdicts.append([fault for fault in error.faults if class_known or not _may_be_set_elsewhere(fault)])
 
     return [*min(verdicts, key=_count_errors), *_broadcast_addresses(merged)]
+
+
+def best_kinds(kinds: Sequence[Kind], parameters: JsonObject) -> list[Kind]:
+    """Return the kinds that take the most of these parameters."""
+    most_known = max(len(parameters.keys() & kind.keys) for kind in kinds)
+    return [kind for kind in kinds if len(parameters.keys() & kind.keys) == most_known]
 
 
 def _broadcast_addresses(parameters: JsonObject) -> Iterator[Fault]:
@@ -150,7 +156,7 @@ def _untagged_kinds(configs: Sequence[OpaqueConfig], candidates: Candidates) -> 
     for kind in candidates.kinds:
         device = unenforced.RequestedDevice(request="", device_class="", kinds=[kind], configs=configs)
         if not kind.request_lists:  # a bond's VLAN depends on its members, which only the claim names
-            yield from map(str, unenforced.class_vlan_errors(device, ()))
+            yield from map(str, unenforced.vlan_errors(device, ()))
 
 
 def _keys(candidates: Candidates) -> set[str]:

@@ -19,6 +19,7 @@ from typing import Final, NamedTuple
 from dragoman.cli.check import device_nodes, resource_limits
 from dragoman.cli.check.requests import Request
 from dragoman.cli.check.results import Results
+from dragoman.model.claims import runtimes
 from dragoman.model.claims.parameters import COMMON_KEYS
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Pod
@@ -81,8 +82,13 @@ def check_templates(place: Manifest, templates: Sequence[PodTemplate], results: 
     return valid
 
 
-def check(pods: Iterable[CheckedPod], written: Mapping[Key, Claim], results: Results) -> None:
-    """Check valid pod templates together with those of their claims that are in the input."""
+def check(
+    pods: Iterable[CheckedPod], written: Mapping[Key, Claim], handlers: Mapping[str, str], results: Results
+) -> None:
+    """Check valid pod templates together with those of their claims that are in the input.
+
+    ``handlers`` has the handler of each RuntimeClass in the input.
+    """
     users: Counter[Key] = Counter()  # how many of the pod templates so far use each ResourceClaim
     for place, template, limits in pods:
         pod = template.body
@@ -107,6 +113,7 @@ def check(pods: Iterable[CheckedPod], written: Mapping[Key, Claim], results: Res
             else:
                 results.note(place, f"hostNetwork: {text}")
 
+        faults += _hidden_links(ours, handlers.get(text_at(pod, "spec", "runtimeClassName"), ""))
         if template.has_replicas:
             faults += _repeated_addresses(keys, claims, one_per_node=template.per_node)
         faults += _fixed_macs(keys, claims, template)
@@ -157,6 +164,18 @@ def _needs_link(request: Request) -> bool:
     """
     may_lack_link = request.candidates.missing or any(manager.parameters for manager in request.candidates.managers)
     return not _LINK_KEYS.isdisjoint(request.values) or not may_lack_link
+
+
+def _hidden_links(requests: Sequence[Request], handler: str) -> Iterator[Fault]:
+    """Yield a finding if the runtime with this handler would hide the links of the pod's requests."""
+    with_link = [request for request in requests if request.values.get("driver") != "vfio-pci"]
+    if not with_link or not runtimes.ignoring_links(handler):
+        return
+    text = f"the pod {runtimes.refusal(handler)}"
+    if any(map(_needs_link, with_link)):
+        yield Fault("runtimeClassName", text)
+    else:
+        yield ConfigWarning("runtimeClassName", f"{text}, unless its devices are under vfio")
 
 
 def _repeated_claims(spec: PodSpec, keys: Mapping[str, Key]) -> Iterator[Fault]:

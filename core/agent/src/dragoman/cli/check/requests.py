@@ -15,8 +15,8 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from dragoman.cli.check.candidates import Candidates, Plugins, selection_of
-from dragoman.cli.check.parameters import request_errors
-from dragoman.model.claims import unenforced
+from dragoman.cli.check.parameters import best_kinds, request_errors
+from dragoman.model.claims import binding, unenforced
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman.model.claims.parameters import Kind, covers, key_of, merge
 from dragoman.model.spelling import letters
@@ -169,8 +169,14 @@ def _parameter_errors(
     )
     faults = list(filter(request.candidates.can_judge, faults))
     if all(isinstance(fault, ConfigWarning) for fault in faults):
-        faults += filter(request.candidates.can_judge, _unenforced(request, beside))
+        faults += filter(request.candidates.can_judge, _binding_errors(request) or _unenforced(request, beside))
     return faults
+
+
+def _binding_errors(request: Request) -> Sequence[Fault]:
+    """Return the class's values that the claim may not change, on any kind of device that fits the parameters best."""
+    kinds = best_kinds(request.candidates.kinds, request.values)
+    return max((binding.violations(request.configs, request.name, kind) for kind in kinds), key=len)
 
 
 def _unenforced(request: Request, beside: Sequence[Request]) -> Sequence[Fault]:

@@ -11,7 +11,8 @@ from dragoman.kube.client.versions import DRA_ROOT
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
-from dragoman_hookspecs import api_path
+from dragoman_hookspecs import api_path, field_selector
+from dragoman_kit.json_access import list_at
 
 
 class ClaimReader:
@@ -48,6 +49,16 @@ class ClaimReader:
         entries = claim_object.status.devices if claim_object.status else None
         self._times.learn(claim_object.metadata.uid, entries or [])
         return to_model(claim_object)
+
+    async def has_driver(self, name: str) -> bool:
+        """Return whether a driver of this name has a ResourceSlice in the cluster. Raises ``Unavailable``."""
+        path = api_path(DRA_ROOT, "resourceslices")
+        query = {"fieldSelector": field_selector({"spec.driver": name}), "limit": "1"}
+        try:
+            body = await with_retries(self._clock, lambda: self._client.get(path, query))
+        except ApiError as error:
+            raise ServerUnavailable(f"driver {name} cannot be looked up: {error}", status=error.status) from error
+        return bool(list_at(decode(path, body, dict), "items"))
 
 
 async def get_claim(client: KubeClient, ref: ClaimRef) -> ClaimObject:

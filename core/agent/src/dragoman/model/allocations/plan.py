@@ -13,13 +13,14 @@ from dataclasses import dataclass, field, replace
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
-from dragoman.model.claims import unenforced
+from dragoman.model.claims import binding, unenforced
 from dragoman.model.claims.claim import AllocationResult, Claim
 from dragoman.model.claims.parameters import Kind, covers, effective
 from dragoman_hookspecs import (
     Allocation,
     Device,
     DragomanError,
+    Fault,
     InvalidConfig,
     JsonObject,
     LinkPlugin,
@@ -146,11 +147,10 @@ def plan_claim(
         other_kinds = [other.kind for other in devices if other.kind.type != known.kind.type]
         planned.append(_plan(claim, position, result, known, other_kinds, installed))
 
-    # The status shows that the claim was prepared before, perhaps by a release that accepted more. Such a claim comes
-    # here again if its rows were lost or had to be freed, and its pod must get its devices back.
-    if not any(entry.data is not None for entry in claim.entries_of(driver)):
+    if not claim.was_prepared(driver):
         _check_classes(claim, planned)
-        _check_enforced(claim, driver, list(zip(results, devices, strict=True)))
+        locked_plugins = [plugin.type for plugin in installed if isinstance(plugin, LinkPlugin) and plugin.locked]
+        _check_enforced(claim, driver, list(zip(results, devices, strict=True)), locked_plugins)
     return planned
 
 
@@ -165,7 +165,9 @@ def _check_classes(claim: Claim, planned: Sequence[PlannedDevice]) -> None:
             )
 
 
-def _check_enforced(claim: Claim, driver: str, allocated: Sequence[tuple[AllocationResult, Known]]) -> None:
+def _check_enforced(
+    claim: Claim, driver: str, allocated: Sequence[tuple[AllocationResult, Known]], locked_plugins: Sequence[str]
+) -> None:
     """Raise ``UnusableClaim`` if a parameter or a rule that is written for a device would not be in force."""
     configs = [entry for entry in claim.config if entry.driver == driver]
     # Devices of one request and kind have the same errors, so one of them is checked.
@@ -175,7 +177,12 @@ def _check_enforced(claim: Claim, driver: str, allocated: Sequence[tuple[Allocat
         for (request, kind), result in distinct.items()
     ]
     for device, result in zip(devices, distinct.values(), strict=True):
-        if faults := unenforced.errors(device, [other for other in devices if other is not device]):
+        faults: list[Fault] = []
+        for entry in device.entries("FromClass"):
+            faults += binding.empty_values(entry.parameters, device.kinds, locked_plugins)
+        faults += binding.violations(device.entries(), device.request, device.kinds[0])
+        faults += unenforced.errors(device, [other for other in devices if other is not device])
+        if faults:
             raise _unfit_parameters(InvalidConfig(faults), claim, result)
 
 

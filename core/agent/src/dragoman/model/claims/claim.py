@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from dragoman.model.spelling import near_miss
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClaimRef:
@@ -138,6 +140,28 @@ class Claim:
     def entries_of(self, driver: str) -> list[StatusEntry]:
         """Return what one driver reports."""
         return [entry for entry in self.entries if entry.driver == driver]
+
+    def was_prepared(self, driver: str) -> bool:
+        """Return whether the status shows that the driver has prepared the claim, perhaps in another release.
+
+        Such a claim is prepared again if its rows were lost or had to be freed. Its pod must then get its devices back,
+        even if this release would refuse a new claim like it.
+        """
+        return any(entry.data is not None for entry in self.entries_of(driver))
+
+    def near_misses(self, driver: str) -> list[str]:
+        """Return the driver names in the configuration that look like a misspelling of ``driver``.
+
+        Only configuration for the requests that ``driver`` serves counts. A name from which the claim has a device is a
+        real driver, and is left out.
+        """
+        requests: set[str] = set()
+        for result in self.results_of(driver):
+            requests.update((result.request, base_request(result.request)))
+
+        named = {entry.driver for entry in self.config if not entry.requests or requests.intersection(entry.requests)}
+        unused = named - {result.driver for result in self.results or ()}
+        return sorted(name for name in unused if near_miss(name, [driver]))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

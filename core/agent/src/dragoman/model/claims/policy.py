@@ -206,9 +206,9 @@ def _violations(
 
     # So must a parameter without a rule of its own, if a rule for another parameter locks it too.
     ruled = allowed | locked
-    changed = _changes(of_class, merged) if policies else ()
+    changed = changes(of_class, merged) if policies else ()
     for name in changed:
-        if not _covered(name, ruled) and (reason := _implied_lock(name, ruled)):
+        if not covered(name, ruled) and (reason := _implied_lock(name, ruled)):
             faults.append(Fault(name, reason))
 
     for name, limit in limits:
@@ -235,8 +235,8 @@ def _reserved_without_consent(
 
 def _leaves_routes_open(limits: Sequence[tuple[str, Limit]], locked: Iterable[str]) -> bool:
     """Return whether the class explicitly allows any routes, without a limit or a lock on a part of them."""
-    of_routes = [(name, limit) for name, limit in limits if _covered(name, ["routes"])]
-    if not of_routes or any(_covered(name, ["routes"]) for name in locked):
+    of_routes = [(name, limit) for name, limit in limits if covered(name, ["routes"])]
+    if not of_routes or any(covered(name, ["routes"]) for name in locked):
         return False
     unlimited = Limit()
     return all(name == "routes" and limit == unlimited for name, limit in of_routes)
@@ -258,9 +258,9 @@ def link_plugin_violations(
             continue
 
         # Only rules within this plugin's entry count. Allowing linkPlugins as a whole does not unlock a locked plugin.
-        allowed = [name for policy in policies for name in policy.allowed if _covered(name, [entry])]
-        changed = (name for name in _changes(of_class, merged) if _covered(name, [entry]))
-        faults += [Fault(name, _LOCKED) for name in changed if not _covered(name, allowed)]
+        allowed = [name for policy in policies for name in policy.allowed if covered(name, [entry])]
+        changed = (name for name in changes(of_class, merged) if covered(name, [entry]))
+        faults += [Fault(name, _LOCKED) for name in changed if not covered(name, allowed)]
     return faults
 
 
@@ -315,7 +315,7 @@ def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
     # object that contains a member. One that derives routes forms a group with ``routes`` and ``rules``.
     groups = [("routes", "rules", name)] if name in _DERIVE_ROUTES else _ALTERNATIVES
     for group in groups:
-        if not _covered(name, group):
+        if not covered(name, group):
             continue
         if rules := [rule for rule in ruled if _concerns(rule, group)]:
             return f"is locked because the device class restricts {min(rules)}; the class can list it under allowed"
@@ -323,8 +323,8 @@ def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
 
 
 def _concerns(rule: str, group: Sequence[str]) -> bool:
-    is_within_member = _covered(rule, group)
-    contains_member = any(_covered(member, [rule]) for member in group)
+    is_within_member = covered(rule, group)
+    contains_member = any(covered(member, [rule]) for member in group)
     return is_within_member or contains_member
 
 
@@ -360,7 +360,7 @@ def _values(parameters: JsonObject, name: str) -> JsonObject:
     return dict(walk(parameters, name.split("."), ()))
 
 
-def _changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
+def changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
     """Yield the dotted names of the innermost values that differ."""
 
     def leaves(value: Any, name: str, path: tuple[schema.Segment, ...]) -> Iterator[_Leaf]:
@@ -385,7 +385,7 @@ def _changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
     yield from sorted({leaf.name for leaf in in_only_one})
 
 
-def _covered(name: str, rules: Iterable[str]) -> bool:
+def covered(name: str, rules: Iterable[str]) -> bool:
     """Return whether a dotted name is one of the rules' names, or lies below one."""
     return any(name == rule or name.startswith(f"{rule}.") for rule in rules)
 
@@ -404,7 +404,7 @@ def _mistakes(policy: Policy, schemas: Sequence[type]) -> Iterator[Fault]:
         types_or_error = _resolve(name, schemas)
         if isinstance(types_or_error, str):
             yield Fault(path, types_or_error)
-        elif _covered(name, policy.locked):
+        elif covered(name, policy.locked):
             yield Fault(path, "is also in locked: remove one of the two")
         else:
             yield from _limit_mistakes(path, name, limit, types_or_error)

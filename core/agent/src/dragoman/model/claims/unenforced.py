@@ -2,10 +2,10 @@
 
 ``parameters.effective`` looks at the merged parameters, and passes every key that some device of the claim takes. This
 module looks at the config entries, of which each may be for other devices. For example, a host NIC does not take
-``vlan`` and a macvlan link does. If a claim has both, an entry with ``vlan: 100`` is valid if it covers the two, and an
-error if it covers the NIC alone.
+``hairpin`` and a bridge port does. If a claim has both, an entry with that key is valid if it covers the two, and an
+error if it covers the NIC alone. A VLAN is never skipped in this way, because the NIC's traffic would be untagged.
 
-Releases up to 0.1.6 accepted these errors. They therefore stop only a claim that has never been prepared.
+Releases up to 0.1.7 accepted some of these errors. They therefore stop only a claim that has never been prepared.
 """
 
 from __future__ import annotations
@@ -13,11 +13,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from dragoman.model.claims import policy
+from dragoman.model.claims import link_plugins, policy
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman.model.claims.parameters import Kind, covers, merge, not_applicable
 from dragoman_hookspecs import Fault, values
-from dragoman_kit.json_access import list_at, object_at
+from dragoman_kit.json_access import list_at
 
 VLAN = "vlan"
 
@@ -52,20 +52,15 @@ def errors(device: RequestedDevice, others: Sequence[RequestedDevice]) -> list[F
     """Return the errors for a device of one known kind. ``others`` are the claim's other devices."""
     (kind,) = device.kinds
     faults: list[Fault] = []
-    for entry in device.entries("FromClass"):
-        faults += policy.widening_nulls(entry.parameters, policy.KEYS - kind.keys)
-
     for entry in device.entries():
         covered = [other for other in others if _is_shared(entry, device, other)]
         for key, value in entry.parameters.items():
-            is_vlan_of_class = key == VLAN and entry.source == "FromClass"
-            if value is None or key in kind.keys | policy.KEYS or is_vlan_of_class:
+            if value is None or key in kind.keys | policy.KEYS or (key == VLAN and entry.source == "FromClass"):
                 continue
             if not any(other.takes(key) for other in covered):
                 faults.append(not_applicable(key, kind))
 
-    faults += class_vlan_errors(device, others)
-    return list(dict.fromkeys(faults))
+    return list(dict.fromkeys(faults or vlan_errors(device, others)))
 
 
 def _is_shared(entry: OpaqueConfig, device: RequestedDevice, other: RequestedDevice) -> bool:
@@ -76,16 +71,19 @@ def _is_shared(entry: OpaqueConfig, device: RequestedDevice, other: RequestedDev
     return covers(entry, other.request)
 
 
-def class_vlan_errors(device: RequestedDevice, others: Sequence[RequestedDevice]) -> Iterator[Fault]:
-    """Yield an error if the class puts a device into a VLAN, and its traffic would be untagged."""
+def vlan_errors(device: RequestedDevice, others: Sequence[RequestedDevice]) -> Iterator[Fault]:
+    """Yield an error if the class or the claim puts a device into a VLAN, and its traffic would be untagged."""
     (kind,) = device.kinds
-    limits = (object_at(entry.parameters, "allowed", VLAN) for entry in device.entries("FromClass"))
-    is_required = any(values.BOOLEAN.normalise(limit.get("required")) is True for limit in limits)
-    if VLAN in kind.keys or not (_vlan(device, "FromClass") or (is_required and _vlan(device))):
+    is_of_class = bool(_vlan(device, "FromClass"))
+    # A device without any parameter, such as a token that only counts, has no traffic.
+    takes_nothing = kind.keys <= {link_plugins.KEY}
+    if VLAN in kind.keys or not (is_of_class or (_vlan(device) and not takes_nothing)):
         return
 
     if not kind.request_lists:
-        advice = f"the device class has a VLAN, so it must not select {kind.type} devices"
+        advice = "name the requests that the VLAN is for in the entry's requests"
+        if is_of_class:
+            advice = f"the device class has a VLAN, so it must not select {kind.type} devices"
         yield Fault(VLAN, f"does not apply to a {kind.type} device, whose traffic would be untagged; {advice}")
         return
 
@@ -93,7 +91,7 @@ def class_vlan_errors(device: RequestedDevice, others: Sequence[RequestedDevice]
     names = [name for key in kind.request_lists for name in list_at(device.merged(key))]
     members = [other for other in others if other.request in names or base_request(other.request) in names]
     if not members or not all(member.takes(VLAN) and _vlan(member) == _vlan(device) for member in members):
-        advice = f"the device class has a VLAN, so every member must get VLAN {_vlan(device)}"
+        advice = f"every member must get VLAN {_vlan(device)}"
         yield Fault(VLAN, f"does not apply to a {kind.type} device, only to its members; {advice}")
 
 
