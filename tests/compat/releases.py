@@ -49,14 +49,19 @@ def create_environment(release, folder):
     return str(folder / "bin" / "python")
 
 
-def _unpack(release, folder, _final):
+def check_out(release, folder):
+    """Write the release's source files into a folder."""
     root = Path(__file__).parents[2]
     archive = subprocess.run(["git", "archive", release], cwd=root, capture_output=True, check=False)
     if archive.returncode:
         missing = pytest.fail if os.environ.get("CI") else pytest.skip
         missing(f"release commit {release[:7]} is not in this checkout: clone it with its history")
+    subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
+
+
+def _unpack(release, folder, _final):
     with tempfile.TemporaryDirectory() as source:
-        subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
+        check_out(release, source)
         projects = {Path(source, name) for name in DISTRIBUTIONS}
         if release not in (FIRST, SECOND, V0_1_1):
             projects |= {file.parent for file in Path(source).glob("plugins/*/pyproject.toml")}

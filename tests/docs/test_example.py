@@ -3,26 +3,24 @@
 from __future__ import annotations
 
 import contextlib
-import os
 import re
 import shlex
 import signal
 import subprocess
 import sys
 import time
-import zipfile
 from pathlib import Path
 
 import pytest
 import yaml
 from click.testing import CliRunner
 from hatchling.builders.sdist import SdistBuilder
-from hatchling.builders.wheel import WheelBuilder
 
 from dragoman.cli.options import Options
 from dragoman_hookspecs import DragomanError
 from dragoman_testkit._starter import new_plugin
 from dragoman_testkit.sandbox.command import sandbox
+from tests.e2e.thirdparty import install_project
 
 WORKSPACE = Path(__file__).resolve().parents[2]
 # Each name contains a word that the generator replaces.
@@ -50,14 +48,6 @@ def generate(name, kind, folder, *options):
     return folder
 
 
-def install(project, site):
-    """Build and unpack the wheel. Return the variables with which Python finds it."""
-    (wheel,) = WheelBuilder(str(project)).build(directory=str(site), versions=["standard"])
-    with zipfile.ZipFile(wheel) as archive:
-        archive.extractall(site)
-    return {**os.environ, "PYTHONPATH": str(site)}
-
-
 def python(*arguments, cwd, env):
     done = subprocess.run([sys.executable, *arguments], cwd=cwd, env=env, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
@@ -74,7 +64,7 @@ def contents(folder):
 def test_a_new_project_passes_its_tests(kind, tmp_path):
     project = generate(NAMES[kind], kind, tmp_path / "project")
 
-    output = python("-m", "pytest", cwd=project, env=install(project, tmp_path / "site"))
+    output = python("-m", "pytest", cwd=project, env=install_project(project, tmp_path / "site"))
 
     assert int(re.search(r"(\d+) passed", output)[1]) > (3 if kind == "controller" else 15)
 
@@ -110,7 +100,7 @@ SLOW = [pytest.mark.soak, pytest.mark.extended]
 )
 def test_the_sandbox_commands_of_its_readme_run_a_pod(kind, tmp_path):
     project = generate(NAMES[kind], kind, tmp_path / "project")
-    env = install(project, tmp_path / "site")
+    env = install_project(project, tmp_path / "site")
     start, *steps, probe = map(
         shlex.split, re.findall(r"    (dragoman sandbox .*)", (project / "README.md").read_text())
     )
@@ -144,7 +134,7 @@ def test_the_chart_entry_has_the_name_the_image_and_the_settings_key(kind, tmp_p
 def test_a_wheel_that_is_built_from_the_sdist_writes_the_same_projects(tmp_path):
     (sdist,) = SdistBuilder(str(WORKSPACE / "core" / "testkit")).build(directory=str(tmp_path))
     subprocess.run(["tar", "--extract", f"--file={sdist}"], cwd=tmp_path, check=True)
-    env = install(sdist.removesuffix(".tar.gz"), tmp_path / "site")
+    env = install_project(sdist.removesuffix(".tar.gz"), tmp_path / "site")
     program = f"""
 from dragoman_testkit import _starter
 print(_starter.__file__)
