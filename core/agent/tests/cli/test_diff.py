@@ -336,3 +336,15 @@ async def test_what_would_go_uncompared_beside_other_input_is_an_error(diff, tmp
     (folder := tmp_path / "repository").mkdir()
     (folder / "a.yaml").write_text(yaml.safe_dump(content))
     assert words in await diff(options=[str(folder)], code=2)
+
+
+async def test_an_overlapping_pool_and_a_deleted_stable_pool_are_named(api, diff):
+    head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool"}
+    api.create(head | {"metadata": {"name": "lan"}, "spec": {"stable": True, "ranges": [{"cidr": "192.0.2.0/24"}]}})
+    half = head | {"metadata": {"name": "half"}, "spec": {"ranges": [{"cidr": "192.0.2.0/25"}]}}
+    assert "new pods of AddressPool half could not start: it overlaps the older pool lan" in await diff(half)
+
+    output = await diff(half, options=["--delete", "addresspool/lan"])
+    assert "AddressPool lan: deleted\n  pods that use it: default/on-a, default/on-b, default/on-c\n" in output
+    assert "their stable addresses are lost" in output
+    assert "overlaps" not in output

@@ -10,12 +10,12 @@ This module has their *descriptors*, the records that tell Dragoman each part's 
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pkgutil import resolve_name
 
 from dragoman_addresses.cni._source import source_error
 from dragoman_addresses.settings import CniSettings, ControllerSettings, PoolSettings, pool_name_error
-from dragoman_hookspecs import AddressProvider, Commands, Context, Controller
+from dragoman_hookspecs import AddressProvider, Commands, Consequence, Context, Controller, PreviewChange
 
 
 def _lazy(name: str) -> Callable[[Context, object], object]:
@@ -25,6 +25,12 @@ def _lazy(name: str) -> Callable[[Context, object], object]:
         return resolve_name(f"{__name__}.{name}")(context, settings)
 
     return create
+
+
+def _preview_change(request: PreviewChange) -> Iterable[Consequence]:
+    from dragoman_addresses._preview import preview  # noqa: PLC0415 - too slow for --help
+
+    return preview(request)
 
 
 pool_provider = AddressProvider(
@@ -47,7 +53,10 @@ plugin = (
     pool_provider,
     cni_provider,
     Controller(
-        settings_key="addressController", settings=ControllerSettings, create=_lazy("controller.loop:AddressController")
+        settings_key="addressController",
+        settings=ControllerSettings,
+        create=_lazy("controller.loop:AddressController"),
+        preview=_preview_change,
     ),
     # The commands share the controller's section, so that no key is added to the settings.
     Commands(settings_key="addressController", settings=ControllerSettings, create=_lazy("_command:AddressCommands")),

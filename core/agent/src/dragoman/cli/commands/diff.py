@@ -23,7 +23,7 @@ from dragoman_kit.commands.terminal import printable
 from dragoman_kit.redaction import described
 
 _INPUT: Final = click.Path(exists=True, allow_dash=True, path_type=Path)
-_DELETABLE: Final = (*proposal.CONFIG_KINDS, kinds.DEVICE_CLASSES)
+_DELETABLE: Final = (*proposal.CONFIG_KINDS, kinds.DEVICE_CLASSES, kinds.ADDRESS_POOLS)
 
 
 class _Failure(click.ClickException):

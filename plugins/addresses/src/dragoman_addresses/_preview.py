@@ -1,0 +1,46 @@
+"""Predicts for ``dragoman config diff`` which AddressPools a change would refuse, and which addresses it would take."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools
+from dragoman_hookspecs import Consequence, PreviewChange
+from dragoman_kit.commands.kinds import ADDRESS_POOLS
+
+
+def preview(request: PreviewChange) -> Iterator[Consequence]:
+    """Yield the consequences of the change for the pools. Nodes refuse a pool even if no controller runs."""
+    bodies_before = request.objects_before.list(ADDRESS_POOLS) or ()
+    bodies_after = request.objects_after.list(ADDRESS_POOLS) or ()
+    stored_before = [StoredPool.of(body) for body in bodies_before]
+    stored_after = [StoredPool.of(body) for body in bodies_after]
+
+    compared_before = compare_pools(stored_before)
+    for name, pool in compare_pools(stored_after).items():
+        if isinstance(pool, RefusedPool) and pool != compared_before.get(name):
+            yield Consequence(text=f"new pods of AddressPool {name} could not start: {pool.message}")
+
+    after = {stored.name: stored.pool for stored in stored_after}
+    for stored in stored_before:
+        if isinstance(stored.pool, Pool) and (loss := _loss(stored.pool, after)):
+            yield Consequence(text=f"AddressPool {stored.name} {loss}")
+
+
+def _loss(old: Pool, after: Mapping[str, Pool | RefusedPool]) -> str:
+    """Return what the pods of a pool would lose, as the rest of a sentence about the pool, or ""."""
+    new = after.get(old.name)
+    if new is None:
+        stable = "; their stable addresses are lost unless a pool of this name returns" if old.stable else ""
+        return f"is deleted, so new pods that name it could not start{stable}"
+    if isinstance(new, RefusedPool):
+        return ""
+
+    if old.stable and not new.stable:
+        return "is no longer stable, so its pods lose their addresses when they end"
+    if new.stable and not old.stable:
+        return "becomes stable, but each running pod gets another address once more when it is recreated"
+    if old.stable and any(usable - new.usable.get(family, IpSet()) for family, usable in old.usable.items()):
+        return "loses addresses, and a pod whose stable address is among them gets another when it is recreated"
+    return ""
