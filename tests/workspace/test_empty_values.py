@@ -215,8 +215,7 @@ def test_address_pools(rng, tmp_path):
                 granted |= {namespace, *(n for n in pool.subnets[0].network if pool.assigns(n))}
         return granted
 
-    # The addresses plugin's README: empty namespaces mean all.
-    assert silently_wider(keys, document, grants, tmp_path / "pool.yaml") == each("null []", "namespaces")
+    assert silently_wider(keys, document, grants, tmp_path / "pool.yaml") == set()
 
 
 def allows(rule, labels, address, port):

@@ -47,6 +47,9 @@ class AssignAddresses:
     """The gateways in the parameter ``routes`` of those devices."""
     host_addresses: Callable[[], Sequence[str]] = tuple
     """Reads the node's own addresses and default gateways in canonical form, or raises ``DeviceError``."""
+    was_prepared: bool = False
+    """Whether the claim was prepared before, and the node has lost its record. A rule that is newer than the claim must
+    not keep its pod from starting again."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,6 +9,8 @@ def pool(name, cidr="192.0.2.0/24", created=None, **fields):
 
 
 LAN = pool("lan")
+RANGE_LIMITS = ("start", "end", "gateway", "exclude")
+EMPTY = [("namespaces", None), ("namespaces", []), ("whereabouts", None)]
 CASES = {
     "separate": ([LAN, pool("wan", "198.51.100.0/24")], [[], []]),
     "gateway elsewhere": ([pool("lan", gateway="192.0.3.1")], [["spec.ranges[0].gateway"]]),
@@ -26,6 +28,10 @@ CASES = {
     "invalid name": ([pool("Bad_Name"), pool("a.b-c")], [["metadata.name"], []]),
     "generated name": ([LAN | {"metadata": {"generateName": "lan-"}}], [[]]),
     "gateway in a /31": ([pool("lan", "192.0.2.0/31", gateway="192.0.2.1")], [[]]),
+    "empty exclusions": ([pool("lan", exclude=[])], [["spec.ranges[0].exclude"]]),
+    **{f"null {key}": ([pool("lan", **{key: None})], [[f"spec.ranges[0].{key}"]]) for key in RANGE_LIMITS},
+    **{f"{key}: {value}": ([LAN | {"spec": LAN["spec"] | {key: value}}], [[f"spec.{key}"]]) for key, value in EMPTY},
+    "harmless empty values": ([LAN | {"spec": LAN["spec"] | {"routes": [], "network": None, "whereabouts": {}}}], [[]]),
     "misplaced key": ([LAN | {"routes": [], "status": 1}], [["routes"]]),
 }
 

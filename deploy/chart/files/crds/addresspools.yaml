@@ -31,6 +31,7 @@ spec:
             spec:
               type: object
               required: [ranges]
+              # The restrictions are nullable, or the API server would drop a null before Dragoman could refuse it.
               properties:
                 ranges:
                   description: The subnets. A device gets one address of each IP family that occurs here.
@@ -49,24 +50,28 @@ spec:
                           - {rule: isCIDR(self), message: must be a subnet such as 192.0.2.0/24}
                       start:
                         description: The first address to assign; by default that of the subnet.
+                        nullable: true
                         type: string
                         maxLength: 45
                         x-kubernetes-validations:
                           - {rule: isIP(self), message: must be an IP address}
                       end:
                         description: The last address to assign; by default that of the subnet.
+                        nullable: true
                         type: string
                         maxLength: 45
                         x-kubernetes-validations:
                           - {rule: isIP(self), message: must be an IP address}
                       gateway:
                         description: The next hop of routes that name none. It is never assigned.
+                        nullable: true
                         type: string
                         maxLength: 45
                         x-kubernetes-validations:
                           - {rule: isIP(self), message: must be an IP address}
                       exclude:
                         description: Addresses, networks and ranges (FIRST-LAST) that are never assigned.
+                        nullable: true
                         type: array
                         maxItems: 256
                         items:
@@ -108,7 +113,8 @@ spec:
                         minimum: 1
                         maximum: 4294967295
                 namespaces:
-                  description: The namespaces whose claims may use this pool; all if empty.
+                  description: The namespaces whose claims may use this pool; all without this key.
+                  nullable: true
                   type: array
                   maxItems: 1024
                   items: {type: string, maxLength: 63}
@@ -132,6 +138,7 @@ spec:
                   enum: *booleans
                 whereabouts:
                   description: Share the ranges with whereabouts, if that is installed, through its IPPool objects.
+                  nullable: true
                   type: object
                   properties:
                     networkName:

@@ -115,7 +115,7 @@ def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:
             advice = "If these pools are for different clusters, run the check once for each cluster"
             faults[index].append(Fault("spec.ranges", f"{result.message}. {advice}"))
         else:
-            faults[index] += [*_warnings(result), *_empty_bounds(objects[index])]
+            faults[index] += _warnings(result)
     return faults
 
 
@@ -145,7 +145,7 @@ def _errors(body: JsonObject, pool: JsonObject) -> list[Fault]:
     if too_long := list(_too_long(pool["spec"], "spec")):
         return faults + too_long
     try:
-        read_pool(pool)
+        faults += read_pool(pool).empty_values
     except InvalidConfig as error:
         faults += error.faults
     return faults
@@ -162,15 +162,6 @@ def _too_long(part: object, path: str) -> Iterator[Fault]:
             elif f"{path}.{key}" == "spec.ranges":
                 for index, entry in enumerate(items):
                     yield from _too_long(entry, f"spec.ranges[{index}]")
-
-
-def _empty_bounds(body: JsonObject) -> Iterator[ConfigWarning]:
-    """Yield a warning for each key of a range that would keep addresses from pods if it had a value."""
-    for index, entry in enumerate(list_at(body, "spec", "ranges")):
-        for key in ("start", "end", "exclude"):
-            if key in entry and not entry[key]:
-                message = "is empty, so it keeps no address from pods; give it a value, or remove the key"
-                yield ConfigWarning(f"spec.ranges[{index}].{key}", message)
 
 
 def _warnings(pool: Pool) -> Iterator[ConfigWarning]:

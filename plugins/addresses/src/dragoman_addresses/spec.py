@@ -13,13 +13,13 @@ import functools
 import ipaddress
 import json
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass, field, replace
 from typing import Annotated
 
 from dragoman_addresses import ipset
 from dragoman_addresses._overlap import Footprint, overlaps
 from dragoman_addresses.ipset import IpSet
-from dragoman_hookspecs import AssignedAddresses, DeviceError, InvalidConfig, JsonObject, Route, rules, values
+from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
 
 API_VERSION = "dragoman.dev/v1alpha1"
@@ -59,10 +59,15 @@ class _RangeSpec:
     """An entry of ``spec.ranges``, as it is written."""
 
     cidr: Annotated[str, _SUBNET]
-    start: values.IpAddress | None = None
-    end: values.IpAddress | None = None
-    gateway: values.IpAddress | None = None
-    exclude: tuple[Annotated[str, _EXCLUSION], ...] = ()
+    start: values.IpAddress | None = field(default=None, metadata=schema.NOT_NULL)
+    end: values.IpAddress | None = field(default=None, metadata=schema.NOT_NULL)
+    gateway: values.IpAddress | None = field(default=None, metadata=schema.NOT_NULL)
+    exclude: tuple[Annotated[str, _EXCLUSION], ...] = field(default=(), metadata=schema.NOT_EMPTY)
+
+    @classmethod
+    def if_empty(cls, rest: JsonObject) -> JsonObject:
+        """Read the other keys. ``Pool.empty_values`` keeps the pool from serving new claims."""
+        return rest
 
     def __post_init__(self) -> None:
         subnet = ipset.parse(self.cidr)
@@ -120,12 +125,17 @@ class _PoolSpec:
 
     ranges: tuple[_RangeSpec, ...] = ()
     routes: tuple[_RouteSpec, ...] = ()
-    namespaces: tuple[str, ...] = ()
+    namespaces: tuple[str, ...] = field(default=(), metadata=schema.NOT_EMPTY)
     detect_conflicts: bool = False
     network: str = ""
     allow_overlap: bool = False
     stable: bool = False
-    whereabouts: WhereaboutsSpec | None = None
+    whereabouts: WhereaboutsSpec | None = field(default=None, metadata=schema.NOT_NULL)
+
+    @classmethod
+    def if_empty(cls, rest: JsonObject) -> JsonObject:
+        """Read the other keys. ``Pool.empty_values`` keeps the pool from serving new claims."""
+        return rest
 
     def __post_init__(self) -> None:
         if not self.ranges:
@@ -186,6 +196,8 @@ class Pool:
     """Whether a recreated pod or claim gets its earlier addresses again."""
     whereabouts: WhereaboutsSpec | None
     """Set if the pool shares its ranges with the IPAM plugin whereabouts."""
+    empty_values: tuple[Fault, ...] = ()
+    """The errors of keys that restrict something and have no value. The pool then serves only prepared claims."""
     low: bool = False
     """Whether the controller reports that few addresses are outside the nodes' blocks."""
     reserved: tuple[int, ...] = ()
@@ -201,6 +213,11 @@ class Pool:
     def title(self) -> str:
         """What messages call it. A generated pool is named by its ``origin``, which is what the user wrote."""
         return f"the address range of {self.origin}" if self.origin else f"AddressPool {self.name}"
+
+    @property
+    def refusal(self) -> RefusedPool | None:
+        """Why it serves no new claim, if it has empty values."""
+        return RefusedPool("InvalidSpec", str(InvalidConfig(self.empty_values))) if self.empty_values else None
 
     def check_namespace(self, namespace: str) -> None:
         """Raise ``DeviceError`` unless the claims of this namespace may use the pool."""
@@ -299,7 +316,7 @@ def compare_pools(stored: Iterable[StoredPool]) -> dict[str, Pool | RefusedPool]
 def read_pool(body: JsonObject) -> Pool:
     """Parse one pool. Raises ``InvalidConfig`` with the paths of invalid fields."""
     try:
-        pool = _pool(body["metadata"]["name"], json.dumps(_without_nulls(body.get("spec"))))
+        pool = _pool(body["metadata"]["name"], json.dumps(body.get("spec")))
     except RecursionError:
         raise InvalidConfig.at("spec", "is nested too deeply") from None
 
@@ -331,7 +348,8 @@ def _numbers(addresses: Iterable[str], network: str) -> tuple[int, ...]:
 @functools.lru_cache(maxsize=1024)
 def _pool(name: str, spec_json: str) -> Pool:
     """Parse a pool's spec. It is cached, because a pool's status changes far more often than its spec."""
-    spec = schema.decode(_PoolSpec, json.loads(spec_json), "spec")
+    written = json.loads(spec_json)
+    spec = schema.decode(_PoolSpec, _without_nulls(written), "spec")
     spec = replace(spec, network=network_named(spec.network))
     routes = tuple(Route(**asdict(entry)) for entry in spec.routes)
     named = (*(entry.gateway for entry in spec.ranges), *(route.gateway for route in routes))
@@ -359,6 +377,7 @@ def _pool(name: str, spec_json: str) -> Pool:
         allow_overlap=spec.allow_overlap,
         stable=spec.stable,
         whereabouts=spec.whereabouts,
+        empty_values=tuple(schema.empty_errors(_PoolSpec, written, "spec")),
     )
 
 
@@ -427,7 +446,7 @@ def _subnet(entry: _RangeSpec, network: str, gateways: Iterable[int]) -> Subnet:
 
 
 def _without_nulls(value: object, depth: int = 3) -> object:
-    """Drop null fields, as the API server does. The three levels are the spec, its lists, and their entries."""
+    """Drop null fields, which count as unset. The three levels are the spec, its lists, and their entries."""
     if depth and isinstance(value, dict):
         return {key: _without_nulls(item, depth - 1) for key, item in value.items() if item is not None}
     if depth and isinstance(value, list):

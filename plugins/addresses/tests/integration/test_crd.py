@@ -29,6 +29,12 @@ def test_it_has_the_same_fields_and_no_defaults(fields, model):
     assert not [name for name, each in fields.items() if "default" in each]
 
 
+@pytest.mark.parametrize(("fields", "model"), [(POOL, _PoolSpec), (RANGE, _RangeSpec)])
+def test_the_api_server_keeps_each_null_that_is_an_error(fields, model):
+    refused = {fault.path for fault in schema.empty_errors(model, dict.fromkeys(fields))}
+    assert {name for name, each in fields.items() if each.get("nullable")} == refused
+
+
 def test_config_check_knows_its_limits():
     assert {name: each["maxItems"] for name, each in (POOL | RANGE).items() if "maxItems" in each} == LIMITS
 

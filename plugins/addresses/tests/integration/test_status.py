@@ -1,17 +1,20 @@
-"""``dragoman status`` for the pods on a healthy node that wait for an address."""
+"""What is reported for the pods on a healthy node that wait for an address."""
 
 import time
+from dataclasses import replace
 
 import pytest
 
 from dragoman.cli import cluster_objects
 from dragoman.cli.status.cluster_overview import node_overview, overview
 from dragoman.cli.status.plugins import StatusPlugins
+from dragoman_addresses.spec import POOLS
+from dragoman_hookspecs import DeviceError
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.timestamps import format_time
 from tests.objects.addresses import NODES, node_object
 
-from .world import CLAIMS, DRIVER
+from .world import CLAIMS, DRIVER, until
 
 
 def failed_prepare(world, pod, address):
@@ -54,3 +57,24 @@ def test_the_node_that_is_down_replaces_only_the_errors_that_it_causes(world, no
     assert down.reason == "NodeDown"
     assert "kubectl taint node a " in down.advice
     assert failed.message == "node b: other"
+
+
+@pytest.mark.variation
+@pytest.mark.parametrize("empty", [None, []])
+def test_a_pool_with_an_empty_restriction_is_reported_and_serves_only_claims_that_were_prepared(world, empty):
+    def ready():
+        conditions = world.api.get(f"{POOLS}/plain").get("status", {}).get("conditions", ())
+        return [each["status"] for each in conditions if each["type"] == "Ready"]
+
+    world.controller()
+    until(lambda: ready() == ["True"], "the pool is accepted")
+    world.edit(f"{POOLS}/plain", namespaces=empty)
+    until(lambda: ready() == ["False"] and world.reasons("") == ["AddressPoolRefused"], "the pool is refused")
+
+    agent, (request,) = world.agent("a"), world.schedule("web", "a", pool="plain")
+    with pytest.raises(DeviceError, match=r"cannot be used: spec\.namespaces: "):
+        agent.assign(request)
+    assert agent.assign(replace(request, was_prepared=True)).assigned.addresses[0].startswith("198.51.100.")
+
+    world.edit(f"{POOLS}/plain", namespaces=["shop"])
+    until(lambda: ready() == ["True"] and not world.reasons(""), "the pool is accepted again")

@@ -137,7 +137,11 @@ class Accounting:
         self._problems.pop(name, None)
         if problem := unlisted(name, reserved):  # The status has no room for all reserved addresses.
             self._problems[name] = problem
-        return pool_status(record.body, counts.values(), reserved, now, _other_gateways(tally.pool))
+        # The tally may have an earlier version of the pool, which has the same addresses.
+        refusal = record.stored.pool.refusal if isinstance(record.stored.pool, Pool) else None
+        if refusal:
+            self._problems[name] = _refusal(name, refusal)
+        return pool_status(record.body, counts.values(), reserved, now, _other_gateways(tally.pool), refusal)
 
     def _forget(self, name: str) -> None:
         self._requests.forget(name)

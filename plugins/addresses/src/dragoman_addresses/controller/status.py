@@ -97,23 +97,21 @@ def pool_status(
     reserved: Sequence[int],
     now: str,
     other_gateways: Iterable[int] = (),
+    refusal: RefusedPool | None = None,
 ) -> JsonObject:
     """Return the status for the AddressPool ``body``.
 
     ``pool`` is why it is refused, or else its counts for each IP family. A dual-stack pool shows the counts of the
     family that runs out first. ``other_gateways`` are the gateways of other pools in its ranges, which nodes must skip.
+    ``refusal`` is why a pool that is counted, because prepared claims can still use it, serves no new claim.
     """
     is_refused = isinstance(pool, RefusedPool)
     if isinstance(pool, RefusedPool):
         counts = Counts()
-        # With Ready=False alone, Helm and Flux would wait until their timeout. Stalled tells them that it has failed.
-        conditions = [
-            _Condition("Ready", status=False, reason=pool.reason, message=pool.message),
-            _Condition("Stalled", status=True, reason=pool.reason, message=pool.message),
-        ]
+        conditions = _readiness(pool)
     else:
         counts = min(pool, key=lambda family: family.free)
-        conditions = [_Condition("Ready", status=True, reason="Valid"), _low_condition(pool)]
+        conditions = [*_readiness(refusal), _low_condition(pool)]
         if problem := unlisted(body["metadata"]["name"], reserved):
             message = f"{problem.message}; {problem.advice}"
             conditions.append(_Condition(problem.reason, status=True, reason=problem.reason, message=message))
@@ -129,6 +127,16 @@ def pool_status(
         status["otherGateways"] = [str(ipset.ip(address)) for address in other_gateways]
     status["conditions"] = _with_transition_times(conditions, body, now)
     return status
+
+
+def _readiness(refusal: RefusedPool | None) -> list[_Condition]:
+    if refusal is None:
+        return [_Condition("Ready", status=True, reason="Valid")]
+    # With Ready=False alone, Helm and Flux would wait until their timeout. Stalled tells them that it has failed.
+    return [
+        _Condition("Ready", status=False, reason=refusal.reason, message=refusal.message),
+        _Condition("Stalled", status=True, reason=refusal.reason, message=refusal.message),
+    ]
 
 
 def _low_condition(families: Collection[Counts]) -> _Condition:

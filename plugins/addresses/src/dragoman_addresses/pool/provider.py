@@ -210,6 +210,8 @@ class _Session:
         with self._locked():
             self._cache.refresh()
         pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace, all_pools)
+        if pool.refusal and not request.was_prepared:
+            raise DeviceError(f"{pool.title} cannot be used: {pool.refusal.message}")
         if pool.renamed:  # The name of its layer 2 network has changed, and its old blocks do not count on the new one.
             raise AddressUnavailable(
                 f"the network of {pool.title} was changed, and the addresses that it assigned before are "
