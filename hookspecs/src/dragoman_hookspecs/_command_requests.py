@@ -75,7 +75,7 @@ CheckObjects = Callable[[Sequence[JsonObject]], Iterable[Iterable[Fault]]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reference:
-    """A name with which one object refers to another, such as the class that a claim names. Since 0.1.5.
+    """A name with which one object refers to another, such as the class that a claim names.
 
     ``dragoman config check`` looks for the target in the files that it was given. It warns if they have only a similar
     name, or have the name only in another namespace or for another kind.
@@ -116,21 +116,19 @@ class RegisterChecks:
     and in the document as JSON."""
     add_references: Callable[[Callable[[JsonObject], Iterable[Reference]]], None] = lambda _: None
     """``add_references(find)`` makes the command warn of misspelt names of other objects. After the checks,
-    ``find(object)`` gets each object of any kind, unvalidated, and returns a ``Reference`` for each name in it. Since
-    0.1.5."""
+    ``find(object)`` gets each object of any kind, unvalidated, and returns a ``Reference`` for each name in it."""
     add_settings: Callable[[str, Callable[[Sequence[JsonObject]], None]], None] = lambda *_: None
     """``add_settings(key, receive)`` lets checks depend on a plugin's settings. The files may hold several sets of
     settings, such as the chart's values of each cluster. Before the checks, ``receive(sections)`` gets the section
-    ``pluginConfigs.<key>`` of each valid set that has one. Since 0.1.6."""
+    ``pluginConfigs.<key>`` of each valid set that has one."""
     add_addresses: Callable[[str, Callable[[str, str], Sequence[AssignedAddresses]]], None] = lambda *_: None
     """``add_addresses(type, assign)`` lets the command check routes against the subnets of the address provider
     ``type``. After the checks, ``assign(source, namespace)`` is called for a claim with ``addressFrom: {type:
     source}``. It returns one ``AssignedAddresses`` for each version of that source in the files, with an address from
-    each subnet. It raises ``DragomanError`` if the namespace may not use the source. An unknown namespace is "". Since
-    0.1.6."""
+    each subnet. It raises ``DragomanError`` if the namespace may not use the source. An unknown namespace is ""."""
     add_notes: Callable[[Callable[[], Iterable[str]]], None] = lambda _: None
     """``add_notes(notes)`` registers a function that is called after the checks. It returns a line for each thing that
-    they could not check. Notes do not fail the command, even with ``--strict``. Since 0.1.6."""
+    they could not check. Notes do not fail the command, even with ``--strict``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -96,7 +96,7 @@ class AttachDevice:
     netns: Netns
     """The pod's network namespace."""
     pod_name: str = ""
-    """The pod's name. Since 0.1.6."""
+    """The pod's name."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -57,11 +57,11 @@ class ExplainSubject:
     is_sandbox: bool = False
     """Whether the cluster is ``dragoman sandbox``. Then advise neither kubectl nor a command that needs real nodes."""
     nearby_objects: ObjectReader | None = None
-    """The reader that the property ``nearby`` returns. If it is None, that returns ``objects``. Since 0.1.4."""
+    """The reader that the property ``nearby`` returns. If it is None, that returns ``objects``."""
 
     @property
     def nearby(self) -> ObjectReader:
-        """A reader like ``objects`` that is cheap in a large cluster, because it reads less. Since 0.1.4.
+        """A reader like ``objects`` that is cheap in a large cluster, because it reads less.
 
         It may leave out the Events of other objects than the subject. If the subject is a pod on a node, it may also
         leave out other pods' claims, and other Nodes with their slices and reports.
@@ -84,7 +84,7 @@ class Cause:
     """The nodes that it explains; empty for all."""
     reason: str = ""
     """If this cause explains a node's problem or event, the ``reason`` of that. The command then does not show the
-    problem or event too. Since 0.1.4."""
+    problem or event too."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -102,7 +102,7 @@ class Origin:
     """What the user wrote, such as ``network default/storage``."""
     how_to_enable: Mapping[str, str] = field(default_factory=dict, hash=False)
     """For a generated class: how the user turns each boolean parameter on in the source. That advice replaces "set it
-    to true". Since 0.1.4."""
+    to true"."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -134,13 +134,13 @@ class ExplainStatus:
     """Returns the controller's Events about the pods that have devices now, and none if ``is_local``."""
     running_pods: Callable[[str], Sequence[JsonObject] | None] = lambda _: None
     """Returns the running pods of the node or cluster that match a label selector, also if ``is_local``. It returns
-    None if the user may not list pods. Since 0.1.4."""
+    None if the user may not list pods."""
     nearby_objects: ObjectReader | None = None
-    """The reader that the property ``nearby`` returns. If it is None, that returns ``objects``. Since 0.1.4."""
+    """The reader that the property ``nearby`` returns. If it is None, that returns ``objects``."""
 
     @property
     def nearby(self) -> ObjectReader:
-        """Like ``objects``, but it may leave out the slices of other drivers and other nodes. Since 0.1.4."""
+        """Like ``objects``, but it may leave out the slices of other drivers and other nodes."""
         return self.nearby_objects or self.objects
 
 

@@ -54,8 +54,8 @@ class WriteMetadata:
     accepts_edits: bool = False
     """Whether each device of the claim has only one CDI spec. That is false if ``singleCdiSpec`` is off, or unless all
     devices are plain links: for a device file, vfio, RDMA, a queue, a bond with redundant ports, and admin access. The
-    value is the same at every call for a prepared claim. Since 0.1.7 a writer may return ``WrittenMetadata.edits``
-    either way; earlier agents refuse them if this is false."""
+    value is the same at every call for a prepared claim. A writer may return ``WrittenMetadata.edits``
+    either way."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,7 +13,7 @@ from dragoman_hookspecs.errors import Fault
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PreviewChange:
-    """A change that ``dragoman config diff`` asks a controller's ``preview`` about. Since 0.1.4."""
+    """A change that ``dragoman config diff`` asks a controller's ``preview`` about."""
 
     driver: str
     """Dragoman's driver name."""
@@ -31,7 +31,7 @@ class PreviewChange:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlannedNodeConfig:
-    """The NodeConfig that a controller would keep for a node. Since 0.1.4."""
+    """The NodeConfig that a controller would keep for a node."""
 
     node: str
     """The node's name."""
@@ -43,7 +43,7 @@ class PlannedNodeConfig:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Consequence:
-    """Something that a controller would do differently after a change. Since 0.1.4."""
+    """Something that a controller would do differently after a change."""
 
     text: str
     """One line for the user."""

@@ -170,11 +170,10 @@ class DeviceManager(Descriptor):
     attributes from this manager, as far as they are known, and the parameters as unchecked JSON."""
     device_names: Callable[[Any], Iterable[str] | None] | None = None
     """A pure function that gets the manager's settings, and returns the names of all devices that they can offer, or
-    None if that depends on the node. ``dragoman config diff`` then knows which devices a change removes. Since
-    0.1.4."""
+    None if that depends on the node. ``dragoman config diff`` then knows which devices a change removes."""
     request_lists: tuple[str, ...] = ()
     """The manager's parameters whose values are lists of other requests of the claim, such as a bond's members.
-    ``dragoman config check`` then reports a listed name that no request has. Since 0.1.5."""
+    ``dragoman config check`` then reports a listed name that no request has."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -237,7 +236,7 @@ class Controller(Descriptor):
 
     preview: Callable[[PreviewChange], Iterable[PlannedNodeConfig | Consequence]] | None = None
     """A function that returns what the controller would do about a change, without writing. ``dragoman config diff``
-    calls it. Since 0.1.4."""
+    calls it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -87,14 +87,14 @@ class WrittenMetadata:
 
     The runtime learns of mounts and variables from CDI specs. A writer either writes such a spec itself and returns
     ``cdi_devices``, or returns ``edits`` and leaves the spec to the agent. The keys of both mappings are the names of
-    the claim's requests. Since 0.1.7 they may have their ``/subrequest``, as in ``MetadataDevice.request``.
+    the claim's requests. They may have their ``/subrequest``, as in ``MetadataDevice.request``.
     """
 
     cdi_devices: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """The IDs of the CDI devices in the specs that the writer has written."""
     edits: Mapping[str, ContainerEdits] = field(default_factory=dict)
     """Mounts, variables and device nodes that the agent is to add to its own CDI spec. The runtime then has one file
-    less to read. Before 0.1.7, this needs ``WriteMetadata.accepts_edits``."""
+    less to read."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -114,7 +114,7 @@ def interface_address(address: str) -> str | None:
 
 
 def not_broadcast(address: str) -> str | None:
-    """Check that a link's address, such as ``192.0.2.255/24``, is not its subnet's broadcast address. Since 0.1.7.
+    """Check that a link's address, such as ``192.0.2.255/24``, is not its subnet's broadcast address.
 
     The kernel accepts one, so this is only worth a warning. IPv6, a /31 and a /32 have no broadcast address.
     """

@@ -2,8 +2,7 @@
 
 A cause is a ``Problem``. ``link_outage`` and ``not_offered`` build the common ones. The agent writes its causes to its
 NodeReport, each with a sentence for people and optional ``facts`` for programs. ``NodeCauses`` reads them, and decides
-by the facts alone. A plugin or an older agent may send no facts, and an older CRD prunes them; the sentence is then
-shown as it is. Releases up to 0.1.2 still parse the sentences about unhealthy and missing devices.
+by the facts alone. A plugin may send no facts; the sentence is then shown as it is.
 
 ``DeviceOutage`` is the annotation by which a pod's event records when one of its devices did not work.
 """
@@ -88,7 +87,7 @@ class DeviceOutage:
 class NodeCauses:
     """Why the node ``name`` lacks usable devices, according to its NodeReport.
 
-    A cause that came as text alone, from a plugin, an older agent or through an older CRD, has the reason ``Unknown``.
+    A cause that a plugin gave as text alone has the reason ``Unknown``.
     """
 
     name: str

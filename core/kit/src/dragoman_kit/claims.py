@@ -49,7 +49,7 @@ class ReportedDevice:
 
     @property
     def applied_parameters(self) -> JsonObject:
-        """``parameters`` without the keys that this kind of device does not take. Since 0.1.7.
+        """``parameters`` without the keys that this kind of device does not take.
 
         An entry of the claim may cover several kinds. All keys count if the agent had to shorten the status.
         """
@@ -105,7 +105,7 @@ def _routes(listed: object) -> list[Route]:
 
 
 def claim_names(pod: JsonObject) -> list[str]:
-    """Return the names of a pod's ResourceClaims, with those that have been generated for it. Since 0.1.5."""
+    """Return the names of a pod's ResourceClaims, with those that have been generated for it."""
     references = [
         *objects_at(pod, "spec", "resourceClaims"),
         *objects_at(pod, "status", "resourceClaimStatuses"),

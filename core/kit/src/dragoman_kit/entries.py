@@ -16,8 +16,7 @@ __all__ = ["ATTRIBUTE", "MAX_DEVICES", "SHARED_VLANS", "name_faults"]
 ATTRIBUTE = "entry"
 """The attribute with the name of a device's entry."""
 MAX_DEVICES = 65536
-"""The most devices that one manager may offer. The agent refuses settings whose ``device_count`` adds up to more. Since
-0.1.7."""
+"""The most devices that one manager may offer. The agent refuses settings whose ``device_count`` adds up to more."""
 SHARED_VLANS = "shared-vlans-"
 """Begins the name of the entry whose device offers all VLANs to the VLAN networks of Multus.
 

@@ -19,7 +19,7 @@ __all__ = ["Heartbeat"]
 
 @dataclass(frozen=True, slots=True)
 class Heartbeat:
-    """The last renewal of a Lease or a NodeReport. Since 0.1.5."""
+    """The last renewal of a Lease or a NodeReport."""
 
     time: float = -math.inf
     """In seconds since the epoch."""

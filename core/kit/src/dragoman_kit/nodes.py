@@ -1,4 +1,4 @@
-"""Whether a node is down, according to its Node object. Since 0.1.5.
+"""Whether a node is down, according to its Node object.
 
 Kubernetes cannot tell a machine that is off from one that is cut off and still runs its pods. Only an administrator
 can, and declares it with the taint ``node.kubernetes.io/out-of-service``.

@@ -36,7 +36,7 @@ _BY_SHAPE: Final = re.compile(
     # User and password of a URL. The password may have a slash; a port or an image's digest is none.
     | (?:(?<=://)|(?<=:\\/\\/)) (?:[^\s/:]*+:(?!\d+/)(?:(?!://|:\\/)\S)* | [^\s/]+) (?=@(?!sha256:))
     | (?<![\w.%+:/-]) [\w.%+-]++ : [^\s@/:]++ (?=@(?!sha256:))
-    # PyYAML in a plugin, and older agents, quote a password that YAML took for an alias or a tag.
+    # PyYAML in a plugin quotes a password that YAML took for an alias or a tag.
     | (?<=alias\ ) [*'"]\S+ | (?:(?<=tag\ )|(?<=tagged\ )|(?<=handle\ )) ['"]?!\S+
     | (?<=[Bb]earer\ ) \S+
     | (?<=Basic\ ) (?![a-z]*+(?![\w+/=])) [\w+/=]{8,}

@@ -128,7 +128,7 @@ spec:
                   type: array
                   items: {type: string}
                 notesTime:
-                  description: The notes hold only while this equals renewTime, because earlier agents do not remove them.
+                  description: Equals renewTime while there are notes. Release 0.1.7 reads them only then.
                   type: string
                   format: date-time
                 chain:
@@ -196,7 +196,7 @@ spec:
                           advice: {type: string}
                           values: {type: array, items: {type: string}}
                 chainTime:
-                  description: The chain holds only while this equals renewTime.
+                  description: Equals renewTime. Release 0.1.7 reads the chain only then.
                   type: string
                   format: date-time
                 candidate:

@@ -157,7 +157,7 @@ def sweep_links(request: SweepLinks) -> None:
 
 @hook_of(LinkPlugin)
 def check_takeover(request: CheckTakeover) -> None:
-    """Stop an upgrade if this agent could not keep up what the old one does for running pods. Optional; since 0.1.4.
+    """Stop an upgrade if this agent could not keep up what the old one does for running pods. Optional.
 
     When: in a new agent beside the old one, before ``start``, and without ``context.cluster``.
     How often: each time before the new agent asks the old one to hand over.

@@ -170,8 +170,7 @@ def add_route(netlink: Netlink, index: int, route: NodeRoute) -> None:
 
 
 def _exemption(link: LinkInfo) -> Exemption:
-    # All rules are in the one table that releases up to 0.1.6 know. After a rollback they find it changed, and their
-    # repair turns forwarding off before it replaces the table.
+    # All rules are in one table. Running nodes have it under this name, which is how an agent finds it.
     return from_node(link.name, forward_only_replies=True)
 
 

@@ -3,8 +3,8 @@
 SQLite has checksums for its log, but checks its main file only for its structure. A bit that flips inside a value there
 reads as another value.
 
-The checksum is the last key of the document, ``check``. Releases that do not know this key ignore it, and drop it when
-they write the row. So a document without a checksum is accepted unchecked.
+The checksum is the last key of the document, ``check``. A document without it is accepted unchecked, so that a
+later release may write its rows in another way.
 """
 
 from __future__ import annotations

@@ -3,9 +3,9 @@
 It is a ``flock`` on a file that is never removed. The kernel releases it when the process exits, so it cannot go stale.
 The file's content is only informational.
 
-There are two lock files. The first, in the state folder, protects the ledger, and is the only one that earlier releases
-know. The second is named after the driver and lies beside the control socket. Because of it, an agent with a wiped or
-different state folder still has to ask the active agent.
+There are two lock files. The first, in the state folder, protects the ledger. The second is named after the driver and
+lies beside the control socket. Because of it, an agent with a wiped or different state folder still has to ask the
+active agent.
 """
 
 from __future__ import annotations

@@ -21,7 +21,7 @@ _MAX_PODS = 256
 class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The fields of a plugin's ``Problem``, and the agent's own. Its JSON is the key ``facts`` beside a message.
 
-    Plugins and older agents may send none, and an older CRD prunes them, so their absence proves nothing.
+    Plugins may send none, so their absence proves nothing.
     """
 
     reason: str = ""

@@ -81,9 +81,8 @@ async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Cont
 def suits_single_spec(rows: Sequence[AllocationRow], content: Content) -> bool:
     """Return whether each device can do with one CDI spec, its guard's. That needs all of them to be plain links.
 
-    Two cases need a separate spec. One is a device with device nodes or mounts: releases before 0.1.3 drop the edits
-    from a guard, so after a rollback a container would lack them. The other is a redundant port, which has to lose its
-    edits while its guard stays open.
+    Two cases need a separate spec. One is a device with device nodes or mounts, as ``WriteMetadata.accepts_edits``
+    documents for writers. The other is a redundant port, which has to lose its edits while its guard stays open.
     """
     are_links = all(isinstance(row.target, Link) and not row.target.redundant_ports for row in rows)
     return are_links and not any(edits.device_nodes or edits.mounts for edits in content.edits.values())

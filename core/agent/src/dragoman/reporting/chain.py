@@ -170,7 +170,7 @@ def _empty_pool(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> 
     stop = _why_empty(pool, candidates, chain)
     types = _types(pool, chain)
     # A manager without a settings key is one whose code was not imported.
-    # ``dragoman explain`` of release 0.1.3 recognises this problem by the managers that are configured but missing.
+    # The kit's ``NodeCauses`` recognises this problem by the managers that are configured but missing.
     missing = [
         manager.type
         for manager in chain.managers

@@ -1,7 +1,7 @@
 """The records that the commands show and the control socket carries.
 
-Their JSON is a released interface. A field that a later release added has a default, so that the commands read the
-answers of an older agent; unknown keys of a newer one are ignored.
+Their JSON is a documented interface. Fields have defaults and unknown keys are ignored, so that the commands also read
+the answers of the previous release and of a broken agent.
 """
 
 from __future__ import annotations

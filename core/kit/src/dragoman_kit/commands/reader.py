@@ -37,7 +37,7 @@ class ClusterReader:
 
     @property
     def server_time(self) -> datetime | None:
-        """The API server's clock at its latest answer, to the second, or None if that is unknown. Since 0.1.5."""
+        """The API server's clock at its latest answer, to the second, or None if that is unknown."""
         # Not part of ``Cluster``, which plugins implement in their tests.
         return getattr(self._cluster, "server_time", None)
 
@@ -139,7 +139,7 @@ class ClusterReader:
 
 
 class CompactReader(ClusterReader):
-    """A reader for clusters of any size, since 0.1.4. It shows its progress on a terminal.
+    """A reader for clusters of any size. It shows its progress on a terminal.
 
     A long list is kept compressed, and each loop over it gets new copies of the objects. So keep what you need from an
     object, and do not change it: the next loop would not see the change.

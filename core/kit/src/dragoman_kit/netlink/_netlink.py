@@ -144,7 +144,7 @@ class Netlink(_rtnl.Rtnl):
         return routes
 
     def look_up_route(self, destination: str, *, link: int = 0) -> Entry | None:
-        """Return the route that a packet would take, as ``ip route get`` does, or None. Since 0.1.7.
+        """Return the route that a packet would take, as ``ip route get`` does, or None.
 
         With the index of a ``link``, the packet must leave by that link. The source address is in ``prefsrc``.
         """

@@ -142,7 +142,7 @@ class Standby:
     async def _read_min_ready(self, path: str) -> int:
         """Return the DaemonSet's ``minReadySeconds``.
 
-        A rollback can take away the right to read the DaemonSet. The value from this agent's start then applies.
+        If the DaemonSet cannot be read, the value from this agent's start applies.
         """
         try:
             self._min_ready = decode("the DaemonSet", await self._client.get(path), _DaemonSet).spec.min_ready_seconds

@@ -140,7 +140,7 @@ class NodeClaimReader:
         while True:
             try:
                 await reflector.run()
-            except ApiError as error:  # a 403: the RBAC rules of older releases allow listing pods, but not watching
+            except ApiError as error:  # a 403, which an API server also answers while it starts
                 logger.debug("each pod is looked up with a request: {}", error)
                 await self._clock.sleep(_FORBIDDEN_RETRY)
 

@@ -51,8 +51,8 @@ def bounded_data(data: JsonObject) -> JsonObject:
     """
     result, removed = dict(data), []
     while encoded_size(result) > DATA_BYTES:
-        # Warnings go before all else, and are not listed under ``CUT``. An agent of an earlier release does not know
-        # that warnings are dispensable, so it would refuse data that is listed as having lost them.
+        # Warnings go before all else, and are not listed under ``CUT``. That is the stored form: a reader
+        # refuses data that is listed as having lost a key outside ``DISPENSABLE``.
         if result.pop("warnings", None):
             continue
 

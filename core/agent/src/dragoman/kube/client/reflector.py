@@ -306,7 +306,7 @@ class Reflector:
         if status in self._final and not may_be_starting:
             raise error
 
-        if status == 403:  # Older RBAC rules lack some watches. That is no failure: the repeated lists still work.
+        if status == 403:  # As from a starting API server. That is no failure: the repeated lists still work.
             self._continuity.watch_failures.discard(self)
         if status == 410:
             self._backoff.reset()  # An expired resourceVersion is routine.

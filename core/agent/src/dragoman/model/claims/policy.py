@@ -198,7 +198,7 @@ def _violations(
     allowed = {name for name, _ in limits}
     if _leaves_routes_open(limits, locked):
         # A claim that may set any routes can divert all traffic anyway, so it may also move the default route. The
-        # class need not list these parameters, because older agents do not know them and would refuse the class.
+        # class need not list these parameters, and stored classes do not.
         allowed.update(_MOVE_DEFAULT)
 
     # Locked parameters must keep the class's values.

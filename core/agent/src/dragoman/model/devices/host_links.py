@@ -7,7 +7,7 @@ A device *takes* the host link that it moves into a pod and those in ``takes_ove
 two devices cannot be in use together if one takes a link that the other needs.
 
 An *uplink* is a link that carries a default route of the host, or is part of one that does. A link's *identity* stays
-the same when the link is renamed or moved. "API 0.1.0" is the first version of the plugin API.
+the same when the link is renamed or moved.
 """
 
 from __future__ import annotations
@@ -196,14 +196,15 @@ def taken(device: Device) -> tuple[str, ...]:
 def dependencies(device: Device) -> tuple[str, ...]:
     """Return the links that the device depends on.
 
-    Managers and ledgers of API 0.1.0 lack ``depends_on``, but name the parent for pool filters.
+    A device may leave out ``depends_on`` and name its parent only for pool filters. The bridge manager does, and stored
+    rows of every release have that form.
     """
     values = (device.filter_values.get(key) for key in ("parentIfNames", "pfNames"))
     return device.depends_on or tuple(name for name in values if isinstance(name, str) and name != moved_link(device))
 
 
 def _taken_over(device: Device) -> tuple[str, ...]:
-    # In API 0.1.0, which has no takes_over, this attribute is the only sign of a macvlan that takes its parent.
+    # In rows that 0.1.0 stored, which lack takes_over, this is the only sign of a macvlan that takes its parent.
     passthru = device.attributes.get("mode") == "passthru" and "mode" not in device.pool_attributes
     return device.takes_over or (dependencies(device) if passthru else ())
 

@@ -15,7 +15,7 @@ from dragoman_kit.pod._dhcp.client import Lease
 from dragoman_kit.pod._routing.withholding import Precedence
 
 _LATER_KEYS = ("host_ip", "default_route", "host_name")
-"""Fields of ``LeasedLink`` that are stored at the file's top level. Earlier releases reject new keys in ``link``."""
+"""Fields of ``LeasedLink`` that are stored at the file's top level. 0.1.7 rejects any new key in ``link``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

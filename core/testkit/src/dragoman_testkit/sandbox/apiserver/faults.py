@@ -95,7 +95,7 @@ class Faults:
         self._rules.append(_Rule(verb, path, count, kind="lose"))
 
     def spare(self, *, verb: str | None = None, path: str = "", count: int = 1) -> None:
-        """Answer the next matching requests as usual, in spite of the faults that are armed later. Since 0.1.6."""
+        """Answer the next matching requests as usual, in spite of the faults that are armed later."""
         self._rules.append(_Rule(verb, path, count, kind="spare"))
 
     def cut_watches(self) -> None:
