@@ -152,6 +152,7 @@ properties:
       <<: *pod
       priorityClassName: {type: [string, "null"]}
   crds:
+    # `keep` has no effect, but releases have it among their stored values.
     properties: {install: *flag, keep: *flag, ipamClaims: *flag}
   admission:
     properties:

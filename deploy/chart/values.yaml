@@ -19,7 +19,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# To change it, uninstall the release first, with crds.keep=true.
+# To change it, uninstall the release first.
 driverName: net.dragoman.dev
 
 # The settings file of every agent and of the controller (docs/reference/settings.md).
@@ -38,7 +38,8 @@ deviceClasses: {}
 multus:
   # The namespaces whose pods Dragoman serves, or ["*"]. Null is off. [] serves none, and cleans up what is unused.
   namespaces: null
-  # Multus may still run, so converted pods hide their annotation from it. Set false once Multus is gone.
+  # Multus may still run, so converted pods hide their annotation from it. Set false once Multus is gone. Annotated
+  # pods of other namespaces are then refused.
   coexist: true
   # Names of definitions, such as overlays. A pod that asks for one gets all its networks from Multus.
   leftToMultus: []
@@ -73,11 +74,11 @@ plugins:
     capabilities: []
   policy:
     enabled: true
-    # Enforce MultiNetworkPolicy on the pods' extra links. Null: only if multus.namespaces is set. While this is off, the
-    # controller reports the pods that a policy selects.
+    # Enforce MultiNetworkPolicy on the pods' extra links. Null: wherever this plugin and the controller are enabled.
+    # With false, the controller reports the pods that a policy selects.
     enforce: null
-    # A selected pod that can bypass its rules, such as one with vfio, RDMA or NET_ADMIN: report or refuse.
-    unenforceable: report
+    # A selected pod that can bypass its rules, such as one with vfio, RDMA or NET_ADMIN: refuse or report.
+    unenforceable: refuse
   numa:
     enabled: true
     # Resources, such as intel.com/fast, whose pods get their exclusive CPUs from the NUMA node of their VFs. Such pods
@@ -105,7 +106,7 @@ apiServer:
   port: 6443
 
 agent:
-  # On the node's addresses: /metrics, /healthz and /readyz.
+  # /metrics, /healthz and /readyz: on 127.0.0.1, or on all of the node's addresses once a part of `monitoring` is enabled.
   port: 9473
   # Nodes that update at once. On each, the new pod takes over before the old one stops.
   maxSurge: 10%
@@ -154,10 +155,8 @@ controller:
   securityContext: {}
 
 crds:
+  # Helm never deletes them, because that would delete your ClusterConfigs, AddressPools and reserved addresses.
   install: true
-  # Keep the CRDs, and with them your ClusterConfigs and AddressPools, when Helm removes them from the release or
-  # uninstalls it. Argo CD always keeps them.
-  keep: false
   # Install the CRD of IPAMClaims, for virtual machines, if the cluster lacks it. The chart never changes or removes it.
   ipamClaims: false
 
@@ -195,8 +194,7 @@ uninstall:
   # Render these hooks also where Helm sees no cluster. Only for Argo CD 3.4 or later (docs/operate/gitops.md).
   # A tool that applies hooks like other objects, such as kubectl, would uninstall Dragoman at once.
   renderWithoutCluster: false
-  # Whether Helm prints the hooks' logs, which name the claims in use. null: yes, unless the cluster serves
-  # helm.toolkit.fluxcd.io. Never set it to true for a release that Flux manages, which then cannot be uninstalled.
-  printLogs: null
+  # Helm's own program prints the hooks' logs, which name the claims in use. Flux and similar tools never do.
+  printLogs: true
   # Seconds to wait for the nodes. Keep it below helm's --timeout.
   timeout: 180

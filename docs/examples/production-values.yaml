@@ -20,14 +20,10 @@ deviceClasses:
       namespaces: [backup]
       locked: ["*"]
       allowed: {podIfName: {}}
-plugins:
-  policy: {enforce: true, unenforceable: refuse}
 admission:
   unknownParameters: Deny
 controller:
   replicas: 2
-crds:
-  keep: true
 monitoring:
   serviceMonitor: {enabled: true}
   alerts: {enabled: true}

@@ -92,14 +92,27 @@ def test_without_multus_the_policy_and_the_sandbox_convert_alike(node):
     untouched = [annotated("empty", text) for text in ("", " \n", "[ ]", "null")]
     untouched += [with_limits(objects.pod("plain")), annotated("host", "lan", hostNetwork=True)]
     untouched += [objects.pod("own", objects.of_template("multus-lan", "multus"))]
+    # Once the policies are in force, other namespaces refuse annotated pods.
+    expected = [(pod, stored(node.api, pod), stored(node.api, admit(pod, [VF]))) for pod in (*converted, *untouched)]
     with policies(node, "multus-gone", coexist=False) as api:
-        for pod in (*converted, *untouched):
-            assert stored(api, pod) == stored(node.api, admit(pod, [VF])), pod["metadata"]["name"]
-            assert (stored(api, pod) == stored(node.api, pod)) is (pod in untouched)
+        for pod, as_written, by_the_sandbox in expected:
+            assert stored(api, pod) == by_the_sandbox, pod["metadata"]["name"]
+            assert (by_the_sandbox == as_written) is (pod in untouched)
         pod = objects.pod("default")
         pod["metadata"]["annotations"] = {"v1.multus-cni.io/default-network": "calico"}
         with pytest.raises(ApiError, match="does not replace eth0"):
             until(lambda: not stored(api, pod), "the pod is refused")
+
+
+def test_without_multus_an_annotated_pod_of_another_namespace_is_refused(node):
+    mirror = annotated("mirror", "lan", nodeName="node-2")
+    mirror["metadata"]["annotations"]["kubernetes.io/config.mirror"] = "hash"
+    accepted = [objects.pod("plain"), annotated("empty", "[]"), annotated("host", "lan", hostNetwork=True), mirror]
+    with policies(node, "multus-only", coexist=False):
+        with pytest.raises(ApiError, match="does not serve its namespace"):
+            until(lambda: not stored(node.api, annotated("web", "lan")), "the pod is refused")
+        for pod in accepted:
+            assert "resourceClaims" not in stored(node.api, pod)
 
 
 def test_beside_multus_a_pod_gets_its_networks_from_exactly_one_of_them(node):

@@ -40,7 +40,7 @@ def test_a_policy_crd_that_prunes_opens_a_misspelt_rule_and_is_named_by_convert_
 
     def notes(*options):
         words = ("install", "notes", str(helm.CHART), "--dry-run=server", "--take-ownership")
-        return run_helm(node, *words, "--set=plugins.policy.enforce=true", *options).partition("\nNOTES:")[2]
+        return run_helm(node, *words, *options).partition("\nNOTES:")[2]
 
     def warnings():
         report = case.agent.cli("multus", "convert", f"--kubeconfig={node.disk / 'admin.kubeconfig'}", check=False)

@@ -60,6 +60,13 @@ subjects:
 argocd.argoproj.io/sync-options: Delete=false,Prune=false
 {{- end }}
 
+{{/* Neither Helm, Argo CD nor Flux ever deletes the object. */}}
+{{- define "dragoman.kept" -}}
+{{ include "dragoman.keptByArgo" . }}
+helm.sh/resource-policy: keep
+kustomize.toolkit.fluxcd.io/prune: disabled
+{{- end }}
+
 {{/* Takes (list $ VALUES), the values of agent or controller. */}}
 {{- define "dragoman.podOptions" -}}
 {{- $values := (first .).Values }}
@@ -152,14 +159,24 @@ securityContext:
 {{- include "dragoman.securityContext" (list $context .Values.controller) }}
 {{- end }}
 
+{{/* The metrics name pods and namespaces, so the network reaches them only for monitoring. The probes do not use the port. */}}
 {{- define "dragoman.listen" -}}
-{{ ((.Values.settings).monitoring).listen | default (print ":" .Values.agent.port) }}
+{{- $monitoring := .Values.monitoring }}
+{{- $isMonitored := or $monitoring.serviceMonitor.enabled $monitoring.alerts.enabled $monitoring.dashboard.enabled -}}
+{{ ((.Values.settings).monitoring).listen | default (print (ternary "" "127.0.0.1" (not (empty $isMonitored))) ":" .Values.agent.port) }}
 {{- end }}
 
-{{/* Not empty if the agents enforce MultiNetworkPolicy. Unless the value says, they do where Multus's pods are served. */}}
+{{/* Takes a list of plugins, as in settings.blockedPlugins. Not empty if it names the plugin policy. */}}
+{{- define "dragoman.namesPolicy" -}}
+{{- range . }}
+{{- if regexMatch "^(?i)(dragoman[-_.]+)?policy$" . }}true{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* Not empty if the agents enforce MultiNetworkPolicy. Unless the value says, they do wherever they can. */}}
 {{- define "dragoman.policyEnforced" -}}
 {{- $policy := .Values.plugins.policy | default dict }}
-{{- $default := and (dig "enabled" true $policy) (include "dragoman.multusEnabled" .) }}
+{{- $default := and (dig "enabled" true $policy) .Values.controller.enabled (not (include "dragoman.namesPolicy" .Values.settings.blockedPlugins)) }}
 {{- if ternary $policy.enforce $default (kindIs "bool" $policy.enforce) }}true{{ end }}
 {{- end }}
 
@@ -211,11 +228,10 @@ microk8s:
 {{- $_ := set $own.pluginConfigs.multus "numaAligned" . }}
 {{- end }}
 {{- end }}
-{{- /* Agents of release 0.1.1 report a section that they do not know, unless it is disabled. So `required` is in agent.yaml. */}}
 {{- if not (include "dragoman.policyEnforced" .) }}
 {{- $_ := merge $own (dict "pluginConfigs" (dict "policy" (dict "enabled" false))) }}
-{{- else if eq (toString (.Values.plugins.policy).unenforceable) "refuse" }}
-{{- $_ := merge $own (dict "pluginConfigs" (dict "policy" (dict "unenforceable" "refuse"))) }}
+{{- else if eq (toString (.Values.plugins.policy).unenforceable) "report" }}
+{{- $_ := merge $own (dict "pluginConfigs" (dict "policy" (dict "unenforceable" "report"))) }}
 {{- end }}
 {{- toYaml (mergeOverwrite (deepCopy .Values.settings) $own) }}
 {{- end }}

@@ -8,9 +8,8 @@ no upgrade or rollback touches it. Without a cluster it is a plain object, becau
 {{- $ := first . }}
 {{- $wanted := index . 1 }}
 {{- $crd := include (last .) $ | fromYaml }}
-{{- $annotations := include "dragoman.keptByArgo" $ | fromYaml }}
-{{- $_ := merge $annotations (dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/compare-options" "IgnoreExtraneous") }}
-{{- $_ := set $annotations "kustomize.toolkit.fluxcd.io/prune" "disabled" }}
+{{- $annotations := include "dragoman.kept" $ | fromYaml }}
+{{- $_ := set $annotations "argocd.argoproj.io/compare-options" "IgnoreExtraneous" }}
 {{- $_ := set $crd.metadata "annotations" $annotations }}
 {{- $served := $.Capabilities.APIVersions.Has (printf "%s/%s/%s" $crd.spec.group (first $crd.spec.versions).name $crd.spec.names.kind) }}
 {{- /* A user who installs no CRD may lack the right to read them, and a denied lookup fails the release. */}}

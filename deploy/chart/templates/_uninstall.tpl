@@ -8,20 +8,11 @@ Not empty if the uninstall hooks are rendered. Only an annotation marks a hook, 
 {{- end }}
 
 {{/*
-Not empty if Helm is to print the logs of the hooks' Jobs. Flux's helm-controller panics on a hook that asks for that,
-and never finishes the uninstall. A template cannot tell who renders it, so any version of Flux's API counts.
+Not empty if Helm is to print the logs of the hooks' Jobs. Programs that link Helm as a library, such as Flux and Fleet,
+panic on a hook that asks for that, and never finish the uninstall. Only Helm's own program is built with its commit.
 */}}
 {{- define "dragoman.printsHookLogs" -}}
-{{- $prints := .Values.uninstall.printLogs }}
-{{- if not (kindIs "bool" $prints) }}
-{{- $prints = true }}
-{{- range .Capabilities.APIVersions }}
-{{- if eq (first (splitList "/" .)) "helm.toolkit.fluxcd.io" }}
-{{- $prints = false }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- if $prints }}true{{ end }}
+{{- if and .Capabilities.HelmVersion.GitCommit (ne (toString .Values.uninstall.printLogs) "false") }}true{{ end }}
 {{- end }}
 
 {{/* Takes (list EVENT WEIGHT). */}}

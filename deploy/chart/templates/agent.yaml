@@ -62,6 +62,8 @@ apiVersion: apps/v1
 kind: DaemonSet
 metadata:
   {{- include "dragoman.metadata" (list . "agent") | nindent 2 }}
+  {{- /* For crds.yaml in the next upgrade. Helm applies the DaemonSet after the CRDs. */}}
+  annotations: {dragoman.dev/crds: kept}
 spec:
   selector:
     matchLabels:
@@ -111,10 +113,9 @@ spec:
             - {name: {{ $name }}, value: {{ quote $path }}}
             {{- end }}
             {{- end }}
-            {{- if include "dragoman.policyEnforced" . }}
+            {{- if and (include "dragoman.policyEnforced" .) (not (or (has "DRAGOMANREQUIREDPLUGINS" $given) (has "DRAGOMANBLOCKEDPLUGINS" $given))) }}
             {{- /* An image without the plugin must not run open. As a variable, this wins over a NodeConfig. */}}
             - {name: DRAGOMAN_REQUIRED_PLUGINS, value: {{ append (.Values.settings.requiredPlugins | default list) "dragoman-policy" | uniq | toJson | quote }}}
-            - {name: DRAGOMAN_PLUGIN_CONFIGS__POLICY__REQUIRED, value: "true"}
             {{- end }}
             {{- include "dragoman.env" . | nindent 12 }}
             {{- with $agent.extraEnv }}

@@ -156,10 +156,10 @@
 {{- end }}
 {{- end }}
 
-{{- range $blocked := $blockedPlugins }}
-{{- if and (include "dragoman.policyEnforced" $) (eq (trimPrefix "dragoman-" $blocked) "policy") }}
+{{- if and (include "dragoman.policyEnforced" .) (include "dragoman.namesPolicy" $blockedPlugins) }}
 {{- $errors = append $errors "policies are enforced, so their plugin cannot be blocked: set plugins.policy.enforce to false" }}
 {{- end }}
+{{- range $blocked := $blockedPlugins }}
 {{- range $name, $rule := $.Values.multus.rules }}
 {{- if and (kindIs "map" ($rule).sourceCheck) (eq (trimPrefix "dragoman-" $blocked) "policy") }}
 {{- $errors = append $errors (printf "multus.rules.%s.sourceCheck needs the plugin policy, which is blocked or disabled: enable it, with plugins.policy.enforce=false if you want no policies" $name) }}

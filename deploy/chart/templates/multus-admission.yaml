@@ -203,6 +203,33 @@ spec:
 {{ include "dragoman.multusBinding" (list . "multus-default" "Validating") }}
 {{- end }}
 {{- end }}
+{{- if not (or $coexists (has "*" .Values.multus.namespaces)) }}
+---
+# Without Multus, nobody serves the pods of other namespaces.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "multus-unserved") | nindent 2 }}
+spec:
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}
+    {{- with .Values.multus.namespaces }}
+    namespaceSelector:
+      matchExpressions:
+        - {key: kubernetes.io/metadata.name, operator: NotIn, values: {{ toJson . }}}
+    {{- end }}
+  matchConditions:
+    {{- include "dragoman.multusConditions" . | nindent 4 }}
+  validations:
+    - expression: "false"
+      message: >-
+        the pod would start without the networks of its annotation k8s.v1.cni.cncf.io/networks, because Dragoman does
+        not serve its namespace and multus.coexist says that Multus is gone; add the namespace to the chart value
+        multus.namespaces, or remove the annotation
+---
+{{ include "dragoman.multusBinding" (list . "multus-unserved" "Validating") }}
+{{- end }}
 ---
 # `kubectl apply` of an unchanged manifest brings back what the conversion removed, and KubeVirt patches the annotation.
 apiVersion: admissionregistration.k8s.io/v1

@@ -20,7 +20,7 @@ data:
   settings.yaml: |
     blockedPlugins: []
     monitoring:
-      listen: :9473
+      listen: 127.0.0.1:9473
     paths:
       cdiDir: /var/run/cdi
       kubeletRoot: /var/lib/kubelet
@@ -30,9 +30,6 @@ data:
       runtimeSocket: /run/containerd/containerd.sock
       stateDir: /var/lib/dragoman
       sys: /host/sys
-    pluginConfigs:
-      policy:
-        enabled: false
 ---
 # Source: dragoman/templates/agent.yaml
 apiVersion: apps/v1
@@ -44,6 +41,7 @@ metadata:
     app.kubernetes.io/name: dragoman
     app.kubernetes.io/instance: "dragoman"
     app.kubernetes.io/component: agent
+  annotations: {dragoman.dev/crds: kept}
 spec:
   selector:
     matchLabels:
@@ -207,7 +205,7 @@ spec:
         app.kubernetes.io/instance: dragoman
         app.kubernetes.io/name: dragoman
       annotations:
-        checksum/settings: 90832ba33807c839349d8eb471ec975adc63d61ad77303914df41b34dd8da610
+        checksum/settings: fbebe12b6fc70c4b27cc3c3844948818c3e9026f068fe190fd081390e1c95c83
     spec:
       serviceAccountName: dragoman-controller
       enableServiceLinks: false

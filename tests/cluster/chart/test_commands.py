@@ -40,7 +40,7 @@ EDITS = {
     "apiServer.host": "api.example.com",
     "agent.tolerations": [],
     "controller.replicas": 3,
-    "crds.keep": False,
+    "crds.ipamClaims": True,
     "admission.protectPools": False,
     "monitoring.dashboard.enabled": False,
     "uninstall.timeout": 60,

@@ -32,7 +32,7 @@ def granted_by(objects, pool):
     policy, multus = sections.get("policy", {}), sections.get("multus", {})
     if policy.get("enabled") is False:
         yield "traffic without policies"
-    elif policy.get("unenforceable") != "refuse":
+    elif policy.get("unenforceable") == "report":
         yield "pods that bypass policies"
     if multus.get("namespaces"):
         rule = (multus.get("rules") or {}).get("default")

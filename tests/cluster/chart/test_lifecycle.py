@@ -73,7 +73,7 @@ def server():
 def release(server):
     """With a definition, and a pod that waits for it. The last test uninstalls it."""
     release = Release(server)
-    values = {"multus.namespaces": ["default"], "uninstall.timeout": 1, "controller.replicas": 0, "crds.keep": True}
+    values = {"multus.namespaces": ["default"], "uninstall.timeout": 1, "controller.replicas": 0}
     release.helm("install", helm.NAME, helm.CHART, "--create-namespace", *helm.options(values))
     until(lambda: server.api.get("ServiceAccount", "default"), "the namespace has its service account")
     multus.wait_for_policies(server.api)
@@ -134,7 +134,7 @@ def test_an_uninstall_removes_what_was_generated_and_nothing_else(release):
 
     assert {each["metadata"]["name"] for each in api.list("DeviceClass")} == {"my-copy", "multus.converted.lan"}
     assert (api.list("ResourceClaimTemplate"), api.list("ConfigFragment"), release.status("lan")) == ([], [], "")
-    assert api.list("AddressPool"), "crds.keep keeps the pools"
+    assert api.list("AddressPool"), "the pools stay"
     assert [each for each in api.list("ClusterRole") if "dragoman" in each["metadata"]["name"]] == []
 
     api.delete("CustomResourceDefinition", "configfragments.dragoman.dev")

@@ -24,19 +24,21 @@ def verbs(found, component, resource):
 @pytest.mark.parametrize(
     ("values", "enforced"),
     [
-        ({}, False),
+        ({}, True),
         (MULTUS, True),
         ({"plugins.policy.enforce": True}, True),
-        (MULTUS | {"plugins.policy.enforce": False}, False),
-        (MULTUS | {"plugins.policy.enabled": False}, False),
-        (MULTUS | {"plugins.policy": None}, True),  # the values of release 0.1.1
+        ({"plugins.policy": None}, True),
+        ({"plugins.policy.enforce": False}, False),
+        ({"plugins.policy.enabled": False}, False),
+        ({"controller.enabled": False}, False),
+        ({"settings.blockedPlugins": ["policy"]}, False),
+        ({"settings.blockedPlugins": ["Dragoman_Policy"]}, False),
     ],
 )
-def test_policies_are_enforced_by_default_where_multus_pods_are_served(values, enforced):
+def test_policies_are_enforced_wherever_the_plugin_and_the_controller_are_enabled(values, enforced):
     found = render(values)
     variables = {each["name"] for each in pod_of(found, "DaemonSet/dragoman-agent")["containers"][0]["env"]}
     assert section(found) == (None if enforced else {"enabled": False})
-    assert ("DRAGOMAN_PLUGIN_CONFIGS__POLICY__REQUIRED" in variables) is enforced
     assert ("DRAGOMAN_REQUIRED_PLUGINS" in variables) is enforced
     assert (CRD in found) is enforced
 
@@ -45,7 +47,13 @@ def test_an_agent_that_must_enforce_requires_the_plugin_beside_those_of_the_user
     found = render(MULTUS | {"settings.requiredPlugins": ["sriov"]})
     variables = pod_of(found, "DaemonSet/dragoman-agent")["containers"][0]["env"]
     assert {"name": "DRAGOMAN_REQUIRED_PLUGINS", "value": '["sriov","dragoman-policy"]'} in variables
-    assert "cannot be blocked" in mistakes(MULTUS | {"settings.blockedPlugins": ["policy"]})
+    assert "cannot be blocked" in mistakes({"plugins.policy.enforce": True, "settings.blockedPlugins": ["policy"]})
+
+
+def test_the_users_own_variable_for_required_plugins_is_not_repeated():
+    own = {"name": "DRAGOMAN_REQUIRED_PLUGINS", "value": '["sriov"]'}
+    variables = pod_of(render({"agent.extraEnv": [own]}), "DaemonSet/dragoman-agent")["containers"][0]["env"]
+    assert [each for each in variables if each["name"] == own["name"]] == [own]
 
 
 @pytest.mark.parametrize("check", [{}, {"addresses": ["192.0.2.1"], "macs": ["00:00:5e:00:01:33"], "netRaw": "refuse"}])
@@ -56,8 +64,8 @@ def test_a_rule_can_demand_the_source_check_without_enforcement_but_not_without_
     assert "sourceCheck needs the plugin policy" in mistakes(values | {"plugins.policy.enabled": False})
 
 
-def test_pods_that_can_bypass_their_rules_can_be_refused():
-    assert section(render(MULTUS | {"plugins.policy.unenforceable": "refuse"})) == {"unenforceable": "refuse"}
+def test_pods_that_can_bypass_their_rules_can_be_only_reported():
+    assert section(render({"plugins.policy.unenforceable": "report"})) == {"unenforceable": "report"}
 
 
 def test_the_crd_of_policies_is_installed_only_where_it_is_missing_and_then_kept():
@@ -66,7 +74,7 @@ def test_the_crd_of_policies_is_installed_only_where_it_is_missing_and_then_kept
 
 
 def test_only_the_controller_writes_peers_and_a_blocked_plugin_has_no_rights():
-    off, blocked = render({}), render({"plugins.policy.enabled": False})
+    off, blocked = render({"plugins.policy.enforce": False}), render({"plugins.policy.enabled": False})
     assert verbs(off, "agent", "peersets") == verbs(off, "controller", "multi-networkpolicies") == {"list", "watch"}
     assert "patch" in verbs(off, "controller", "peersets")
     for component in ("agent", "controller"):

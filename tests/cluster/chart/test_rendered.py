@@ -38,6 +38,7 @@ def commands(page, heading):
 CREATE_NAMESPACE, RENDER, APPLY = commands(INSTALL, "With a rendered chart")
 DELETE_HOOKS, UNDO, FORCE = commands(INSTALL, "If the uninstall hooks were applied")
 REMOVE = commands(UNINSTALL, "With a rendered chart")
+(REMOVE_DATA,) = commands(UNINSTALL, "Removing the data")
 
 
 def shell(node, *lines):
@@ -111,6 +112,8 @@ def test_the_agents_return_after_the_hooks_were_applied(tenant):
 
 def test_the_removal_leaves_only_the_shared_crds_and_their_objects(tenant):
     shell(tenant.node, *REMOVE)
+    assert tenant.api.list("AddressPool")
+    shell(tenant.node, REMOVE_DATA)
 
     kinds = "namespaces,clusterroles,clusterrolebindings,crds,deviceclasses,resourceslices"
     kinds += ",validatingadmissionpolicies,mutatingadmissionpolicies"

@@ -12,7 +12,7 @@ from tests.cluster.harness.projects import multus
 from tests.cluster.harness.scenarios.flows import POLICY_CRD
 from tests.cluster.harness.session import require_root
 from tests.cluster.harness.tools import Failed, run
-from tests.compat.releases import LAST, V0_1_2
+from tests.compat.releases import V0_1_2, V0_1_7
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 BOTH = pytest.mark.parametrize("version", [helm.VERSION_3, helm.VERSION])
@@ -118,7 +118,7 @@ def test_the_crds_that_0_1_2_created_stay_when_they_leave_the_release(release, r
 @pytest.mark.parametrize("version", [helm.VERSION_3])
 def test_a_copy_that_takes_the_place_of_the_crd_of_0_1_2_stays(server, release, released_chart):
     release.apply("first", *FEATURES, chart=released_chart)
-    release.apply("second", chart=chart_of(server, LAST))
+    release.apply("second", chart=chart_of(server, V0_1_7))
     install_another_copy(server, "apply", POLICY_CRD)
     install_another_copy(server, "replace", multus.CRD)
     before = release.shared_crds()
@@ -127,3 +127,22 @@ def test_a_copy_that_takes_the_place_of_the_crd_of_0_1_2_stays(server, release, 
     server.kubectl(*str(refusal.value).partition("first run: kubectl")[2].split())
     release.apply("third")
     assert release.shared_crds() == before
+
+
+@BOTH
+@pytest.mark.parametrize("options", [(), ("--set=crds.install=false",)])
+def test_the_data_outlasts_the_upgrade_from_0_1_7_an_uninstall_and_a_new_install(server, release, options):
+    crd = "addresspools.dragoman.dev"
+    release.apply("first", chart=chart_of(server, V0_1_7))
+    server.kubectl("wait", "--for=condition=Established", f"crd/{crd}")
+    pool = {"metadata": {"name": "lan"}, "spec": {"ranges": [{"cidr": "192.0.2.0/24"}]}}
+    uid = server.api.create({"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool"} | pool)["metadata"]["uid"]
+
+    release.apply("second", *options)
+    release.apply("third", *options)
+    assert (f"name: {crd}" in release.helm("get", "manifest", helm.NAME)) == (not options)
+    release.helm("uninstall", helm.NAME, "--no-hooks")
+    release.apply("fourth")
+
+    assert "deletionTimestamp" not in server.api.get(CRD, crd)["metadata"]
+    assert server.api.get("AddressPool", "lan")["metadata"]["uid"] == uid

@@ -15,6 +15,7 @@ from dragoman.model.spelling import near_miss
 from tests.cluster.chart.rendering import mistakes, pod_of, render
 from tests.cluster.harness.nodes.cluster import run_helm
 from tests.cluster.harness.programs import helm, prometheus
+from tests.cluster.harness.scenarios.flows import POLICY_CRD
 from tests.cluster.harness.tools import Failed, environment, run
 
 SCHEMA = json.loads((helm.CHART / "values.schema.json").read_text())
@@ -133,6 +134,8 @@ def test_every_switch_changes_the_output_or_is_refused():
     current = base | {f"plugins.x.{key}": value for key, value in entry.items()}
     changes = []
     for path, schema in leaves(SCHEMA):
+        if path == "crds.keep":
+            continue  # only accepted, because releases have stored it
         if choices := schema.get("enum") or (schema.get("type") == "boolean" and [True, False]):
             default = DEFAULTS
             for key in [] if path in current else path.split("."):
@@ -209,6 +212,21 @@ def test_the_crd_of_definitions_is_installed_only_where_it_is_missing():
     )
     assert crd not in helm.template(values, "--api-versions=k8s.cni.cncf.io/v1/NetworkAttachmentDefinition")
     assert crd not in helm.template({})
+
+
+@pytest.mark.parametrize(
+    ("values", "listen"),
+    [
+        ({}, "127.0.0.1:9473"),
+        ({"agent.port": 9000}, "127.0.0.1:9000"),
+        ({"monitoring.serviceMonitor.enabled": True}, ":9473"),
+        ({"monitoring.dashboard.enabled": True}, ":9473"),
+        ({"settings.monitoring.listen": ":9100"}, ":9100"),
+    ],
+)
+def test_the_network_reaches_the_agents_port_only_for_monitoring(values, listen):
+    settings = yaml.safe_load(render(values)["ConfigMap/dragoman-settings"]["data"]["settings.yaml"])
+    assert settings["monitoring"]["listen"] == listen
 
 
 def test_mistakes_in_the_settings_are_refused():
@@ -299,35 +317,37 @@ def test_without_a_cluster_no_hook_is_rendered_unless_a_value_asks_for_them():
     assert unlabelled == {"CustomResourceDefinition"}, "the documented removal selects all others by a label"
 
 
-@pytest.mark.parametrize(
-    ("served", "value", "prints"),
-    [
-        ("source.toolkit.fluxcd.io/v1", None, True),
-        ("helm.toolkit.fluxcd.io/v2", None, False),
-        ("helm.toolkit.fluxcd.io/v2beta2/HelmRelease", None, False),
-        ("helm.toolkit.fluxcd.io/v2", True, True),
-        ("source.toolkit.fluxcd.io/v1", False, False),
-    ],
-)
-def test_the_hooks_ask_for_their_logs_unless_flux_may_run_them(served, value, prints):
+@pytest.mark.parametrize("value", [None, True, False])
+def test_the_hooks_ask_for_their_logs_only_under_helms_own_program(value):
+    # One that `go install` has built lacks its commit, like a program that links the library.
+    is_own = bool(run([helm.program(), "version", "--template={{.GitCommit}}"]).strip())
+    prints = is_own and value is not False
     values = {"uninstall.renderWithoutCluster": True, "multus.namespaces": ["a"]}
     values |= {} if value is None else {"uninstall.printLogs": value}
-    rendered = helm.objects(helm.template(values, f"--api-versions={served}"))
+    rendered = helm.objects(helm.template(values, "--api-versions=helm.toolkit.fluxcd.io/v2"))
 
     jobs = [rendered[f"Job/dragoman-{name}"]["metadata"]["annotations"] for name in ("uninstall", "multus-clean")]
     expected = "hook-failed,hook-succeeded" if prints else None
     assert [job.get("helm.sh/hook-output-log-policy") for job in jobs] == [expected, expected]
 
 
+@pytest.mark.parametrize("values", [{}, {"crds.keep": False}])
+def test_helm_and_flux_keep_every_crd(values):
+    crds = [each["metadata"] for each in render(values).values() if each["kind"] == "CustomResourceDefinition"]
+    assert "addressreservations.dragoman.dev" in {each["name"] for each in crds}
+    assert {each["annotations"].get("helm.sh/resource-policy") for each in crds} == {"keep"}
+    assert {each["annotations"].get("kustomize.toolkit.fluxcd.io/prune") for each in crds} == {"disabled"}
+
+
 def test_argo_cd_keeps_the_crds_and_the_policy_that_protects_pools():
     kept = {
         name
         for name, each in render({}).items()
-        if each["metadata"].get("annotations") == {"argocd.argoproj.io/sync-options": "Delete=false,Prune=false"}
+        if each["metadata"].get("annotations", {}).get("argocd.argoproj.io/sync-options") == "Delete=false,Prune=false"
     }
     crds = {name for path in helm.DEPLOY.glob("crds/*.yaml") for name in helm.objects(path.read_text())}
     policy = {f"ValidatingAdmissionPolicy{kind}/dragoman-pools-in-use" for kind in ("", "Binding")}
-    assert kept == crds | policy
+    assert kept == crds | policy | {f"CustomResourceDefinition/{POLICY_CRD}"}
 
 
 def test_a_copy_works_as_a_subchart_under_several_names(tmp_path):

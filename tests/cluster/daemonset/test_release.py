@@ -127,7 +127,7 @@ def test_after_an_uninstall_without_hooks_a_pod_keeps_its_link_and_terminates_on
     case.delete("holder")
 
 
-def test_uninstall_refuses_while_a_claim_is_prepared_and_then_leaves_nothing(case):
+def test_uninstall_refuses_while_a_claim_is_prepared_and_then_leaves_only_the_crds(case):
     links = case.node.run("ls", "/sys/class/net").split()
     case.create(witness.nic(), witness.pod(case, "holder"))
     case.running("holder")
@@ -145,11 +145,12 @@ def test_uninstall_refuses_while_a_claim_is_prepared_and_then_leaves_nothing(cas
     case.agent.helm("uninstall", helm.NAME, "--wait")
 
     case.until(lambda: not case.api.within(helm.NAME).list("Pod"), "the release's pods are gone")
-    kinds = "all,cm,sa,secrets,leases,roles,rolebindings,clusterroles,clusterrolebindings,crds,resourceslices"
+    kinds = "all,cm,sa,secrets,leases,roles,rolebindings,clusterroles,clusterrolebindings,resourceslices"
     kinds += ",validatingadmissionpolicies,validatingadmissionpolicybindings"
     left = case.node.kubectl("get", kinds, f"--namespace={helm.NAME}", "--output=name").split()
     assert [name for name in left if "dragoman" in name] == []
     assert case.api.get("DeviceClass", "lab") is None
+    assert "deletionTimestamp" not in case.api.get("CustomResourceDefinition", "addresspools.dragoman.dev")["metadata"]
     folders = ["/var/lib/dragoman", "/run/dragoman", "/run/cdi"]
     folders += [f"/var/lib/kubelet/plugins/{DRIVER}", "/var/lib/kubelet/plugins_registry"]
     assert case.node.run("find", *folders, "-mindepth", "1").split() == []

@@ -8,8 +8,6 @@ import pytest
 from tests.cluster.fleet.pooled_network import RANGE, VALUES
 from tests.cluster.harness import objects
 from tests.cluster.harness.driver.agent import DRIVER
-from tests.cluster.harness.programs import helm
-from tests.cluster.harness.waiting import until
 from tests.objects.addresses import address_pool
 
 pytestmark = [pytest.mark.extended, pytest.mark.timeout(1200)]
@@ -23,9 +21,7 @@ def node(session_cluster):
     session_cluster.api.apply(address_pool("lan", RANGE))
     yield session_cluster.nodes[0]
     session_cluster.api.delete("AddressPool", "lan")
-    session_cluster.helm("uninstall", helm.NAME)
-    api = session_cluster.api.within(helm.NAME)
-    until(lambda: not api.list("Pod") and not session_cluster.crds(), "the release is gone")
+    session_cluster.uninstall()
 
 
 def pod_on(node, name):

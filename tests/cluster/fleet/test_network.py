@@ -9,7 +9,6 @@ from tests.cluster.harness import objects
 from tests.cluster.harness.driver.agent import DRIVER
 from tests.cluster.harness.nodes import files
 from tests.cluster.harness.programs import helm
-from tests.cluster.harness.waiting import until
 from tests.objects.addresses import address_pool
 
 
@@ -21,9 +20,7 @@ def _release(session_cluster):
     session_cluster.api.apply(address_pool("lan", RANGE))
     yield
     session_cluster.api.delete("AddressPool", "lan")
-    session_cluster.helm("uninstall", helm.NAME)
-    api = session_cluster.api.within(helm.NAME)
-    until(lambda: not api.list("Pod") and not session_cluster.crds(), "the release is gone")
+    session_cluster.uninstall()
 
 
 @pytest.fixture

@@ -88,9 +88,7 @@ def release(cluster, project):
     values = VALUES | {"agent.maxSurge": 3, "admission.unknownParameters": "Deny", "uninstall.enabled": True}
     cluster.install(values, "--wait", f"--timeout={TIMEOUT}s", chart=archive)
     yield Release(cluster)
-    cluster.helm("uninstall", helm.NAME)
-    api = cluster.api.within(helm.NAME)
-    until(lambda: not api.list("Pod") and not cluster.crds(), "the release is gone")
+    cluster.uninstall()
 
 
 @contextlib.contextmanager

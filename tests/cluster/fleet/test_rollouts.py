@@ -93,8 +93,7 @@ def release(cluster, request):
     (gates := cluster.control_plane.disk / f"gates-{request.node.name}").mkdir()
     release = Release(cluster, gates)
     yield release
-    cluster.helm("uninstall", helm.NAME)
-    until(lambda: not release.pods() and not cluster.crds(), "it is gone")
+    cluster.uninstall()
 
 
 UPGRADE = ("upgrade", helm.NAME, str(helm.CHART), "--reuse-values", f"--set=image.tag={STANDARD}")

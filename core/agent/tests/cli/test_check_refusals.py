@@ -84,7 +84,7 @@ TEAMS = {"namespaces": ["a", "b"], "rules": {"a": {"parents": ["eth1"]}}}
     ("clusters", "body", "words"),
     [
         ([TEAMS], annotated("c", "default/blue"), "does not cover namespace c, so only Multus"),
-        ([TEAMS | {"coexist": False}], annotated("c", "default/blue"), "the pod runs without"),
+        ([TEAMS | {"coexist": False}], annotated("c", "default/blue"), "the pod is refused"),
         ([TEAMS | {"leftToMultus": ["blue"]}], annotated("c", "default/blue"), ""),
         ([TEAMS, {"namespaces": ["*"]}], annotated("c", "default/blue"), ""),
         ([TEAMS], annotated("", "default/blue"), ""),

@@ -43,4 +43,3 @@ spec:
     # Push each build under a tag of its own. A new commit with the same tag keeps the old image running.
     image: {repository: registry.example.com/dragoman, tag: TAG}
     # Otherwise removing the HelmRelease deletes all ClusterConfigs and AddressPools.
-    crds: {keep: true}

@@ -72,10 +72,12 @@ class Rules:
             return
 
         if self._serving and not any(settings.serves(namespace) for settings in self._serving):
-            is_multus_expected = any(settings.coexist for settings in self._serving)
-            effect = "only Multus would attach these networks" if is_multus_expected else "the pod runs without them"
             cause = f"the chart value multus.namespaces does not cover namespace {namespace}"
-            yield ConfigWarning("networks", f"{cause}, so {effect}; to have Dragoman serve them, add {namespace}")
+            advice = f"to have Dragoman serve them, add {namespace}"
+            if any(settings.coexist for settings in self._serving):
+                yield ConfigWarning("networks", f"{cause}, so only Multus would attach these networks; {advice}")
+            else:
+                yield ConfigWarning("networks", f"{cause}, so the pod is refused; {advice}")
             return
 
         deciding = [settings for settings in self._with_rules if settings.serves(namespace)]

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import contextlib
 import os
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 from typing import Any, TypeVar
 
-from tests.cluster.harness.api import Api, Object
+from tests.cluster.harness.api import Api
 from tests.cluster.harness.machines.machine import fresh_disk
 from tests.cluster.harness.machines.switch import Switch
 from tests.cluster.harness.nodes import balancer, files, parts
@@ -20,6 +20,7 @@ from tests.cluster.harness.nodes.node import Node
 from tests.cluster.harness.nodes.primary_cni import PrimaryCni
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.programs.helm import CHART
+from tests.cluster.harness.waiting import until
 
 T = TypeVar("T")
 
@@ -32,6 +33,9 @@ CHART_VALUES = _COMMON_VALUES | {"apiServer.host": files.ADDRESS}
 """What the chart needs where there is neither a registry nor kube-proxy."""
 LIKE_PRODUCTION = {"simple": False, "production": True}[os.environ.get("DRAGOMAN_KUBE_SHAPE", "production")]
 """Which cluster the fleet and chaos suites get."""
+
+_CHART_GROUPS = ("dragoman.dev", "k8s.cni.cncf.io")
+"""The API groups of the CRDs that the chart installs."""
 
 
 class Cluster:
@@ -114,11 +118,6 @@ class Cluster:
         """Run kubectl as the administrator. Raises ``Failed``."""
         return self.control_plane.kubectl(*words, stdin=stdin, limit=limit)
 
-    def crds(self) -> list[Object]:
-        """Return the CRDs, except for those of the primary CNI."""
-        found = self.api.list("CustomResourceDefinition")
-        return [each for each in found if not (self.cni and each["spec"]["group"] in self.cni.api_groups)]
-
     def helm(self, *words: str) -> str:
         """Run Helm as the administrator, in the release's namespace. Raises ``Failed``."""
         return run_helm(self.control_plane, *words)
@@ -128,6 +127,15 @@ class Cluster:
         has_services = all(PROXY in node.parts for node in self.nodes)
         sets = helm.options((_COMMON_VALUES if has_services else CHART_VALUES) | dict(values))
         self.helm("upgrade", "--install", "--create-namespace", helm.NAME, str(chart), *sets, *options)
+
+    def uninstall(self, keep: Collection[str] = ()) -> None:
+        """Remove the release, and then the CRDs that it has left, except for ``keep``. Raises ``Failed``."""
+        self.helm("uninstall", helm.NAME)
+        until(lambda: not self.api.within(helm.NAME).list("Pod"), "the release's pods are gone")
+        crds = self.api.list("CustomResourceDefinition")
+        names = {each["metadata"]["name"] for each in crds if each["spec"]["group"].endswith(_CHART_GROUPS)}
+        if left := sorted(names.difference(keep)):
+            self.kubectl("delete", "crd", *left)
 
 
 def run_helm(node: Node, *words: str, version: str = helm.VERSION) -> str:

@@ -36,8 +36,8 @@ _MANIFESTS = {
     "install/dragoman.yaml": ["settings", "agent", "controller", "admission", "pool-protection", "vf-count-admission"],
 }
 """Files under deploy/manifests and their templates. Agents that run on the host need only those at the top."""
-_AGENT_PATHS = re.compile(r'^ *- \{name: DRAGOMAN_PATHS__\w+, value: ".*"\}\n', re.MULTILINE)
-"""Users of the plain manifests change the paths in the ConfigMap, which these variables would override."""
+_OVERRIDES = re.compile(r'^ *- \{name: DRAGOMAN_(PATHS__\w+|REQUIRED_PLUGINS), value: ".*"\}\n', re.MULTILINE)
+"""Users of the plain manifests change these settings in the ConfigMap, which these variables would override."""
 _CHECKSUMS = re.compile(r"^  annotations: \{checksum/values: .*\n", re.MULTILINE)
 
 
@@ -91,7 +91,7 @@ def manifests() -> dict[Path, str]:
         DEPLOY / "manifests" / file: _NAMESPACE + template({}, *(f"--show-only=templates/{n}.yaml" for n in names))
         for file, names in _MANIFESTS.items()
     }
-    return {path: without_checksums(_AGENT_PATHS.sub("", text)).rstrip() + "\n" for path, text in texts.items()}
+    return {path: without_checksums(_OVERRIDES.sub("", text)).rstrip() + "\n" for path, text in texts.items()}
 
 
 def write_manifests() -> None:

@@ -12,7 +12,7 @@ import pytest
 from tests.cluster.harness import objects
 from tests.cluster.harness.api import Api, ApiError, Object
 from tests.cluster.harness.nodes.cluster import Cluster
-from tests.cluster.harness.programs import build, helm
+from tests.cluster.harness.programs import build
 from tests.cluster.harness.scenarios.flows import POLICY_CRD
 from tests.cluster.harness.waiting import until
 
@@ -46,16 +46,8 @@ def installed(cluster: Cluster, values: Mapping[str, Any]) -> Iterator[None]:
 
 def uninstall(cluster: Cluster, had: Collection[str] = ()) -> None:
     """Remove the release and all that it left, except for the CRDs that the cluster ``had`` before."""
-    cluster.helm("uninstall", helm.NAME)
+    cluster.uninstall(keep=had)
     cluster.kubectl("delete", "deviceclasses", "--selector=multus.dragoman.dev/driver")
-    for name in {CRD, POLICY_CRD}.difference(had):
-        cluster.api.delete("CustomResourceDefinition", name)
-    api = cluster.api.within(helm.NAME)
-
-    def crds() -> list[Object]:
-        return [each for each in cluster.crds() if not had or each["spec"]["group"].endswith("dragoman.dev")]
-
-    until(lambda: not api.list("Pod") and not crds(), "the release is gone")
 
 
 def upgrade(cluster: Cluster, values: Mapping[str, Any]) -> None:

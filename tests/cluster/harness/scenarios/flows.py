@@ -27,9 +27,9 @@ def policy(name: str, networks: Mapping[str, str], labels: Mapping[str, str], pe
 
 
 def install_crd(node: Node) -> None:
-    """Create the chart's CRD of policies without the release."""
-    crd = helm.template({"plugins.policy.enforce": True}, "--show-only=templates/policy-crd.yaml")
-    node.kubectl("create", "--filename=-", stdin=crd)
+    """Create the chart's CRD of policies without the release, unless the cluster has it."""
+    if not node.api.get("CustomResourceDefinition", POLICY_CRD):
+        node.kubectl("create", "--filename=-", stdin=helm.template({}, "--show-only=templates/policy-crd.yaml"))
     node.kubectl("wait", "--for=condition=Established", "--timeout=100s", f"crd/{POLICY_CRD}")
 
 

@@ -48,7 +48,6 @@ def convert(converted: Sequence[NetworkName], body: JsonObject, findings: Findin
     if converted:
         message = (
             f"applies to DeviceClass {', '.join(map(class_name, converted))}, also without the definition; "
-            "unless multus.namespaces is set, it is enforced only with the chart value plugins.policy.enforce=true; "
             "`dragoman config check` checks its rules"
         )
         findings.notes.append(Fault("", message))

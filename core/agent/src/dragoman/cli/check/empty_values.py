@@ -14,8 +14,6 @@ _SWITCHES: Final = (
     "admission.enabled",
     "admission.actions",
     "admission.unknownParameters",
-    "plugins.policy",
-    "plugins.policy.unenforceable",
 )
 """The chart's values that are off, or less strict, once Helm has removed them for a null."""
 
