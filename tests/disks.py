@@ -1,25 +1,58 @@
-"""Disks that are really full. They need a mount namespace in which the test may mount."""
+"""Disks that are really full or stalled. They need a mount namespace in which the test may mount."""
 
 from __future__ import annotations
 
 import ctypes
 import itertools
 import os
+import shutil
+import subprocess
+import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+import pytest
+
 
 @contextmanager
-def small_disk(folder: Path) -> Iterator[None]:
-    """Let a folder be a disk of its own, of four megabytes and a thousand inodes."""
+def small_disk(folder: Path, megabytes: int = 4) -> Iterator[None]:
+    """Let a folder be a disk of its own, with a thousand inodes."""
     libc = ctypes.CDLL(None, use_errno=True)
-    options = b"size=4m,nr_inodes=1000"
+    options = f"size={megabytes}m,nr_inodes=1000".encode()
     assert libc.mount(b"small", bytes(folder), b"tmpfs", 0, options) == 0, os.strerror(ctypes.get_errno())
     try:
         yield
     finally:
         libc.umount2(bytes(folder), 2)
+
+
+@contextmanager
+def block_disk(folder: Path, file_system: str) -> Iterator[None]:
+    """Let a folder be a loop device of 128 MiB. Skips the test without real root or that file system."""
+    if not shutil.which(f"mkfs.{file_system}"):
+        pytest.skip(f"the program mkfs.{file_system} is missing")
+    with tempfile.NamedTemporaryFile() as image:
+        image.truncate(128 << 20)
+        subprocess.run([f"mkfs.{file_system}", "-q", image.name], check=True, capture_output=True)
+        mount = subprocess.run(["mount", "-o", "loop", image.name, folder], check=False, capture_output=True, text=True)
+    if mount.returncode:
+        pytest.skip(f"a loop device cannot be mounted: {mount.stderr}")
+    try:
+        yield
+    finally:
+        subprocess.run(["umount", "--lazy", folder], check=True)
+
+
+@contextmanager
+def frozen(folder: Path) -> Iterator[None]:
+    """Let every write to a ``block_disk`` wait, as a snapshot does."""
+    assert folder.is_mount()
+    subprocess.run(["fsfreeze", "--freeze", folder], check=True)
+    try:
+        yield
+    finally:
+        subprocess.run(["fsfreeze", "--unfreeze", folder], check=True)
 
 
 def fill(path: Path) -> None:

@@ -1,13 +1,18 @@
-"""The node's folders are wiped, removed or full."""
+"""The node's folders are wiped, removed, full or stalled."""
 
 from __future__ import annotations
 
+import asyncio
+import os
 import shutil
+import time
 
 import pytest
 
+from dragoman.app.ledger_monitor import PROBE_INTERVAL
 from dragoman_testkit.sandbox.node import DRIVER
-from tests.disks import fill, small_disk
+from tests.disks import block_disk, fill, frozen, small_disk
+from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
 pytestmark = pytest.mark.variation
@@ -61,6 +66,45 @@ async def test_on_a_full_disk_pods_end_and_new_ones_wait_until_there_is_room(mak
         (trial.node.state_dir / "filler").unlink()
         await trial.running("new")
         await trial.clean()
+        assert await trial.agent.terminate() == 0
+
+
+async def test_on_a_full_btrfs_the_agent_lives_on_and_pods_end(make_trial: MakeTrial) -> None:
+    trial = await make_trial()
+    state_dir = trial.node.state_dir
+    with block_disk(state_dir, "btrfs"):
+        await trial.start()
+        trial.start_pod("evicted", {"podIfName": "net1"})
+        await trial.running("evicted")
+        for _ in range(3):  # A page needs new space once it has been written out, which also frees some.
+            for path in state_dir.glob("*"):
+                descriptor = os.open(path, os.O_RDONLY)
+                os.fsync(descriptor)
+                os.close(descriptor)
+            fill(state_dir / "filler")
+
+        trial.delete_pod("evicted")
+        await trial.ended("evicted")
+        assert await trial.agent.terminate() == 0
+
+
+async def test_a_stalled_disk_does_not_stop_an_idle_agent(make_trial: MakeTrial) -> None:
+    trial = await make_trial()
+    with block_disk(trial.node.state_dir, "ext4"):
+        await trial.start()
+        trial.start_pod("before")
+        await trial.running("before")
+        await trial.attached("before")
+        await asyncio.sleep(1)  # The scan after the attach may save a device list.
+
+        with frozen(trial.node.state_dir):
+            end = time.monotonic() + PROBE_INTERVAL + 1
+            while time.monotonic() < end:
+                await asyncio.sleep(0.5)
+                assert await asyncio.wait_for(trial.agent.ask("devices"), 30)
+            trial.apply(objects.pod("ordinary"))
+            await trial.running("ordinary")
+            assert not taints(trial)
         assert await trial.agent.terminate() == 0
 
 

@@ -5,11 +5,13 @@ from __future__ import annotations
 import asyncio
 import inspect
 import json
+import shutil
 import signal
 import sqlite3
+import tempfile
 import time
 from collections.abc import AsyncIterator, Callable, Sequence
-from contextlib import asynccontextmanager, closing
+from contextlib import asynccontextmanager, closing, suppress
 from dataclasses import fields
 from pathlib import Path
 from typing import Any
@@ -163,8 +165,12 @@ class Lab(Trial):
 
     async def _forget_flapping(self) -> None:
         """Devices that tests broke in turn count as flapping, and would stay tainted for minutes of later tests."""
-        with closing(sqlite3.connect(self.node.state_dir / "ledger.db")) as ledger:
-            saved = ledger.execute("SELECT value FROM meta WHERE key = 'unhealthy devices'").fetchone()
+        with tempfile.TemporaryDirectory() as folder:  # The running agent locks the ledger.
+            for name in ("ledger.db-wal", "ledger.db"):
+                with suppress(FileNotFoundError):
+                    shutil.copy(self.node.state_dir / name, folder)
+            with closing(sqlite3.connect(f"{folder}/ledger.db")) as ledger:
+                saved = ledger.execute("SELECT value FROM meta WHERE key = 'unhealthy devices'").fetchone()
         if saved and any(not entry["manager"] for entry in json.loads(saved[0])):
             await self.agent.kill()
             for file in self.node.state_dir.glob("ledger.db*"):

@@ -252,7 +252,7 @@ def _state_violations(world: World, rows: Iterable[AllocationRow]) -> Iterator[s
     for path in folder.glob("claims/*"):
         if path.name not in uids:
             yield f"the metadata folder of {path.name} is left"
-    own = {"ledger.db", "ledger.db-wal", "ledger.db-shm", "lock", "plugins"}
+    own = {"ledger.db", "ledger.db-wal", "lock", "plugins"}
     for path in world.state.iterdir():
         if path.name not in own:
             yield f"{path.name} is left in the state folder"

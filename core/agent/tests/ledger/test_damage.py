@@ -51,6 +51,7 @@ def test_a_file_that_is_no_database_is_set_aside_and_kept(filled: Path) -> None:
 def test_log_and_shared_memory_go_with_the_file(filled: Path) -> None:
     (filled / "ledger.db").write_bytes(b"broken" * 100)
     (filled / "ledger.db-wal").write_bytes(b"log")
+    (filled / "ledger.db-shm").write_bytes(b"index")  # of a 0.1.7 that was killed
     assert outcome(filled) == (True, [])
     assert (filled / "ledger.db.corrupt-1-wal").read_bytes() == b"log"
     assert (filled / "ledger.db.corrupt-1-shm").exists()
@@ -220,7 +221,7 @@ def test_only_the_owner_gets_at_the_files(tmp_path: Path, new_allocation: NewAll
     with closing(Ledger.open(folder, "boot-1")) as ledger:
         ledger.put_allocations([new_allocation()])
         modes = {path.name: stat.S_IMODE(path.stat().st_mode) for path in folder.iterdir()}
-    assert modes == {"ledger.db": 0o600, "ledger.db-wal": 0o600, "ledger.db-shm": 0o600}
+    assert modes == {"ledger.db": 0o600, "ledger.db-wal": 0o600}
     assert stat.S_IMODE(folder.stat().st_mode) == 0o700
 
 

@@ -2,7 +2,7 @@
 
 import asyncio
 import resource
-import sqlite3
+import shutil
 from contextlib import closing, contextmanager
 from dataclasses import replace
 
@@ -29,7 +29,7 @@ async def disk(tmp_path):
 async def test_a_nodes_claims_end_while_a_writer_takes_all_free_space(disk, new_allocation, new_attachment, restart):
     rows = [new_allocation(f"c{number}", f"d{number}") for number in range(110)]
     ledger = Ledger.open(disk, "boot")
-    await ledger.test_write(durable=False)
+    await ledger.probe_disk()
     for row in rows:
         ledger.put_allocations([row])
         ledger.put_attachments([new_attachment(row)])
@@ -56,33 +56,45 @@ async def test_a_nodes_claims_end_while_a_writer_takes_all_free_space(disk, new_
         assert reopened.allocations() == rows[:1]
 
 
+def write_pages(ledger, count):
+    for number in range(count):
+        ledger.set_meta("counter", str(number))
+
+
 @pytest.mark.kernel
 async def test_the_ledgers_own_log_does_not_keep_a_small_disk_full(disk):
     with closing(Ledger.open(disk, "boot")) as ledger:
-        for _ in range(2000):  # 8 MB of log
-            await ledger.test_write(durable=False)
+        write_pages(ledger, 700)  # 2.9 MB of log, which leaves too little beside the reserve
+        with pytest.raises(LedgerError, match="the disk is full"):
+            await ledger.probe_disk()
+        await ledger.probe_disk()
 
 
 @pytest.mark.kernel
-async def test_the_first_check_finds_a_full_disk_although_the_log_has_room(disk):
-    with closing(Ledger.open(disk, "boot")) as killed:
-        for _ in range(20):
-            await killed.test_write(durable=False)
-        with closing(sqlite3.connect(next(disk.glob("*-wal")).as_posix().removesuffix("-wal"))) as connection:
-            connection.execute("PRAGMA wal_checkpoint")  # the log is then written from its start again
-        fill(disk / "filler")
+async def test_a_full_disk_is_found_although_the_log_has_wrapped(tmp_path, new_allocation):
+    async with private_host():
+        with small_disk(tmp_path, megabytes=16), closing(Ledger.open(tmp_path, "boot")) as ledger:
+            await ledger.probe_disk()
+            write_pages(ledger, 1010)
+            fill(tmp_path / "filler")
+            size = (tmp_path / "ledger.db-wal").stat().st_size
+            write_pages(ledger, 10)
+            assert (tmp_path / "ledger.db-wal").stat().st_size == size
 
-        with closing(Ledger.open(disk, "boot")) as ledger, pytest.raises(LedgerError, match="the disk is full"):
-            await ledger.test_write(durable=False)
+            with pytest.raises(LedgerError, match="the disk is full"):
+                await ledger.probe_disk()
+            fill(tmp_path / "filler")
+            with pytest.raises(LedgerError, match="the disk is full"):
+                ledger.put_allocations([new_allocation()])
 
 
 @pytest.mark.kernel
 async def test_a_disk_without_inodes_takes_no_new_claim_and_is_named_at_a_start(disk, new_allocation):
     with closing(Ledger.open(disk, "boot")) as ledger:
-        await ledger.test_write(durable=False)
+        await ledger.probe_disk()
         use_up_inodes(disk)
         with pytest.raises(LedgerError, match="no free inodes"):
-            await ledger.test_write(durable=False)
+            await ledger.probe_disk()
         with pytest.raises(LedgerError, match="no free inodes"):
             ledger.put_allocations([new_allocation()])
 
@@ -114,6 +126,21 @@ async def monitored(tmp_path):
         await clock.settle()
         yield monitor, clock, ledger, changes
         await cancel_and_wait(task)
+
+
+async def test_a_healthy_disk_is_probed_without_a_write_to_the_ledger(monitored, tmp_path):
+    _, clock, _, changes = monitored
+    before = {path.name: path.read_bytes() for path in tmp_path.iterdir()}
+    await clock.advance(60)
+    assert {path.name: path.read_bytes() for path in tmp_path.iterdir()} == before
+    assert not changes
+
+
+async def test_a_deleted_state_folder_is_not_reported_as_a_failing_disk(monitored, tmp_path):
+    _, clock, _, changes = monitored
+    shutil.rmtree(tmp_path)
+    await clock.advance(60)
+    assert not changes
 
 
 async def test_a_failure_is_found_without_a_claim_and_ends_by_itself(monitored):

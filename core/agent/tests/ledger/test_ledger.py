@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+import shutil
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -35,11 +36,13 @@ ATTACHING, ATTACHED, DETACHING = AttachmentState
 
 
 @pytest.fixture
-def reopened() -> Iterator[Open]:
-    """Open a second time without closing the first, as after a SIGKILL."""
+def reopened(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Open]:
+    """Open a folder. If it has a ledger, open a copy of its files, as a SIGKILL would leave them."""
     opened: list[Ledger] = []
 
     def reopen(folder: Path, boot_id: str = "boot-1", on_commit: Callable[[str], None] = lambda _: None) -> Ledger:
+        if (folder / "ledger.db").exists():
+            folder = shutil.copytree(folder, tmp_path_factory.mktemp("copy"), dirs_exist_ok=True)
         opened.append(Ledger.open(folder, boot_id, on_commit))
         return opened[-1]
 

@@ -49,7 +49,7 @@ class CurrentLedger:
 
     def __init__(self, settings: Settings) -> None:
         self._ran_before = wiring.driver_lock(settings).exists()
-        self._threads = DaemonThreads("ledger", 1)
+        self._threads = DaemonThreads("ledger", 2)  # No sync waits behind a probe of the disk.
         self.opened: Ledger | None = None
 
     async def open(self, loaded: Loaded, cdi: CdiFolder) -> Ledger:

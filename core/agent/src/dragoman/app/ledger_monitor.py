@@ -1,7 +1,8 @@
 """Notices that the ledger cannot be written, so that the node stops drawing pods that it could not start.
 
-The agent reports that as a problem, and taints all its devices. A test write, repeated every few seconds, finds the
-failure before a pod does, and finds its end.
+The agent reports that as a problem, and taints all its devices. A probe of the disk, repeated every few seconds on a
+thread, finds the failure before a pod does. The monitor writes to the ledger only to end a problem, because such a
+write blocks the event loop while the disk stalls.
 """
 
 from __future__ import annotations
@@ -17,8 +18,8 @@ from dragoman.aio.clock import Clock
 from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.problems import Problem
 
-TEST_INTERVAL = 5.0
-"""Seconds between two test writes."""
+PROBE_INTERVAL = 5.0
+"""Seconds between two probes."""
 FIRST_HOLD, LONGEST_HOLD = 5.0, 300.0
 """Seconds for which writes must succeed before the problem ends. The time doubles if the problem soon returns, because
 each change of the taint rewrites all of the node's slices."""
@@ -42,16 +43,17 @@ class LedgerMonitor:
         try:
             while True:
                 await self._test(ledger)
-                await self._clock.sleep(TEST_INTERVAL)
+                await self._clock.sleep(PROBE_INTERVAL)
         finally:
             ledger.on_write_failure = lambda _: None
             self._set(None)
 
     async def _test(self, ledger: Ledger) -> None:
         with suppress(LedgerError):  # ``_note_failure`` has got it
-            await ledger.test_write(durable=self.problem is not None)
+            await ledger.probe_disk()
             now = self._clock.monotonic()
             if self.problem and now - self._failed_at >= self._hold:
+                await ledger.test_write()
                 logger.info("the ledger can be written again")
                 self._ended_at = now
                 self._set(None)

@@ -5,15 +5,15 @@ On a full disk, a transaction is repeated in the space of the log and of the ``R
 
 from __future__ import annotations
 
-import errno
 import os
 import sqlite3
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
 from typing import Any, TypeVar
 
+from dragoman.ledger import probe
 from dragoman.ledger.errors import LedgerDamaged, LedgerError
 from dragoman.ledger.reserve import Reserve
 
@@ -25,11 +25,8 @@ CommitHook = Callable[[str], None]
 _PRIMARY_CODE = 0xFF
 """SQLite puts the details of an error into the upper bits of its code."""
 _DAMAGE = frozenset({sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB})
-_NO_ROOM = frozenset({sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE, sqlite3.SQLITE_IOERR_WRITE})
-"""The last two mean that the log's index cannot grow, and, among other causes, that a quota is used up."""
-_HEADROOM = 256 << 10
-"""Bytes that must be free beside the reserve, at the start and after the disk was full."""
-_NO_INODES = "the disk has no free inodes"
+_NO_ROOM = frozenset({sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_WRITE})
+"""The second means, among other causes, that a quota is used up."""
 _SMALL_LOG = ("PRAGMA wal_autocheckpoint=128", f"PRAGMA journal_size_limit={512 << 10}")
 """Keeps the log at 512 KiB. By default it grows to 4 MiB, and may itself be what fills the disk."""
 
@@ -40,7 +37,7 @@ _UNSYNCED = "PRAGMA synchronous=NORMAL"
 
 
 class Database:
-    """One connection. As with ``sqlite3``, all calls but ``sync`` come from the thread that made it.
+    """The file's only connection. All calls but ``sync`` and ``disk_error`` come from the thread that made it.
 
     Nothing of the file is read before ``prepare``. ``on_write_failure`` gets the error of each write that fails.
     """
@@ -55,15 +52,18 @@ class Database:
         self._statements: list[tuple[str, Sequence[Any]]] = []
         """Those of the current transaction, which may have to be run again."""
         self._reserve = Reserve(path.with_name(f"{path.name}.reserve"))
-        self._has_reserve = False
         self._was_full = False
-        """Whether the disk was found full, and ``check_room`` has not found room since."""
+        """Whether the disk was found full, and no probe has found room since."""
+        self._is_log_cut = False
         with self._translated():
             self._connection = sqlite3.connect(path, isolation_level=None)
 
     def prepare(self, journal: str = "WAL") -> None:
-        """Make commits durable. Raises ``LedgerDamaged`` or ``LedgerError``."""
+        """Lock the file until ``close``, and make commits durable. Raises ``LedgerDamaged`` or ``LedgerError``."""
         with self._translated():
+            # This keeps the log's index on the heap. Otherwise it is a memory-mapped file, and on a full copy-on-write
+            # file system such as Btrfs, a write to it kills the process with SIGBUS.
+            self._connection.execute("PRAGMA locking_mode=EXCLUSIVE").fetchall()
             self._with_room(lambda: self._connection.execute(f"PRAGMA journal_mode={journal}").fetchall())
             self._connection.execute(_DURABLE)
             self._connection.execute("PRAGMA foreign_keys=ON")
@@ -100,7 +100,7 @@ class Database:
         yield
 
         if self._was_full and not may_use_reserve:
-            self.check_room()
+            self.record_probe(self.disk_error())
         try:
             with self._translated():
                 self._with_room(partial(self._commit, label, durable=durable), make_room=may_use_reserve)
@@ -125,28 +125,32 @@ class Database:
                 self._connection.execute("ROLLBACK")
             raise
 
-    def check_room(self) -> None:
-        """Raise ``LedgerError`` if the disk has no room for a new claim.
+    def disk_error(self) -> str:
+        """Probe the disk without touching the database: see ``probe.disk_error``."""
+        return probe.disk_error(self._path.parent, self._reserve)
 
-        The first call fills the reserve, and so does the first one after the disk was full. A write that succeeds does
-        not show that there is room: it needs no inode, and may reuse the log of an agent that was killed.
-        """
-        if _lacks_inodes(self._path.parent):
-            raise self._no_room(_NO_INODES)
-        if self._has_reserve and not self._was_full:
-            return
-        try:
-            self._reserve.fill(_HEADROOM)
-        except OSError as error:
-            raise self._no_room("the disk is full" if error.errno == errno.ENOSPC else error.strerror) from error
-        self._has_reserve, self._was_full = True, False
+    def record_probe(self, disk_error: str) -> None:
+        """Note the result of ``disk_error``. If there is an error, report it and raise ``LedgerError``."""
+        self._was_full = bool(disk_error)
+        if disk_error == probe.FULL and not self._is_log_cut:
+            self._cut_log()
+        if disk_error:
+            failure = LedgerError(f"ledger {self._path} cannot be used: {disk_error}")
+            self._on_write_failure(failure)
+            raise failure
 
-    def _no_room(self, cause: str | None) -> LedgerError:
-        """Note and report that the disk has no room, and return the error to raise."""
-        self._was_full = True
-        failure = LedgerError(f"ledger {self._path} cannot be used: {cause}")
-        self._on_write_failure(failure)
-        return failure
+    def _cut_log(self) -> None:
+        self._is_log_cut = True
+        with suppress(sqlite3.Error):
+            self._restart_log()
+            # SQLite cuts the file at the next write, which an idle agent would never make.
+            ((version,),) = self._connection.execute("PRAGMA user_version").fetchall()
+            self._connection.execute(f"PRAGMA user_version={version}")
+
+    def _restart_log(self) -> None:
+        """Have the log written from its start again, in space that nobody else can take."""
+        for statement in (*_SMALL_LOG, "PRAGMA wal_checkpoint"):
+            self._connection.execute(statement).fetchall()
 
     def _with_room(self, action: Callable[[], T], *, make_room: bool = True) -> T:
         """Run an action. If the disk is full, make room and run it again."""
@@ -161,9 +165,7 @@ class Database:
 
         while True:
             try:
-                # After a checkpoint the log is written from its start again, in space that nobody else can take.
-                for statement in (*_SMALL_LOG, "PRAGMA wal_checkpoint"):
-                    self._connection.execute(statement).fetchall()
+                self._restart_log()
                 return action()
             except sqlite3.OperationalError as error:
                 if not (_lacks_room(error) and self._reserve.release()):
@@ -192,17 +194,10 @@ class Database:
             code = getattr(error, "sqlite_errorcode", None)
             if code is not None and (code & _PRIMARY_CODE) in _DAMAGE:
                 raise LedgerDamaged(f"ledger {self._path} is damaged: {error}") from error
-            cause = _NO_INODES if code == sqlite3.SQLITE_CANTOPEN and _lacks_inodes(self._path.parent) else error
+            lacks_inodes = code == sqlite3.SQLITE_CANTOPEN and probe.lacks_inodes(self._path.parent)
+            cause = probe.NO_INODES if lacks_inodes else error
             raise LedgerError(f"ledger {self._path} cannot be used: {cause}") from error
 
 
 def _lacks_room(error: sqlite3.Error) -> bool:
     return getattr(error, "sqlite_errorcode", None) in _NO_ROOM
-
-
-def _lacks_inodes(folder: Path) -> bool:
-    try:
-        usage = os.statvfs(folder)
-    except OSError:
-        return False
-    return usage.f_files > 0 and usage.f_ffree == 0  # btrfs has no fixed number, and reports 0 for both

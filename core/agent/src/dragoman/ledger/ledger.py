@@ -72,7 +72,7 @@ class Ledger:
         After any loss ``rebuilt`` is True, across restarts, until ``finish_rebuild``. A changed boot id drops the
         attachment rows.
 
-        ``on_commit`` is called around every commit; see ``CommitHook``. ``flush`` syncs on ``threads``.
+        ``on_commit`` is called around every commit; see ``CommitHook``. ``flush`` and ``probe_disk`` use ``threads``.
         Raises ``LedgerTooNew`` or ``LedgerError``.
         """
         try:
@@ -102,6 +102,7 @@ class Ledger:
         """The cached result of ``allocations``, or None after a change."""
         self._freed_while_rebuilding: set[str] = set()
         """The UIDs of the claims that were freed during a rebuild, which must not bring their rows back."""
+        self._threads = threads
         self._commits = GroupCommit(self._sync, threads)
         self.on_write_failure: Callable[[LedgerError], None] = lambda _: None
         """Called with the error of each write or sync that fails."""
@@ -321,17 +322,22 @@ class Ledger:
             self._note_write_failure(error)
             raise
 
-    async def test_write(self, *, durable: bool) -> None:
-        """Check that a new claim could be written, and fill the reserve for a full disk. Raises ``LedgerError``."""
+    async def probe_disk(self) -> None:
+        """Check that the disk has room for a new claim, and fill the reserve. Raises ``LedgerError``."""
         self._check_open()
-        value = "0" if self._meta.get(_TEST_WRITE) == "1" else "1"  # SQLite would not write an unchanged value.
+        probe = self._database.disk_error
+        disk_error = await self._threads.run(probe) if self._threads else probe()
+        self._check_open()
+        self._database.record_probe(disk_error)
+
+    async def test_write(self) -> None:
+        """Check that the ledger itself can be written and synced. Raises ``LedgerError``."""
+        value = "0" if self.meta(_TEST_WRITE) == "1" else "1"  # SQLite would not write an unchanged value.
         with self._database.transaction("test write", durable=False):
             self._write_meta(_TEST_WRITE, value)
         self._meta[_TEST_WRITE] = value
-        self._database.check_room()
-        if durable:
-            self._commits.written()
-            await self.flush()
+        self._commits.written()
+        await self.flush()
 
     def _note_write_failure(self, error: LedgerError) -> None:
         self.on_write_failure(error)

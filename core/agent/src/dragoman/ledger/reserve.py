@@ -20,16 +20,12 @@ class Reserve:
     def __init__(self, path: Path) -> None:
         self._path = path
 
-    def fill(self, headroom: int = 0) -> None:
-        """Bring the file to its full size, and check that ``headroom`` more bytes would fit. Raises ``OSError``."""
-        self._path.touch(mode=0o600)
-        try:
+    def fill(self) -> None:
+        """Bring the file to its full size. Raises ``OSError``."""
+        descriptor = os.open(self._path, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600)
+        with os.fdopen(descriptor, "ab") as file:
             # Not every file system has fallocate, and some store zeros in no space.
-            with self._path.open("ab") as file:
-                file.write(os.urandom(max(SIZE + headroom - file.tell(), 0)))
-        finally:
-            if self._path.stat().st_size > SIZE:
-                os.truncate(self._path, SIZE)
+            file.write(os.urandom(max(SIZE - file.tell(), 0)))
 
     def release(self) -> bool:
         """Give a piece back to the file system. Return False if that is not possible."""
