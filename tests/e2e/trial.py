@@ -45,7 +45,10 @@ LIMITS = dict.fromkeys(_HOOKS, 300)
 
 Condition = Callable[[], bool | Awaitable[bool]]
 MakeTrial = Callable[..., Awaitable["Trial"]]
-"""Makes a node; ``nri`` and ``api`` are its NRI and API server, other keyword arguments are settings of the agent."""
+"""Makes a node; ``nri`` and ``api`` are its NRI and API server, other keyword arguments are settings of the agent.
+
+With ``defaults=True``, the agent's times, limits and log level and the runtime's timeout are those that users have.
+"""
 
 
 class Trial:
@@ -313,17 +316,17 @@ async def borrowed(trial: Trial) -> AsyncIterator[Trial]:
 def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
     """Return the function that makes nodes, which end with the stack."""
 
-    async def make(*, nri: NriOptions = _NRI, api: ApiServer | None = None, **settings: Any) -> Trial:
+    async def make(
+        *, nri: NriOptions | None = None, api: ApiServer | None = None, defaults: bool = False, **settings: Any
+    ) -> Trial:
         folder = make_folder()
         stack.callback(remove_folder, folder)
         dummy = {"count": 4} | ({"linkKind": link_kind} if link_kind != "dummy" else {})
-        merged = {
-            "deviceManagerConfigs": {"dummy": dummy},
-            "inventory": {"settle": 0.1},
-            "logging": {"level": "debug"},
-            **settings,
-            "limits": {**LIMITS, **settings.get("limits", {})},
-        }
+        merged = {"deviceManagerConfigs": {"dummy": dummy}, **settings}
+        if not defaults:
+            nri = nri or _NRI
+            merged = {"inventory": {"settle": 0.1}, "logging": {"level": "debug"}, **merged}
+            merged["limits"] = {**LIMITS, **settings.get("limits", {})}
         node = await stack.enter_async_context(
             SandboxNode(folder, settings=merged, pauses=_PAUSES, timings=_TIMINGS, nri=nri, api=api)
         )

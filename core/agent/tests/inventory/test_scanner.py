@@ -280,7 +280,7 @@ async def test_a_device_that_came_back_from_a_pod_is_found_before_its_manager_ha
         assert node.owner("nic0") == "dummy"
         assert node.names() == ["nic1"]
         node.hooks.fail("discover_devices", DeviceError("no netlink"))
-        await node.clock.advance(TIMES.settle)
+        await node.clock.settle()
         assert node.owner("nic0") == "dummy"
         await node.clock.advance(60)
         assert node.owner("nic0") is None
@@ -289,20 +289,47 @@ async def test_a_device_that_came_back_from_a_pod_is_found_before_its_manager_ha
 NIC = row(Device(name="nic0", identity="id-nic0", link="nic0"))
 
 
-@pytest.mark.parametrize("found", [["nic0", "nic1"], ["nic1"]])
-async def test_a_freed_link_stays_until_the_next_ordinary_scan_decides(found):
-    node = Node(FakeManager(inventory=listing("nic1")))
+@asynccontextmanager
+async def nic_in_a_pod():
+    node = Node(FakeManager(inventory=listing("nic0", "nic1")))
     async with node.running():
-        node.hooks.fakes["dummy"].inventory = listing(*found)
-        scans, changes = node.scans(), node.changes
-        node.inventory.returned([NIC])
-        await node.clock.advance(TIMES.settle / 2)
-        assert (node.names(), node.scans()) == (["nic0", "nic1"], scans)
+        node.rows = [NIC]
+        node.hooks.fakes["dummy"].inventory = listing("nic1")
+        await node.clock.advance(TIMES.interval)
+        yield node
 
-        await node.clock.advance(TIMES.settle)
+
+def free(node, freed=NIC):
+    node.inventory.returned([freed])
+    node.rows = []
+
+
+@pytest.mark.parametrize("found", [["nic0", "nic1"], ["nic1"]])
+async def test_a_freed_link_stays_until_a_scan_decides_which_follows_at_once(found):
+    async with nic_in_a_pod() as node:
+        node.hooks.fakes["dummy"].inventory = listing(*found)
+        free(node)
+        assert node.names() == ["nic0", "nic1"]
+
+        await node.clock.settle()
         assert node.names() == found
-        assert node.changes == changes + 1
         assert not node.inventory.merged().held
+
+
+@pytest.mark.parametrize(("found", "owner"), [(["nic0", "nic1"], "dummy"), (["nic1"], None)])
+async def test_after_a_change_of_settings_only_a_scan_offers_a_freed_link_again(found, owner):
+    async with nic_in_a_pod() as node:
+        node.inventory.managers_changed()
+        await node.clock.advance(TIMES.interval)
+        node.hooks.fakes["dummy"].inventory = listing(*found)
+        node.hooks.fail("discover_devices", DeviceError("no netlink"))
+        free(node)
+        prepare = asyncio.create_task(node.inventory.wait_for_rescan({"nic0"}))
+        await node.clock.settle()
+        assert (node.names(), node.owner("nic0"), prepare.done()) == (["nic1"], None, False)
+
+        await node.clock.advance(5)
+        assert (node.names(), node.owner("nic0"), prepare.done()) == (found, owner, True)
 
 
 @pytest.mark.parametrize(
@@ -312,12 +339,11 @@ async def test_a_freed_link_stays_until_the_next_ordinary_scan_decides(found):
         replace(NIC, prepared=Prepared(state={"gone": True})),
         row(Device(name="nic0", identity="id-nic0")),
     ],
-    ids=["lost", "destroyed with its pod", "removed from the settings"],
+    ids=["lost", "destroyed with its pod", "without a link"],
 )
 async def test_a_freed_device_that_has_not_come_back_is_withdrawn_at_once(freed):
-    node = Node(FakeManager(inventory=listing("nic1")))
-    async with node.running():
-        node.inventory.returned([freed])
+    async with nic_in_a_pod() as node:
+        free(node, freed)
         assert node.names() == ["nic1"]
 
 
@@ -329,16 +355,14 @@ async def test_what_a_manager_lists_of_a_device_that_came_back_counts_more_than_
 
 
 async def test_a_device_that_came_back_is_found_only_while_its_manager_is_enabled() -> None:
-    node = Node(FakeManager(inventory=listing()))
-    back = [row(Device(name="nic0", identity="id-nic0"))]
-    async with node.running():
-        node.inventory.returned(back)
+    async with nic_in_a_pod() as node:
+        free(node)
         assert node.owner("nic0") == "dummy"
         node.hooks.fakes["dummy"].enabled = False
         node.inventory.managers_changed()
         await node.clock.settle()
         assert node.owner("nic0") is None
-        node.inventory.returned(back)
+        free(node)
         assert node.owner("nic0") is None
 
 

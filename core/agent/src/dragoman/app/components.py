@@ -171,6 +171,7 @@ class Components:
             self.clients.engine_context(ledger, self.hooks, settings.node, devices.advertised.find, events=self),
             wants_single_spec=lambda: self.live.now.single_cdi_spec,
             on_rows_changed=self.devices_changed,
+            wait_for_rescan=devices.inventory.wait_for_rescan,
             on_freed=devices.inventory.returned,
             on_late_attach=lambda names: builtins.notify(builtin_hooks.devices_attached_late, devices=names),
             on_lost=lambda lost: builtins.notify(builtin_hooks.devices_lost, lost=lost),

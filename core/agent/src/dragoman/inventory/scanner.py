@@ -33,6 +33,9 @@ from dragoman_hookspecs import DragomanError, Inventory, LinkSource
 Adjust = Callable[[Mapping[str, Inventory], Sequence[AllocationRow], Topology | None], Mapping[str, Inventory]]
 """Changes the managers' lists before they are merged. It is called often."""
 
+_RESCAN_TIMEOUT, _RESCAN_POLL = 10.0, 0.05
+"""Seconds that a prepare waits for the scan after a device was freed, and between its checks."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScanTimes:
@@ -88,7 +91,11 @@ class _Manager:
     """It has listed a device that takes a host link."""
     returned: dict[str, AllocationRow] = field(default_factory=dict)
     """The rows of its devices that were freed since the last scan began, by device name."""
+    selected: set[str] = field(default_factory=set)
+    """The devices that it has listed under the present settings, and still lists or has in use."""
     hint: Wakeup = field(default_factory=Wakeup)
+    urgent: Wakeup = field(default_factory=Wakeup)
+    """Skips the delay between a hint and its scan."""
 
     def unlisted(self) -> list[AllocationRow]:
         """Return the rows in ``returned`` whose device the last list lacks."""
@@ -164,8 +171,9 @@ class NodeInventory:
 
     def managers_changed(self) -> None:
         """After a settings change, drop the lists of disabled managers and rescan the others."""
-        for manager in self._managers:
-            self.hint(manager)
+        for manager in self._managers.values():
+            manager.selected = set()
+            manager.hint.set()
         self._reconfigured.set()
 
     async def host_changed(self) -> None:
@@ -186,13 +194,25 @@ class NodeInventory:
             manager.returned[row.key.device] = row
             if manager.listing and all(device.name != row.key.device for device in manager.listing.devices):
                 manager.hint.set()
+                manager.urgent.set()
+
+    async def wait_for_rescan(self, names: Collection[str]) -> None:
+        """Wait while only the next scan can show whether the settings still select one of these freed devices."""
+        deadline = self._clock.monotonic() + _RESCAN_TIMEOUT
+        while self._clock.monotonic() < deadline and any(
+            row.key.device in names and row.key.device not in manager.selected
+            for manager in self._managers.values()
+            for row in manager.unlisted()
+        ):
+            await self._clock.sleep(_RESCAN_POLL)
 
     def merged(self) -> MergedInventory:
         """Return the last lists, merged with the current ledger.
 
-        A link that has come back from a pod counts as held until the next scan, so that it stays in its slice.
+        A link that has come back from a pod counts as held until the next scan, so that it stays in its slice. It does
+        not if the settings have changed since it was last listed, because they may no longer select it.
         """
-        back = [row for manager in self._managers.values() for row in manager.unlisted() if _is_back_on_host(row)]
+        back = filter(_is_back_on_host, self._awaiting_scan())
         inputs = (self._lists(), (*self._rows(), *back), self._topology)
         if inputs != self._merge_inputs:
             self._merged = merge(*inputs)
@@ -202,7 +222,7 @@ class NodeInventory:
     def lookup(self, name: str) -> MergedInventory:
         """Return an inventory with only the device of that name, for prepare."""
         inventory = merge_one(name, self._lists(), self._rows())
-        returned = (manager.returned[name] for manager in self._managers.values() if name in manager.returned)
+        returned = (row for row in self._awaiting_scan() if row.key.device == name)
         # If no manager lists the device and no claim holds it, it may have just been freed (see ``returned``).
         return inventory if inventory.devices else merge_one(name, self._lists(), returned)
 
@@ -221,6 +241,11 @@ class NodeInventory:
     def degraded(self) -> Mapping[str, Degraded]:
         """Return the managers whose list may be stale."""
         return {type_: manager.degraded for type_, manager in self._managers.items() if manager.degraded}
+
+    def _awaiting_scan(self) -> list[AllocationRow]:
+        """Return the rows of the freed devices that the next scan should list again."""
+        managers = self._managers.values()
+        return [row for manager in managers for row in manager.unlisted() if row.key.device in manager.selected]
 
     def _lists(self) -> Mapping[str, Inventory]:
         lists = {type_: manager.listing for type_, manager in self._managers.items() if manager.listing}
@@ -244,12 +269,12 @@ class NodeInventory:
             delay = backoff.next() if manager.degraded else self._times.interval
             was_hinted = await manager.hint.wait(self._clock, delay)
             if was_hinted:
-                await self._clock.sleep(self._times.settle)
+                await manager.urgent.wait(self._clock, self._times.settle)
                 manager.hint.clear()
 
     async def _scan(self, manager: _Manager) -> None:
         """Scan one manager, store the result, and call the listeners if anything has changed."""
-        returned_before = dict(manager.returned)
+        returned_before, selected_before = dict(manager.returned), manager.selected
         result = await self._discover(manager.type)
 
         # The host's links are read again, unless the manager has neither listed nor prepared devices.
@@ -269,6 +294,9 @@ class NodeInventory:
             manager.returned = {
                 name: row for name, row in manager.returned.items() if returned_before.get(name) is not row
             }
+            if manager.selected is selected_before:  # Otherwise the settings have changed during the scan.
+                in_use = {*manager.returned, *(row.key.device for row in self._rows())}
+                manager.selected = (manager.selected & in_use) | {device.name for device in result.devices}
 
         if (self.merged(), manager.degraded, self.warnings()) != before:
             self._notify()

@@ -8,7 +8,7 @@ A device's *guard* is the CDI spec without which its containers cannot start.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from dragoman.aio.clock import Clock
@@ -51,6 +51,8 @@ class EngineContext:
     find: Callable[[str], Known | None]
     """Looks up an advertised device by its name."""
 
+    wait_for_rescan: Callable[[Collection[str]], Awaitable[None]] = lambda _: asyncio.sleep(0)
+    """Returns once ``find`` knows whether these devices are advertised, which it may not just after they were freed."""
     on_rows_changed: Callable[[], None] = lambda: None
     """Called when allocation rows were added or removed, or their devices changed."""
     on_freed: Callable[[Sequence[AllocationRow]], None] = lambda _: None
