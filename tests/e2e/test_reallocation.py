@@ -1,10 +1,11 @@
 """What pods and commands get when a claim is allocated anew, or another driver overwrites its status."""
 
 import json
+import uuid
 
 import pytest
 
-from tests.e2e import objects
+from tests.e2e import objects, thirdparty
 from tests.e2e.setups import reallocation
 from tests.e2e.setups.reallocation import claim, pass_on, reported_pod, start_first_pod
 from tests.e2e.trial import eventually
@@ -119,3 +120,80 @@ async def test_the_sweep_restores_an_entry_that_the_claims_other_driver_has_over
     overwritten["status"]["devices"] = [gpu]
     trial.api.update_status(overwritten)
     await trial.until(lambda: len(claim(trial)["status"]["devices"]) == 2, "both drivers have an entry")
+
+
+async def test_two_shares_of_one_device_in_one_request_are_both_reported(make_trial):
+    trial = await started(make_trial, defaults=True)
+    # The sandbox's scheduler follows Kubernetes 1.36, so this writes what those of 1.34 and 1.35 allocate.
+    config = objects.config({"podIfName": "net{n}"})
+    trial.apply(objects.claim("nic", objects.devices([objects.request("net", "uplink", count=2)], [config])))
+    [device] = (name for name, each in trial.published().items() if each.get("allowMultipleAllocations"))
+    share = {"request": "net", "driver": objects.DRIVER, "pool": "sandbox", "device": device}
+    results = [share | {"shareID": str(uuid.uuid4()), "consumedCapacity": {"links": "1"}} for _ in range(2)]
+    devices = {"results": results, "config": [config | {"source": "FromClaim"}]}
+    trial.api.update_status(claim(trial) | {"status": {"allocation": {"devices": devices}}})
+
+    trial.apply(objects.pod("app", claims={"nic": "nic"}))
+    await trial.running("app")
+
+    def reported():
+        entries = claim(trial)["status"].get("devices", ())
+        return {entry["shareID"]: entry.get("networkData", {}).get("interfaceName") for entry in entries}
+
+    expected = {results[0]["shareID"]: "net1", results[1]["shareID"]: "net2"}
+    await trial.until(lambda: reported() == expected, "each share has its entry")
+
+
+async def test_a_static_pod_does_not_hold_up_a_claim_that_changed_while_the_node_was_off(make_trial):
+    zero = {"devices": [{"name": "zero", "sysfs": "mem/zero"}]}
+    trial = await make_trial(defaults=True, deviceManagerConfigs={"charDev": zero})
+    source = (thirdparty.LINK_GROUP.parent / "dragoman-chardev/src/dragoman_chardev/__init__.py").read_text()
+    thirdparty.install(trial.node.folder / "site", "chardev", source)
+    trial.environ.update(thirdparty.path(trial.node.folder / "site"))
+    await trial.start()
+    spec = objects.devices([objects.request()], [objects.config({"readOnly": False})])
+    trial.apply(objects.claim("nic", spec), objects.pod("app", claims={"nic": "nic"}))
+    await trial.running("app")
+
+    async with trial.node.powered_off():
+        status = claim(trial)["status"]
+        status["allocation"]["devices"]["config"][0]["opaque"]["parameters"]["readOnly"] = True
+        trial.api.update_status(claim(trial) | {"status": {}})
+        trial.api.update_status(claim(trial) | {"status": {key: status[key] for key in ("allocation", "reservedFor")}})
+    annotations = {"kubernetes.io/config.source": "file"}
+    await trial.node.runtime.run_sandbox(uid="a-hash", namespace="default", name="static", annotations=annotations)
+    await trial.start()
+    await trial.running("app")
+
+
+async def test_a_numbered_link_waits_for_its_name_while_pods_cannot_be_listed(make_trial):
+    trial = await started(make_trial, defaults=True)
+    trial.api.faults.forbid("pods")
+    await trial.agent.kill()
+    await trial.agent.start()
+    await start_first_pod(trial, "uplink", {"podIfName": "net1"})
+    trial.start_pod("app", {"podIfName": "net{n}"})
+    await trial.until(lambda: "cannot be numbered" in str(trial.events("app")), "the prepare fails")
+
+    trial.api.faults.clear()
+    await trial.running("app")
+    assert list(trial.pod_links("app")) == ["net1"]
+
+
+async def test_a_container_is_refused_if_its_claim_passes_on_after_the_runtime_has_read_the_guard(make_trial):
+    trial = await started(make_trial, defaults=True)
+    await start_first_pod(trial, "uplink", NET1)
+    nri = trial.node.runtime.nri
+    ask_plugins = nri.create_container
+
+    async def ask_after_the_handover(pod, container):
+        nri.create_container = ask_plugins
+        trial.delete_pod("first")
+        await trial.until(lambda: reported_pod(trial) == "app", "the link is in the next pod")
+        return await ask_plugins(pod, container)
+
+    nri.create_container = ask_after_the_handover
+    trial.apply(objects.pod("app", claims={"nic": "nic"}))
+    await trial.running("app")
+    assert "for an earlier sandbox" in str(trial.events("app"))
+    assert trial.api.get("pods", "app", "default")["status"]["containerStatuses"][0]["restartCount"] == 0

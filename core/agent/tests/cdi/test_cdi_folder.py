@@ -1,6 +1,8 @@
 import json
 from pathlib import Path
 
+import pytest
+
 from dragoman.linux.cdi import CdiFolder, device_name
 from dragoman.model.allocations.records import AllocationKey
 from dragoman_hookspecs import ContainerEdits, Netns
@@ -64,3 +66,23 @@ async def test_writing_the_same_again_keeps_the_file(tmp_path: Path) -> None:
     assert (tmp_path / name).stat().st_ino == inode
     await folder.write_device(key(), ContainerEdits(env={"A": "2"}))
     assert "A=2" in (tmp_path / name).read_text()
+
+
+@pytest.mark.parametrize(
+    ("path", "source", "fits"),
+    [
+        ("/var/run/netns/cni-1", "/var/run/netns/cni-1", True),
+        ("/var/run/netns/cni-1", "/run/netns/cni-1", True),
+        ("/var/run/netns/cni-1", "/var/run/netns/cni-2", False),
+        ("/proc/7/ns/net", "/proc/7/ns/net", True),
+        ("/proc/7/ns/net", "/proc/8/ns/net", False),
+        ("/proc/7/ns/net", "/proc/7/../..{file}", True),
+        ("/proc/7/ns/net", "/proc/8/../..{file}", False),
+        ("/proc/7/ns/net", "{file}", True),
+    ],
+)
+async def test_a_guard_belongs_to_the_sandbox_that_its_source_names(tmp_path, path, source, fits):
+    folder, netns = CdiFolder(tmp_path, "net.dragoman.dev"), Netns(path=path, cookie="1")
+    await folder.open_mappable_guard(key(), netns, 7)
+    (file,) = tmp_path.glob("*.empty")
+    assert folder.is_guard_of(key(), source.format(file=file), netns, 7) == fits

@@ -332,14 +332,60 @@ async def test_the_sweep_reads_only_the_running_claims_that_have_another_drivers
         assert (node.source.reads, [status.claim.name for status in node.status.writes]) == (1, rewritten)
 
 
-@pytest.mark.parametrize(
-    ("named", "away", "name"), [({"a", "b"}, False, "net2"), ({"b"}, False, "net1"), ({"b"}, True, "net2")]
-)
+@pytest.mark.parametrize(("named", "name"), [({"a", "b"}, "net2"), ({"b"}, "net1")])
 @pytest.mark.parametrize("consumer", [pod_consumer("a-pod"), replace(pod_consumer("group"), resource="podgroups")])
-async def test_a_numbered_name_avoids_the_claim_that_the_pod_takes_over(node, consumer, named, away, name):
+async def test_a_numbered_name_waits_for_the_claims_that_the_pod_takes_over(node, consumer, named, name):
     first = (opaque({"podIfName": "net1"}),)
     await prepared(node, "a", "vf0", pod_claim_name=None, config=first, reserved_for=(consumer,))
     node.source.pods["b-pod"] = named
-    node.source.pods_away = away
-    claim = await prepared(node, "b", "rdma0", config=(opaque({"podIfName": "net{n}"}),))
+    claim = node.claim("b", "rdma0", config=(opaque({"podIfName": "net{n}"}),))
+
+    node.source.pods_away = True
+    assert "cannot be numbered until the other claims of pod b-pod are known" in (await node.prepare(claim)).error
+    node.source.pods_away = False
+    assert (await node.prepare(claim)).error == ""
     assert node.ledger.of_claim(claim.uid)[0].interface == name
+
+
+def with_shares(node, *share_ids):
+    """Allocate one request several shares of one device, as Kubernetes 1.34 and 1.35 do."""
+    claim = node.claim("a", *(f"vf0@{share_id}" for share_id in share_ids), pod_claim_name=None)
+    claim = replace(claim, results=tuple(replace(result, request="net") for result in claim.results))
+    node.source.put(claim)
+    return claim
+
+
+@pytest.mark.parametrize(
+    ("now", "expected"),
+    [("ab", "ab"), ("ba", "ab"), ("cd", "cd"), ("bc", "cb"), ("ca", "ac")],
+)
+async def test_each_share_of_one_request_goes_to_one_row(node, now, expected):
+    assert (await node.prepare(with_shares(node, *"ab"))).error == ""
+    claim = with_shares(node, *now)
+    rows = reallocation.with_present_shares(claim, node.ledger.allocations())
+    assert "".join(row.share_id for row in rows) == expected
+    assert reallocation.difference(claim, rows) == ""
+    assert reallocation.with_present_shares(with_shares(node, *reversed(now)), rows) == rows
+
+
+async def test_the_sweep_corrects_two_rows_with_one_share_id(node):
+    await node.sandboxes.synchronize([])
+    claim = with_shares(node, *"ab")
+    await node.prepare(claim)
+    await run(node, node.sandbox(claim))
+    node.ledger.put_allocations([replace(node.ledger.allocations()[1], new_share_id="a")])  # as 0.1.7 stored it
+    async with telling(node):
+        await node.engine.sweeper.sweep()
+    assert [entry.share_id for entry in (await node.source.read(claim.ref)).entries] == ["a", "b"]
+
+
+async def test_a_static_pod_does_not_hold_up_a_changed_claim(node):
+    old = await first_pod(node, "vfio0")
+    node.source.pods["a-static"] = None
+    await run(node, replace(node.sandbox(node.claim("a", "vfio0"), "static"), is_static=True))
+    await node.sandboxes.stop_sandbox(old, BUDGET)
+
+    claim, _ = allocate(node, "vfio0", MTU_1300)
+    preparing = asyncio.create_task(node.prepare(claim))
+    await node.clock.advance(60)
+    assert preparing.result().error == ""

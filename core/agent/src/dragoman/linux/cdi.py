@@ -31,10 +31,11 @@ Specs need no fsync: a reboot may empty the folder anyway, and recovery rewrites
 from __future__ import annotations
 
 import hashlib
+import itertools
 import json
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
-from pathlib import Path
+from pathlib import Path, PurePath
 from typing import Any
 
 from dragoman.model.allocations.descriptions import merged_edits
@@ -77,6 +78,16 @@ class CdiFolder:
     def guard_mount(self, key: AllocationKey) -> str:
         """Return the path that the guard mounts in a container."""
         return f"{GUARD_MOUNT}/{_digest(key)}"
+
+    def is_guard_of(self, key: AllocationKey, source: str, netns: Netns, pid: int) -> bool:
+        """Return whether a guard that mounts ``source`` can be that of the sandbox with this namespace and process.
+
+        Only the part of the path that names the sandbox counts, because a runtime may have resolved the rest.
+        """
+        mounted, namespace = PurePath(source), PurePath(netns.path)
+        if mounted.name == self._guard_file(key).name:
+            return not pid or _process_of(mounted) in ("", str(pid))
+        return (mounted.name, _process_of(mounted)) == (namespace.name, _process_of(namespace))
 
     async def write_device(self, key: AllocationKey, edits: ContainerEdits) -> None:
         """Write the device's spec, atomically; writing the same again changes nothing."""
@@ -222,6 +233,11 @@ def _with_variable(key: AllocationKey, edits: ContainerEdits) -> ContainerEdits:
     """Return the edits with one more environment variable, because a device without edits is invalid for CDI."""
     variable = "DRA_DEVICE_" + "".join(char if char.isalnum() else "_" for char in key.device).upper()
     return merged_edits(ContainerEdits(env={variable: key.request}), edits)
+
+
+def _process_of(path: PurePath) -> str:
+    """Return the process ID in a path below ``/proc``, or ""."""
+    return next((part for parent, part in itertools.pairwise(path.parts) if parent == "proc"), "")
 
 
 def _digest(key: AllocationKey) -> str:

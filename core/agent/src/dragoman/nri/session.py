@@ -68,6 +68,8 @@ _RUNTIME_LABELS = frozenset(
     }
 )
 """What the kubelet and the runtimes add to a pod's labels."""
+_CONFIG_SOURCE = "kubernetes.io/config.source"
+"""The annotation in which the kubelet notes where it has a pod from: ``api``, ``file`` or ``http``."""
 _Serve = Callable[[Sandbox, float], Awaitable[None]]
 
 
@@ -84,6 +86,7 @@ def sandbox_of(pod: pb.PodSandbox) -> Sandbox:
         runtime_handler=pod.runtime_handler,
         labels={key: value for key, value in pod.labels.items() if key not in _RUNTIME_LABELS},
         pid=pod.pid,
+        is_static=pod.annotations.get(_CONFIG_SOURCE, "api") != "api",
     )
 
 
@@ -213,9 +216,13 @@ class Session:
     async def _create_container(self, call: Call) -> bytes:
         request = pb.CreateContainerRequest.FromString(call.payload)
         sandbox = sandbox_of(request.pod)
-        mounts = tuple(mount.destination for mount in request.container.mounts)
+        sources = {mount.destination: mount.source for mount in request.container.mounts}
         container = Container(
-            id=request.container.id, sandbox_id=sandbox.id, name=request.container.name, mounts=mounts
+            id=request.container.id,
+            sandbox_id=sandbox.id,
+            name=request.container.name,
+            mounts=tuple(sources),
+            mount_sources=sources,
         )
 
         if reason := await self._refusal(sandbox, container, self._budget_of(call) * ANSWER_SHARE):

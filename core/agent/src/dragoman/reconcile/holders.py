@@ -57,7 +57,7 @@ class Holders:
                 except DragomanError as error:
                     obstacle, pause = f"; {error}", READ_RETRY
                 else:
-                    if claim and reallocation.result_of(claim, holder):
+                    if claim and reallocation.has_device(claim, holder):
                         raise held
                     is_given_up, obstacle = True, self._used_by(holder)
                     await self._free_if_unused(holder, claim)

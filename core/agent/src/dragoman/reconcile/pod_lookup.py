@@ -99,6 +99,9 @@ class PodLookup:
 
     def candidates(self, sandbox: Sandbox) -> Iterator[AllocationRow]:
         """Return the rows that the pod could be using without the ledger knowing."""
+        if sandbox.is_static:
+            return iter(())
+
         ledger = self._context.ledger
         # Compare names, not UIDs. That also leaves out an old claim that the pod's own claim of that name has replaced.
         own_claims = {row.claim.name for row in ledger.of_pod(sandbox.pod_uid)}
@@ -142,6 +145,9 @@ class PodLookup:
 
     def _reallocated(self, sandbox: Sandbox) -> Iterator[ClaimRef]:
         """Return the reallocated claims that the pod could name. Their rows may be gone."""
+        if sandbox.is_static:
+            return iter(())
+
         own_claims = {row.claim.name for row in self._context.ledger.of_pod(sandbox.pod_uid)}
         claims = (entry.claim for entry in self._context.reallocated)
         return (claim for claim in claims if claim.namespace == sandbox.pod_namespace and claim.name not in own_claims)

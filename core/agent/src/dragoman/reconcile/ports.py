@@ -145,6 +145,9 @@ class CdiFiles(Protocol):
     def guard_mount(self, key: AllocationKey) -> str:
         """Return the path that the guard mounts in the containers that reference the device."""
 
+    def is_guard_of(self, key: AllocationKey, source: str, netns: Netns, pid: int) -> bool:
+        """Return whether a guard that mounts ``source`` can be that of the sandbox with this namespace and process."""
+
     async def write_device(self, key: AllocationKey, edits: ContainerEdits) -> None:
         """Write the device's spec."""
 

@@ -140,6 +140,8 @@ class SandboxService:
         attached = {key for key in inside if ledger.attached(key)}
         if missing := sorted(row.key.device for row in self._needed(sandbox) if row.key not in attached):
             return f"{waits} {', '.join(missing)}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
+        if running and (stale := self._stale_guard(running.sandbox, container)):
+            return f"{waits} {stale}: the runtime has read its CDI spec for an earlier sandbox; the kubelet tries again"
         if blockers := await self._context.container_blockers(sandbox, deadline - self._context.clock.monotonic()):
             return f"{waits} {blockers[0]}"
 
@@ -195,6 +197,19 @@ class SandboxService:
             current = self._context.ledger.allocation(row.key) or row
             if current.failure or current.prepared != row.prepared:
                 return f"{row.key.device}: {current.failure or 'it has just been restored with other device nodes'}"
+        return ""
+
+    def _stale_guard(self, sandbox: Sandbox, container: Container) -> str:
+        """Return a device whose guard the container has from another sandbox, or "". Its start would fail.
+
+        The runtime reads the CDI specs before it calls the agent, and a claim can pass to the next pod in between.
+        """
+        ledger, cdi = self._context.ledger, self._context.cdi
+        for row in self.rows(sandbox):
+            source = container.mount_sources.get(cdi.guard_mount(row.key))
+            attachment = ledger.attached(row.key) or self._context.redundant_link(row)
+            if source and attachment and not cdi.is_guard_of(row.key, source, attachment.netns, sandbox.pid):
+                return row.key.device
         return ""
 
     def _claims_found(self, sandbox: Sandbox) -> None:

@@ -59,6 +59,8 @@ class Sweeper:
                 continue
             try:
                 claim = await self._context.read_claim(ref)
+                if claim and reallocation.has_repeated_share(rows):
+                    rows = (await asyncio.shield(worker.request(Request(claim=claim)))).rows
                 if claim and reallocation.lacks_entries(claim, rows):
                     self._context.status.repeat(ref.uid)
                 if not await self._is_orphan(rows, claim):
@@ -77,9 +79,11 @@ class Sweeper:
         await self._forget_reallocations()
 
     def _needs_read(self, rows: Sequence[AllocationRow]) -> bool:
-        """Return whether the claim may be orphaned, or another driver may have overwritten its status."""
+        """Return whether the claim may be orphaned, or its status may be overwritten or refused."""
         if not are_prepared(rows):
             return False
+        if reallocation.has_repeated_share(rows):
+            return True
         write = self._context.status.written.get(rows[0].claim.uid)
         return not self._is_in_use(rows) or (write is not None and write.has_other_drivers)
 
@@ -88,7 +92,7 @@ class Sweeper:
         return any(context.users(row) if row.device_nodes_only else context.ledger.attached(row.key) for row in rows)
 
     async def _is_orphan(self, rows: Sequence[AllocationRow], claim: Claim | None) -> bool:
-        if self._is_in_use(rows) or (claim and any(reallocation.result_of(claim, row) for row in rows)):
+        if self._is_in_use(rows) or (claim and any(reallocation.has_device(claim, row) for row in rows)):
             return False
         return not await self._kubelet_has(rows[0])
 

@@ -41,14 +41,32 @@ def digest(claim: Claim, driver: str) -> str:
     return hashlib.sha256(b"\n".join(sorted(devices))).hexdigest()[:32]
 
 
-def result_of(claim: Claim, row: AllocationRow) -> AllocationResult | None:
-    """Return the result by which the claim has the row's device now, under whichever share ID."""
-    key = row.key
-    wanted = key.request, key.pool, key.device, bool(key.share_id)
-    for result in claim.results_of(key.driver):
-        if (result.request, result.pool, result.device, bool(result.share_id)) == wanted:
-            return result
-    return None
+def results_of(claim: Claim, rows: Sequence[AllocationRow]) -> list[AllocationResult | None]:
+    """Return for each row the result by which the claim has its device now, under whichever share ID.
+
+    Before Kubernetes 1.36, one request can get several shares of one device. Each result then goes to only one row: to
+    the one that was prepared with its ID, else to the one that has noted its ID, else to the first that has none.
+    """
+    unmatched = list(claim.results_of(rows[0].key.driver)) if rows else []
+    matched: list[AllocationResult | None] = [None] * len(rows)
+    for share_ids in ([row.key.share_id for row in rows], [row.share_id for row in rows], [None] * len(rows)):
+        for index, (row, share_id) in enumerate(zip(rows, share_ids, strict=True)):
+            fitting = (each for each in unmatched if _is_for(each, row) and share_id in (None, each.share_id or ""))
+            if matched[index] is None and (result := next(fitting, None)):
+                matched[index] = result
+                unmatched.remove(result)
+    return matched
+
+
+def has_device(claim: Claim, row: AllocationRow) -> bool:
+    """Return whether the claim still has the row's device, under whichever share ID."""
+    return any(_is_for(result, row) for result in claim.results_of(row.key.driver))
+
+
+def has_repeated_share(rows: Sequence[AllocationRow]) -> bool:
+    """Return whether two rows have one share ID, as 0.1.7 stored them for two shares of a device in one request."""
+    shares = [(row.key.device, row.share_id) for row in rows if row.share_id]
+    return len(set(shares)) < len(shares)
 
 
 def difference(claim: Claim, rows: Sequence[AllocationRow]) -> str:
@@ -58,7 +76,7 @@ def difference(claim: Claim, rows: Sequence[AllocationRow]) -> str:
 
     driver = rows[0].key.driver
     results = claim.results_of(driver)
-    if len(results) != len(rows) or not all(result_of(claim, row) for row in rows):
+    if len(results) != len(rows) or not all(results_of(claim, rows)):
         now, before = _devices(result.device for result in results), _devices(row.key.device for row in rows)
         return f"it has {now} now, but was prepared with {before}" + (" for other requests" if now == before else "")
     if rows[0].allocation_digest not in ("", digest(claim, driver)):
@@ -69,8 +87,7 @@ def difference(claim: Claim, rows: Sequence[AllocationRow]) -> str:
 def with_present_shares(claim: Claim, rows: Sequence[AllocationRow]) -> list[AllocationRow]:
     """Return the rows with the share IDs that the claim has for their devices now."""
     updated = []
-    for row in rows:
-        result = result_of(claim, row)
+    for row, result in zip(rows, results_of(claim, rows), strict=True):
         share_id = (result.share_id or "") if result else row.share_id
         updated.append(replace(row, new_share_id="" if share_id == row.key.share_id else share_id))
     return updated
@@ -79,8 +96,14 @@ def with_present_shares(claim: Claim, rows: Sequence[AllocationRow]) -> list[All
 def lacks_entries(claim: Claim, rows: Sequence[AllocationRow]) -> bool:
     """Return whether the claim's status lacks the entry of a prepared device that the claim still has."""
     entries = {(entry.driver, entry.pool, entry.device, entry.share_id) for entry in claim.entries if entry.data}
-    results = filter(None, (result_of(claim, row) for row in rows))
+    results = filter(None, results_of(claim, rows))
     return any((result.driver, result.pool, result.device, result.share_id) not in entries for result in results)
+
+
+def _is_for(result: AllocationResult, row: AllocationRow) -> bool:
+    key = row.key
+    wanted = key.request, key.pool, key.device, bool(key.share_id)
+    return (result.request, result.pool, result.device, bool(result.share_id)) == wanted
 
 
 def _devices(names: Iterable[str]) -> str:

@@ -34,6 +34,8 @@ class Sandbox:
     """The runtime listed containers of it when the agent connected."""
     pid: int = field(default=0, compare=False)
     """Its own process in the node's PID namespace. 0 if it has none, as is usual on CRI-O."""
+    is_static: bool = field(default=False, compare=False)
+    """Its pod comes from the kubelet's own manifests. Such a pod has no claims, and the API server has another UID."""
 
     def __str__(self) -> str:
         return f"pod {self.label}"
@@ -76,3 +78,5 @@ class Container:
     name: str
     mounts: tuple[str, ...] = ()
     """The paths inside the container at which something is mounted."""
+    mount_sources: Mapping[str, str] = field(default_factory=dict, compare=False)
+    """What is mounted at those paths."""

@@ -226,10 +226,12 @@ class Container(_message.Message):
     def __init__(self, id: _Optional[str] = ..., pod_sandbox_id: _Optional[str] = ..., name: _Optional[str] = ..., annotations: _Optional[_Mapping[str, str]] = ..., mounts: _Optional[_Iterable[_Union[Mount, _Mapping]]] = ..., pid: _Optional[int] = ...) -> None: ...
 
 class Mount(_message.Message):
-    __slots__ = ("destination",)
+    __slots__ = ("destination", "source")
     DESTINATION_FIELD_NUMBER: _ClassVar[int]
+    SOURCE_FIELD_NUMBER: _ClassVar[int]
     destination: str
-    def __init__(self, destination: _Optional[str] = ...) -> None: ...
+    source: str
+    def __init__(self, destination: _Optional[str] = ..., source: _Optional[str] = ...) -> None: ...
 
 class Empty(_message.Message):
     __slots__ = ()

@@ -236,7 +236,7 @@ class FakeRuntime:
         """Create a container: resolve its CDI devices, and then ask the plugins. Raises ``CreateContainerError``."""
         edits = self._edits(cdi_devices)
         container_id = uuid.uuid4().hex
-        mounts = [pb.Mount(destination=mount.container_path) for mount in edits.sorted_mounts()]
+        mounts = [pb.Mount(destination=mount.container_path, source=mount.host_path) for mount in edits.sorted_mounts()]
         message = pb.Container(id=container_id, pod_sandbox_id=sandbox.id, name=name, mounts=mounts)
 
         try:
