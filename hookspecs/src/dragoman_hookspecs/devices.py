@@ -163,7 +163,9 @@ class Device:
     node_allocatable: Mapping[str, NodeAllocatable] = field(default_factory=dict)
     """What the device consumes of the node's resources, by their names (``cpu``, ``memory``, ...)."""
     binding_conditions: tuple[str, ...] = ()
-    """Conditions in the claim's device status that must all be true before a pod is bound."""
+    """Conditions in the claim's device status that must all be true before a pod is bound. Dragoman sets none of them,
+    and calls no hook before that. The plugin needs a controller of its own, with rights on ``resourceclaims/status``
+    and ``resourceclaims/driver``. Otherwise the pod stays pending."""
     binding_failure_conditions: tuple[str, ...] = ()
     """Conditions there, any of which makes the scheduler give up that binding."""
     filter_values: Mapping[str, FilterValue] = field(default_factory=dict)

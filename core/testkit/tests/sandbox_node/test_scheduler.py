@@ -286,3 +286,27 @@ def test_a_claim_that_no_node_can_satisfy_is_refused_with_the_schedulers_words(
     make_claim(api, "one", request_)
     with pytest.raises(Unschedulable, match=f"claim default/one.*{message}"):
         schedule(api, "one")
+
+
+def set_condition(api: ApiServer, type_: str) -> None:
+    claim = api.get("resourceclaims", "first", "default")
+    condition = {"type": type_, "status": "True", "reason": type_, "lastTransitionTime": "2027-01-01T00:00:00Z"}
+    entry = {"driver": DRIVER, "pool": NODE, "device": "a0", "conditions": [condition]}
+    api.update_status(claim | {"status": claim["status"] | {"devices": [entry]}})
+
+
+def test_a_pod_waits_for_binding_conditions_and_starts_over_after_a_failure(api: ApiServer) -> None:
+    publish(api, nic("a0", bindingConditions=["Plugged"], bindingFailureConditions=["Broken"]))
+    make_class(api, "a", "a")
+    make_claim(api, "first", exactly())
+    web, waiting = pod(), "binding condition Plugged of device a0"
+    with pytest.raises(Unschedulable, match=waiting):
+        schedule(api, "first", by=web)
+
+    set_condition(api, "Broken")
+    with pytest.raises(Unschedulable, match=waiting):
+        schedule(api, "first", by=web)
+    assert "devices" not in api.get("resourceclaims", "first", "default")["status"]
+
+    set_condition(api, "Plugged")
+    assert devices(schedule(api, "first", by=web)[0]) == ["a0"]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import TypeVar
 
@@ -36,22 +36,39 @@ class Scheduler:
         self._node = node_name
 
     def schedule(self, pod: JsonObject, claims: Sequence[JsonObject]) -> None:
-        """Allocate and reserve the claims for the pod: all of them, or none. Raises ``Unschedulable``."""
+        """Allocate and reserve the claims for the pod: all of them, or none. Raises ``Unschedulable``.
+
+        That is also raised, with the claims allocated, while a device's binding conditions are not all true.
+        """
         for name, count in Counter(claim["metadata"]["name"] for claim in claims).items():
             if count > 1:  # Kubernetes' scheduler tries to reserve it twice, and fails.
                 raise Unschedulable(f"the pod lists claim {name} more than once")
+
+        is_bound = bool(pod.get("spec", {}).get("nodeName"))
+        if not is_bound:
+            claims = [self._deallocate(claim) if _has_failed_binding(claim) else claim for claim in claims]
 
         unallocated = [claim for claim in claims if not _allocation(claim)]
         new_allocations = iter(self._allocations(unallocated))
         chosen = [(claim, _allocation(claim) or next(new_allocations)) for claim in claims]
 
         consumer = {"resource": "pods", "name": pod["metadata"]["name"], "uid": pod["metadata"]["uid"]}
+        unmet = []
         for claim, allocation in chosen:
             status = dict(claim.get("status") or {})
             reserved = list(status.get("reservedFor") or ())
             if all(other["uid"] != consumer["uid"] for other in reserved):
                 reserved.append(consumer)
-            self._api.update_status({**claim, "status": {**status, "allocation": allocation, "reservedFor": reserved}})
+            wanted = {**claim, "status": {**status, "allocation": allocation, "reservedFor": reserved}}
+            if wanted != claim:
+                self._api.update_status(wanted)
+            unmet += _unmet_conditions(wanted)
+
+        if unmet and not is_bound:
+            raise Unschedulable(f"waiting for a controller to set {', '.join(unmet)} in the claim's status")
+
+    def _deallocate(self, claim: JsonObject) -> JsonObject:
+        return self._api.update_status({**claim, "status": {}})
 
     def _allocations(self, wanted: Sequence[JsonObject]) -> list[JsonObject]:
         if not wanted:
@@ -126,3 +143,30 @@ def _counted(devices: dict[DeviceId, Check]) -> str:
 def _allocation(claim: JsonObject) -> JsonObject | None:
     allocation: JsonObject | None = (claim.get("status") or {}).get("allocation")
     return allocation
+
+
+def _true_conditions(claim: JsonObject) -> Iterator[tuple[JsonObject, set[str]]]:
+    """Yield each allocation result with the conditions that are true in its device's status."""
+    for result in (_allocation(claim) or {}).get("devices", {}).get("results", ()):
+        entries = claim["status"].get("devices") or ()
+        own = (entry for entry in entries if all(entry[key] == result[key] for key in ("driver", "pool", "device")))
+        conditions = (condition for entry in own for condition in entry.get("conditions") or ())
+        yield result, {condition["type"] for condition in conditions if condition["status"] == "True"}
+
+
+def _unmet_conditions(claim: JsonObject) -> list[str]:
+    return [
+        f"binding condition {condition} of device {result['device']}"
+        for result, met in _true_conditions(claim)
+        for condition in result.get("bindingConditions") or ()
+        if condition not in met
+    ]
+
+
+def _has_failed_binding(claim: JsonObject) -> bool:
+    """Return whether a binding failure condition is true, and no other pod has the claim."""
+    if len((claim.get("status") or {}).get("reservedFor") or ()) > 1:
+        return False
+    return any(
+        met.intersection(result.get("bindingFailureConditions") or ()) for result, met in _true_conditions(claim)
+    )
