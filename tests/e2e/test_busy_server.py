@@ -12,13 +12,14 @@ from tests.e2e import objects
 from tests.e2e.setups.multus import definition
 from tests.e2e.trial import UPLINK
 from tests.objects.addresses import address_pool
+from tests.policy import packets
 from tests.policy.sites import LAN, app, flows, make_site, pod, policy
 
 pytestmark = [pytest.mark.soak, pytest.mark.nftables]
 
 SEED = int(os.environ.get("DRAGOMAN_BUSY_SEED", "1"))
 LIMIT = 240
-"""Seconds for everything to arrive. It takes about 30."""
+"""Seconds for everything to arrive. It takes about 60."""
 POOLED = "192.0.2.20"
 NODES = [f"worker-{number}" for number in range(50)]
 
@@ -111,3 +112,9 @@ async def test_everything_arrives_while_a_third_of_all_requests_fail():
         (from_peer, _), (from_outside, _) = flows(20, 10, 80), flows(1, 10, 80)
         assert [site.cluster.allows(from_peer), site.cluster.allows(from_outside)] == [True, False]
         assert not await site.settle([from_peer, from_outside], deadline - time.monotonic())
+
+        # Tainted devices need five slices. Both changes then rewrite slices that exist, and the second creates none.
+        packets.run(site.outside, "ip", "link", "set", "lan", "down")
+        await arrives("the taints", lambda: sum("taints" in device for device in devices("many")) == 256)
+        trial.reload(pools=[{"name": "all", "filter": {}}])
+        await arrives("the pool", lambda: sum("pool" in device["attributes"] for device in devices("many")) == 256)

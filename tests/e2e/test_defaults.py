@@ -31,7 +31,7 @@ async def test_a_nic_that_appears_is_published_and_one_that_vanishes_is_withdraw
     await trial.start()
     kernel.create_uplinks(["plugged"])
     await trial.until(lambda: "nic-plugged" in trial.published(), "the NIC is published", 30)
-    subprocess.run(["ip", "link", "delete", "plugged"], check=True)
+    await asyncio.to_thread(subprocess.run, ["ip", "link", "delete", "plugged"], check=True)
     await trial.until(lambda: "nic-plugged" not in trial.published(), "the NIC is withdrawn", 30)
 
     log = trial.agent.log.read_text()

@@ -33,8 +33,8 @@ async def test_a_plan_that_setup_uses_up_is_there_for_free(node: FakeNode, manag
 
     manager.answers |= {"plan_device": lambda *_: previous, "setup_device": setup, "free_device": free}
     claim = await prepared(node)
-    assert [row.plan for row in node.restart().ledger.allocations()] == [{"link": "dummy0", "former": {"mtu": 1500}}]
     node = node.restart()
+    assert [row.plan for row in node.ledger.allocations()] == [{"link": "dummy0", "former": {"mtu": 1500}}]
     assert await node.unprepare(claim) == ""
     assert seen == [{"link": "dummy0", "former": {"mtu": 1500}}]
 

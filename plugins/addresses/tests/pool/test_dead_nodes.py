@@ -11,6 +11,7 @@ from dragoman_addresses import ipset
 from dragoman_addresses.controller._dead_nodes import DeadNodes
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.controller.claims import CLAIMS
+from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import BLOCKS, POOLS, read_pool
 from dragoman_hookspecs import ApiRefused, DragomanError
 from dragoman_kit.json_access import text_at
@@ -20,7 +21,7 @@ from tests.objects.addresses import NODES, address_pool, node_object
 
 from .cluster import MemoryCluster, Observed
 
-GRACE = 100
+GRACE = ControllerSettings().grace_seconds
 PODS = "/api/v1/pods"
 SHOP_CLAIMS = "/apis/resource.k8s.io/v1/namespaces/shop/resourceclaims"
 POOL = read_pool(address_pool("lan", "192.0.2.0/28"))

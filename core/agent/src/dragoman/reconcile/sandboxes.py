@@ -135,13 +135,8 @@ class SandboxService:
         if stale := await self._stale_device_nodes(sandbox, deadline):
             return f"{waits} {stale}"
 
-        ledger = self._context.ledger
-        inside = (attachment.key.allocation for attachment in ledger.attachments_in(sandbox.id))
-        attached = {key for key in inside if ledger.attached(key)}
-        if missing := sorted(row.key.device for row in self._needed(sandbox) if row.key not in attached):
-            return f"{waits} {', '.join(missing)}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
-        if running and (stale := self._stale_guard(running.sandbox, container)):
-            return f"{waits} {stale}: the runtime has read its CDI spec for an earlier sandbox; the kubelet tries again"
+        if missing := self._missing_links(sandbox) or (running and self._stale_guard(running.sandbox, container)):
+            return f"{waits} {missing}"
         if blockers := await self._context.container_blockers(sandbox, deadline - self._context.clock.monotonic()):
             return f"{waits} {blockers[0]}"
 
@@ -199,17 +194,26 @@ class SandboxService:
                 return f"{row.key.device}: {current.failure or 'it has just been restored with other device nodes'}"
         return ""
 
+    def _missing_links(self, sandbox: Sandbox) -> str:
+        """Return the devices that are not in the sandbox yet, and why, or ""."""
+        ledger = self._context.ledger
+        inside = (attachment.key.allocation for attachment in ledger.attachments_in(sandbox.id))
+        attached = {key for key in inside if ledger.attached(key)}
+        missing = ", ".join(sorted(row.key.device for row in self._needed(sandbox) if row.key not in attached))
+        return missing and f"{missing}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
+
     def _stale_guard(self, sandbox: Sandbox, container: Container) -> str:
-        """Return a device whose guard the container has from another sandbox, or "". Its start would fail.
+        """Return a device whose guard the container has from another sandbox, with that reason, or "".
 
         The runtime reads the CDI specs before it calls the agent, and a claim can pass to the next pod in between.
+        The container would then fail to start.
         """
         ledger, cdi = self._context.ledger, self._context.cdi
         for row in self.rows(sandbox):
             source = container.mount_sources.get(cdi.guard_mount(row.key))
             attachment = ledger.attached(row.key) or self._context.redundant_link(row)
             if source and attachment and not cdi.is_guard_of(row.key, source, attachment.netns, sandbox.pid):
-                return row.key.device
+                return f"{row.key.device}: the runtime has read its CDI spec for an earlier sandbox"
         return ""
 
     def _claims_found(self, sandbox: Sandbox) -> None:
