@@ -174,8 +174,9 @@ class FakeHooks(Hooks):
     def set_records(self, records: Callable[[str], Sequence[Record]]) -> None:
         """Do nothing: fake managers have no ``start`` hook."""
 
-    async def start(self) -> None:
+    async def start(self, seconds: float = 0.0) -> None:
         """Start."""
+        del seconds
         self.running = True
 
     async def stop(self) -> None:

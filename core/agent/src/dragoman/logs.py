@@ -8,10 +8,13 @@ times slower and its ``diagnose`` prints variables, which may hold secrets.
 from __future__ import annotations
 
 import asyncio
+import errno
 import faulthandler
 import logging
+import math
 import signal
 import sys
+import time
 import traceback
 from collections.abc import Callable, Mapping
 from datetime import UTC
@@ -20,6 +23,7 @@ from typing import TYPE_CHECKING, Any, TextIO
 import msgspec
 from loguru import logger
 
+from dragoman.text import as_utf8, bounded
 from dragoman_kit.redaction import redact_text
 from dragoman_kit.timestamps import format_time
 
@@ -31,6 +35,11 @@ CONTEXT = ("claim", "device", "plugin", "request")
 
 _PLUGINS = "dragoman.plugin"
 """The parent of the standard library's loggers that plugins get."""
+_MAX_MESSAGE, _MAX_TRACE = 8192, 32768
+"""Characters of a record that are kept."""
+_EXHAUSTED = frozenset({errno.EMFILE, errno.ENFILE, errno.ENOBUFS, errno.ENOMEM})
+_EXHAUSTED_INTERVAL = 10.0
+"""Seconds between two of asyncio's records about such an error. It logs one for each attempt to accept a connection."""
 _encode = msgspec.json.Encoder(enc_hook=str).encode
 
 
@@ -65,9 +74,20 @@ def enable_stack_dumps(stream: TextIO | None = None) -> None:
 class InterceptHandler(logging.Handler):
     """Hands records of the standard library's logging to loguru, under their own logger's name."""
 
+    _exhausted_at = -math.inf
+
+    def _is_repeated(self, record: logging.LogRecord) -> bool:
+        error = record.exc_info[1] if record.exc_info else None
+        if record.name != "asyncio" or not isinstance(error, OSError) or error.errno not in _EXHAUSTED:
+            return False
+        if time.monotonic() < self._exhausted_at + _EXHAUSTED_INTERVAL:
+            return True
+        self._exhausted_at = time.monotonic()
+        return False
+
     def emit(self, record: logging.LogRecord) -> None:
         """Log the record. ``dragoman.plugin.<name>`` becomes the plugin of the record unless one is bound."""
-        if _is_cancelled(record):
+        if _is_cancelled(record) or self._is_repeated(record):
             return
         try:
             level: str | int = logger.level(record.levelname).name
@@ -98,8 +118,8 @@ def _json(record: Record) -> str:
         "time": _time(record),
         "level": record["level"].name.lower(),
         "logger": record["name"],
-        "message": redact_text(record["message"]),
-        **record["extra"],
+        "message": _message(record),
+        **{key: as_utf8(value) if isinstance(value, str) else value for key, value in record["extra"].items()},
     }
     if trace := _trace(record):
         entry["exception"] = trace
@@ -108,9 +128,13 @@ def _json(record: Record) -> str:
 
 def _text(record: Record) -> str:
     bound = _pairs(record["extra"])
-    line = f"{_time(record)} {record['level'].name:<7} {_one_line(redact_text(record['message']))}{bound}"
+    line = f"{_time(record)} {record['level'].name:<7} {_one_line(_message(record))}{bound}"
     trace = _trace(record)
     return f"{line}\n{trace.rstrip()}" if trace else line
+
+
+def _message(record: Record) -> str:
+    return bounded(redact_text(record["message"]), _MAX_MESSAGE)
 
 
 def _time(record: Record) -> str:
@@ -130,4 +154,5 @@ def _trace(record: Record) -> str:
     error = record["exception"]
     if error is None or error.value is None:
         return ""
-    return redact_text("".join(traceback.format_exception(error.type, error.value, error.traceback)))
+    parts = traceback.format_exception(error.type, error.value, error.traceback)
+    return bounded(redact_text("".join(parts)), _MAX_TRACE)

@@ -247,9 +247,9 @@ async def test_a_record_in_the_log_carries_plugin_hook_device_claim_and_the_requ
 async def test_every_enabled_writer_is_asked_in_order(make: Any) -> None:
     node = make(one="files", off="files", two="files", sections=Sections(others={"off": {"enabled": False}}))
     for name in ("one", "off", "two"):
-        node.script(name, "write_metadata", lambda _, name=name: WrittenMetadata(cdi_devices={"net": (name,)}))
+        node.script(name, "write_metadata", lambda _, name=name: WrittenMetadata(cdi_devices={"net": (f"v/c={name}",)}))
     written = await node.hooks.write_metadata(CLAIM, [])
-    assert [answer.cdi_devices["net"] for answer in written] == [("one",), ("two",)]
+    assert [answer.cdi_devices["net"] for answer in written] == [("v/c=one",), ("v/c=two",)]
 
 
 async def test_removal_asks_every_writer_even_those_turned_off_and_raises_the_first_failure(make: Any) -> None:

@@ -196,15 +196,15 @@ async def test_a_health_watch_that_fails_twice_is_reported_until_an_attempt_last
     node.script("dummy", "watch_health", watch_health)
     await node.hooks.start()
     await pause_of(clock)
-    assert node.hooks.health_watch_failures() == {}
+    assert node.hooks.background_failures() == {}
 
     clock.let_go()
     await pause_of(clock)
     clock.now += 30
-    assert "still no sensor" in node.hooks.health_watch_failures()["dummy"]
+    assert "still no sensor" in node.hooks.background_failures()[node.hooks.statuses()[0]]
 
     clock.let_go()
     assert [(await health.get())[1] for _ in range(5)][-1] == (REPORT,)
-    assert "dummy" in node.hooks.health_watch_failures(), "the failed attempts had reported too"
+    assert node.hooks.background_failures(), "the failed attempts had reported too"
     clock.now += 6
-    assert node.hooks.health_watch_failures() == {}
+    assert node.hooks.background_failures() == {}

@@ -105,15 +105,14 @@ def test_a_hung_import_times_out(site: Any, loaded: Any) -> None:
     # A name of its own: the lock of that module stays held for the life of the process.
     site.install("dragoman-hung", "import threading\nthreading.Event().wait()\nplugin = None")
     site.install("dragoman-good", GOOD.format("good"))
-    plugins = loaded(timeout=HANGS)
+    plugins = loaded(timeout=lambda _: HANGS)
     assert [plugin.status.name for plugin in plugins] == ["good"]
     assert status_of(plugins, "hung").reason == "import of dragoman_hung:plugin did not return within 5 s"
 
 
-def test_keyboard_interrupt_is_not_a_plugin_error(site: Any, loaded: Any) -> None:
+def test_a_plugin_cannot_end_the_process_with_a_keyboard_interrupt(site: Any, loaded: Any) -> None:
     site.install("dragoman-bad", "raise KeyboardInterrupt")
-    with pytest.raises(KeyboardInterrupt):
-        loaded()
+    assert "raised KeyboardInterrupt" in status_of(loaded(), "bad").reason
 
 
 API_FAULTS = {
@@ -160,7 +159,7 @@ def test_a_plugin_that_cannot_be_created_is_named(fault: str, site: Any, loaded:
     body, reason = CREATION_FAULTS[fault]
     site.install("dragoman-bad", manager(f"    def __init__(self, context, settings):\n        {body}"))
     site.install("dragoman-good", GOOD.format("good"))
-    plugins = loaded(timeout=HANGS)
+    plugins = loaded(timeout=lambda _: HANGS)
     assert [plugin.status.name for plugin in plugins] == ["good"]
     assert status_of(plugins, "bad").state is PluginState.FAILED
     assert reason in status_of(plugins, "bad").reason

@@ -109,6 +109,7 @@ async def test_nothing_is_set_up_while_managers_look_for_what_is_unclaimed(node:
     assert node.hooks.called("setup_device") == ["dummy0"]
     hold.set()
     assert (await call).error == ""
+    await node.clock.settle()
     assert task.done()
 
 

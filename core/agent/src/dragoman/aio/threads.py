@@ -16,6 +16,17 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 _Job = tuple[Callable[[], Any], "Future[Any]"]
 _SIGNAL_CHECK_SECONDS = 0.2
+START_RETRY = 0.2
+"""Seconds between two attempts to start a thread."""
+
+
+def try_start(name: str, work: Callable[[], object]) -> bool:
+    """Start a daemon thread. Return False if the process cannot have another one now, as at a limit on process IDs."""
+    try:
+        threading.Thread(target=work, name=name, daemon=True).start()
+    except RuntimeError:
+        return False
+    return True
 
 
 def interruptible_result(future: Future[T]) -> T:
@@ -41,10 +52,12 @@ class DaemonThreads:
     async def run(self, call: Callable[[], T]) -> T:
         """Run a call on a thread and return its result. Cancelling does not interrupt a call that has started."""
         future: Future[T] = Future()
+        while not self._idle.acquire(blocking=False) and self._started < self._size:
+            if try_start(f"{self._name}-{self._started + 1}", self._work):
+                self._started += 1
+                break
+            await asyncio.sleep(START_RETRY)
         self._jobs.put((call, future))
-        if not self._idle.acquire(blocking=False) and self._started < self._size:
-            self._started += 1
-            threading.Thread(target=self._work, name=f"{self._name}-{self._started}", daemon=True).start()
         return await asyncio.wrap_future(future)
 
     def close(self) -> None:

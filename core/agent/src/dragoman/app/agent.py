@@ -18,10 +18,12 @@ import gc
 
 from loguru import logger
 
+from dragoman.aio import overdue
 from dragoman.aio.tasks import Background, run_until
 from dragoman.app import builtin_hooks
 from dragoman.app.components import Components
 from dragoman.app.live_settings import LiveSettings
+from dragoman.app.reload.late_plugins import load_late_plugins
 from dragoman.app.reload.reloader import Reloader
 from dragoman.config import Settings
 from dragoman.handover.state import State
@@ -81,6 +83,9 @@ class Agent:
         self._builtins.notify(builtin_hooks.starting, tasks=self._until_shutdown)
         reloader = Reloader(parts.live, parts.clock, self._find_plugins, self._apply_settings)
         self._until_shutdown.start(reloader.watch_files, reloader.run)
+        self._until_shutdown.start(
+            lambda: load_late_plugins(parts.live, parts.plugins, parts.clock, self._apply_settings)
+        )
 
         # A built-in may supervise the taking of the lock, to make an upgrade safe.
         if parts.takeover:
@@ -96,10 +101,16 @@ class Agent:
         parts.current.set(parts.build_engine(ledger))
 
     async def recover(self) -> None:
-        """Delete what a crash has left of new links, start the plugins and reconcile every claim in the ledger."""
+        """Delete what a crash has left of new links, start the plugins and reconcile every claim in the ledger.
+
+        Slow plugins share one timeout, after which they go on in the background.
+        """
+        parts = self._parts
         await asyncio.to_thread(delete_abandoned_links)
-        await self._parts.hooks.start()
-        await self._parts.current.engine.recovery.recover()
+        timeout = overdue.next_timeout()
+        deadline = parts.clock.monotonic() + timeout
+        await parts.hooks.start(timeout)
+        await parts.current.engine.recovery.recover(max(deadline - parts.clock.monotonic(), overdue.SHORT_TIMEOUT))
 
     async def serve_control_socket(self) -> None:
         """Start listening on the control socket."""
@@ -183,6 +194,7 @@ class Agent:
             types_in_use = {"", *managers} if managers else set()
             in_use = [plugin for plugin in parts.plugins if plugin.status.type in types_in_use]
             parts.live.save_as_good([section_path(plugin.descriptor) for plugin in in_use])
+            parts.late_managers.save()
 
     async def become_passive(self) -> None:
         """Stop everything that changes devices, slices or claim status. The sockets stay open."""

@@ -20,6 +20,7 @@ from dragoman.aio.tasks import Background
 from dragoman.app import builtin_hooks, wiring
 from dragoman.app.current_ledger import CurrentLedger
 from dragoman.app.devices import NodeDevices
+from dragoman.app.late_managers import LateManagers
 from dragoman.app.ledger_monitor import LedgerMonitor
 from dragoman.app.live_settings import LiveSettings
 from dragoman.app.pod_reports import PodReports
@@ -85,6 +86,7 @@ class Components:
         self.ledger = CurrentLedger(live.now)
         self.ledger_monitor = LedgerMonitor(self.clock, self._ledger_problem_changed)
         self.current = CurrentEngine()
+        self.late_managers = LateManagers(plugins, self.hooks, self.current, live.now.paths.state_dir)
         self.ledger_check = LedgerCheckRunner(self.current, self.hooks.addresses, self.clients.kube.node_claims)
         self.pod_reports = PodReports(self.current, self.hooks, self.cluster, self.clients.cdi, self.clock)
         self.gate = Gate()
@@ -95,6 +97,7 @@ class Components:
             self.clients,
             self.hooks,
             self.ledger,
+            self.late_managers,
             taints=lambda: builtins.merged(builtin_hooks.device_taints),
             amend=lambda published: builtins.merged(
                 builtin_hooks.amend_devices, published=published, rows=self.ledger.rows()
@@ -190,6 +193,10 @@ class Components:
         )
         engine.claims.on_unprepare = lambda ref: builtins.notify(builtin_hooks.unprepare_started, ref=ref)
         return engine
+
+    def is_starting(self) -> bool:
+        """Return whether plugins are starting or recovering in the background, and are still within their timeouts."""
+        return self.hooks.is_within_start_timeout() or self.current.engine.recovery.is_running
 
     def own_problems(self) -> list[Problem]:
         """Return what is wrong with the ledger check, the pod reports, the watches and each built-in."""

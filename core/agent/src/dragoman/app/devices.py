@@ -14,6 +14,7 @@ from dragoman.aio.clock import wait_for
 from dragoman.aio.retries import caller_retries
 from dragoman.app import wiring
 from dragoman.app.current_ledger import CurrentLedger
+from dragoman.app.late_managers import LateManagers
 from dragoman.app.live_settings import LiveSettings
 from dragoman.app.node_facts import NodeFactsTracker
 from dragoman.app.settings_extension import Lists
@@ -52,6 +53,7 @@ class NodeDevices:
         clients: wiring.Clients,
         hooks: Hooks,
         ledger: CurrentLedger,
+        late: LateManagers,
         taints: Callable[[], Mapping[str, Taint]],
         amend: Amend,
         is_ledger_unwritable: Callable[[], bool],
@@ -70,6 +72,7 @@ class NodeDevices:
             times=wiring.scan_times(live.now),
             last=LastInventory(ledger.meta, ledger.set_meta),
             adjust=self._adjust,
+            late=late,
         )
         self.advertised = Advertised(
             hooks=hooks,

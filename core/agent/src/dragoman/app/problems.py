@@ -18,7 +18,7 @@ class ReportedProblems:
 
     def report(self, source: str, problems: Iterable[Problem]) -> None:
         """Replace the problems of one source; an empty list clears them."""
-        known = self._by_source.get(source, ())
+        known = frozenset(self._by_source.get(source, ()))
         self._by_source[source] = tuple(problems)
         if new := [problem for problem in self._by_source[source] if problem not in known]:
             for problem in new:

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
+from dragoman.aio import overdue
 from dragoman.aio.clock import Clock
 from dragoman.config import Settings
 from dragoman.hooks import Hooks
@@ -20,7 +21,8 @@ from dragoman.ledger.ledger import Ledger
 from dragoman.linux.cdi import CdiFolder
 from dragoman.linux.links import HostLinks
 from dragoman.model.allocations.plan import Known
-from dragoman.plugins import PluginSet, contexts, load
+from dragoman.plugins import PluginSet, PluginStatus, contexts, known_managers, load
+from dragoman.plugins.catalog import LONG_TIMEOUT, is_named
 from dragoman.plugins.sections import Sections
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.ports import EventSink
@@ -83,11 +85,18 @@ def plugin_set(settings: Settings, node: str, with_sections: Sections | None = N
         kubelet_root=settings.paths.kubelet_root,
         host=HostPaths(sys=settings.paths.sys, proc=settings.paths.proc),
     )
+
+    def timeout(plugin: PluginStatus) -> float:
+        # A plugin that misses its timeout is loaded later, but the agent does not start without a required one.
+        return LONG_TIMEOUT if is_named(plugin, settings.required_plugins) else overdue.next_timeout()
+
     return load(
         sections=with_sections or sections(settings),
         context=contexts(base),
         required=settings.required_plugins,
         blocked=settings.blocked_plugins,
+        timeout=timeout,
+        in_use=set(known_managers.load(settings.paths.state_dir).values()),
     )
 
 

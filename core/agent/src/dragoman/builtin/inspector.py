@@ -25,13 +25,14 @@ from dragoman.plugins import PluginStatus
 from dragoman.reporting import diagnosis
 from dragoman.reporting.chain import Diagnosis, Pools, diagnose
 from dragoman.reporting.manager_progress import ManagerFacts
-from dragoman.reporting.rows import allocation_views, device_views, failures, plugin_views, with_health_watch
+from dragoman.reporting.rows import allocation_views, device_views, failures, plugin_views, with_background_failure
 from dragoman.reporting.usage import pool_usage
 from dragoman.reporting.views import AllocationView, DeviceView, PoolUsage
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.json_access import text_at
 
 _MAX_LOSSES = 20
+_WHILE_STARTING = "the other plugins are served meanwhile; SIGUSR1 logs where it waits"
 _NOT_REGISTERED = Problem(
     reason="NotRegistered",
     message="not registered with the kubelet",
@@ -84,11 +85,11 @@ class Inspector:
 
     def plugins(self) -> list[PluginStatus]:
         """Return the rows of ``dragoman plugins``."""
-        failing = self.agent.hooks.health_watch_failures()
-        return [with_health_watch(status, failing.get(status.type, "")) for status in self.serving_plugins()]
+        failing = self.agent.hooks.background_failures()
+        return [with_background_failure(status, failing.get(status, "")) for status in self.serving_plugins()]
 
     def serving_plugins(self) -> list[PluginStatus]:
-        """Return the plugins' states without failed health watches, which do not keep a manager from serving claims."""
+        """Return the plugins' states without failures in the background, which keep none from serving claims."""
         return plugin_views(self.agent.hooks.statuses(), self.agent.devices.inventory.degraded())
 
     def unready(self) -> str:
@@ -199,6 +200,10 @@ class Inspector:
         # An old agent that *stands by* has handed over, but stays ready in case the new one fails.
         if handover.reason and not handover.stands_by:
             yield _readiness_problem("NotActive", handover.reason)
+        for status in self.agent.plugins.loading:
+            yield _readiness_problem("Recovering", f"{status} is still loading: {status.reason}", _WHILE_STARTING)
+        for status in self.agent.hooks.starting():
+            yield _readiness_problem("Recovering", f"{status} is still starting", _WHILE_STARTING)
         for reason in self._recovery_reasons():
             yield _readiness_problem("Recovering", reason)
 

@@ -206,7 +206,7 @@ def _registered(
     ``request`` builds the hook's argument from the callback that collects those things. If a plugin fails, the error
     is appended to ``problems``, and nothing of that plugin is yielded.
     """
-    for entry in entrypoints.in_name_order(entrypoints.installed() if entries is None else entries):
+    for entry in entrypoints.in_order_of_precedence(entrypoints.installed() if entries is None else entries):
         descriptors = [(entry.name, plugin) for plugin in installed([entry]) if isinstance(plugin, Commands)]
         loaded = loading.load_descriptors(descriptors, context=_context, log_level="DEBUG")
         owner = str(entrypoints.inspect(entry))

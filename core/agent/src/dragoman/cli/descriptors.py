@@ -16,12 +16,12 @@ from dragoman_hookspecs import (
 )
 
 TIMEOUT = 20.0
-"""Seconds that the import of one plugin, or the registration of its commands, may take."""
+"""Seconds that the registration of one plugin's commands may take."""
 
 
 def find(entries: Iterable[EntryPoint] | None = None, *, blocked: Collection[str] = ()) -> Installed:
     """Import the plugins as the agent does, without creating them."""
-    catalog = Catalog(blocked=blocked, timeout=TIMEOUT)
+    catalog = Catalog(blocked=blocked)
     catalog.scan(entries)
     return catalog.installed()
 

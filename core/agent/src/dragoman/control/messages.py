@@ -10,10 +10,12 @@ agents of different releases talk to each other here during an update.
 
 from __future__ import annotations
 
+import json
 from typing import Any
 
 import msgspec
 
+from dragoman.text import as_utf8
 from dragoman_hookspecs import DragomanError, JsonObject
 
 VERSION = 1
@@ -89,12 +91,16 @@ def parse_request(line: bytes) -> Request:
 
 def encode_result(value: object) -> bytes:
     """Encode a response as one line, with dataclasses as objects. Raises ``TypeError`` for non-JSON values."""
-    return msgspec.json.encode(_Answer(version=VERSION, result=value)) + b"\n"
+    answer = _Answer(version=VERSION, result=value)
+    try:
+        return msgspec.json.encode(answer) + b"\n"
+    except UnicodeEncodeError:  # The kernel allows any bytes in the name of a link or file.
+        return json.dumps(msgspec.to_builtins(answer), ensure_ascii=False).encode(errors="replace") + b"\n"
 
 
 def encode_error(kind: str, message: str) -> bytes:
     """Encode an error as one line."""
-    return msgspec.json.encode(_Answer(version=VERSION, error=_ErrorBody(kind, message))) + b"\n"
+    return msgspec.json.encode(_Answer(version=VERSION, error=_ErrorBody(kind, as_utf8(message)))) + b"\n"
 
 
 def parse_answer(line: bytes) -> Any:

@@ -13,6 +13,7 @@ from collections.abc import AsyncIterator, Iterator
 import msgspec
 from loguru import logger
 
+from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background, run_until
 from dragoman.config.documents import check_document
@@ -36,6 +37,8 @@ from dragoman_hookspecs import DragomanError, RunController
 FIELD_MANAGER = "dragoman-controller"
 _CONNECTIONS = 32
 """More than the controllers use at once, so that renewing the lease does not queue behind their writes."""
+_LONGEST_PAUSE = 30.0
+"""Seconds between the attempts to create a plugin that keeps failing."""
 _MAX_PROBLEMS = 10
 """How many problems the Lease's annotation lists."""
 _NO_ELECTION = Problem(
@@ -116,7 +119,7 @@ class ControllerHost:
 
             self._leading = True
             # Renew from now on: starting the plugins may take longer than the lease lasts.
-            starting = asyncio.create_task(self._hooks.start())
+            starting = asyncio.create_task(self._start_plugins())
             logger.info("controllers run: {}", ", ".join(self._names))
             try:
                 # Without an election, wait until cancelled.
@@ -127,6 +130,14 @@ class ControllerHost:
                 await self._hooks.stop()
                 self._leading = False
                 self._metrics.plugins.clear()
+
+    async def _start_plugins(self) -> None:
+        """Start the plugins. Then keep trying to create those whose settings check or constructor failed."""
+        await self._hooks.start()
+        backoff, plugins = Backoff(maximum=_LONGEST_PAUSE), self._plugins
+        while any(plugins.may_load_later(status) for status, _ in plugins.refused):
+            await self._clock.sleep(backoff.next())
+            await self._hooks.apply_settings(plugins.sections)
 
     def _request(self, plugin: str, stopped: threading.Event) -> RunController:
         """Return the request for one plugin's ``run_controller`` hook."""
@@ -177,6 +188,7 @@ class ControllerHost:
     def _publish_problems(self) -> dict[str, str]:
         """Emit events for the plugins' problems, and return them as an annotation for the next write of the Lease."""
         problems = list(reported_by_plugins(self._plugins if self._leading else ()))
+        problems += broken_plugins(self._hooks.statuses())
         self._problem_events.announce(problems)
         return {PROBLEMS_ANNOTATION: msgspec.json.encode(summary(problems, _MAX_PROBLEMS)).decode()}
 

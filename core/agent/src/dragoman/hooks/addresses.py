@@ -79,9 +79,12 @@ class AddressHooks:
         self._recovered.clear()
         if not complete:
             return
-        for type_, calls in self._providers().items():
+
+        async def recover(type_: str, calls: PluginCalls) -> None:
             with contextlib.suppress(DragomanError):  # logged by the call, and retried before the next assignment
                 await self._recover(type_, calls)
+
+        await asyncio.gather(*(recover(type_, calls) for type_, calls in self._providers().items()))
 
     def forget_releases(self) -> None:
         """Forget which leases were released during a rebuild, so that the next ``recover`` trusts the ledger alone.

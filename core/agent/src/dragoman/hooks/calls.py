@@ -11,14 +11,17 @@ from __future__ import annotations
 import time
 from collections.abc import Hashable
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from loguru import logger
 
 from dragoman.config import Limits
-from dragoman.hooks.results import result_errors, without_secrets
+from dragoman.hooks.messages import bounded_error
+from dragoman.hooks.results import WrongResult, accepted, has_result
 from dragoman.hooks.workers import Call, EarlierCallHangs, Inline, NotStarted, Runner, TimedOut, Worker
 from dragoman.plugins import LoadedPlugin
+from dragoman.text import bounded
 from dragoman_hookspecs import Allocation, AttachPending, DragomanError, InvalidConfig
 from dragoman_kit.redaction import described
 
@@ -39,6 +42,10 @@ _HARMLESS = frozenset(
     }
 )
 """Hooks that change no device or file. An abandoned call of one of these can do no harm."""
+_UNATTENDED = frozenset({"verify_devices", "recover_addresses", "check_standby", "detach_addresses", "prune_metadata"})
+"""Hooks whose failure fails no claim, and so would only be in the log."""
+_BUG_SECONDS = 60.0
+"""How long the plugin's status shows such a failure, unless the hook succeeds earlier."""
 
 
 class PluginError(DragomanError):
@@ -87,6 +94,8 @@ class PluginCalls:
         self.down = ""
         """Why no hook but ``start`` and ``stop`` may be called; empty while the plugin works."""
         self._limits = limits
+        self._bugs: dict[str, tuple[float, str]] = {}
+        """When and why each unattended hook last crashed or returned a wrong result."""
         self._queue_timeout = queue_timeout
         # A descriptor may declare how many of the plugin's hooks can run at the same time.
         threads = getattr(plugin.descriptor, "concurrent", 1)
@@ -102,6 +111,14 @@ class PluginCalls:
         """Return why the plugin is degraded, or ""."""
         hanging = [call for runner in (self._worker, *self._readers.values()) for call in runner.abandoned_calls()]
         return "; ".join(filter(None, [self.down, *(f"{call.name} has not returned yet" for call in hanging)]))
+
+    def recent_bugs(self) -> list[str]:
+        """Return the recent crashes and wrong results of the hooks whose failure fails no claim."""
+        return [message for when, message in self._bugs.values() if time.monotonic() < when + _BUG_SECONDS]
+
+    def hangs_in(self, name: str) -> bool:
+        """Return whether a call of this name has timed out and still runs. One about no device has its hook's name."""
+        return any(call.name == name for call in self._worker.abandoned_calls())
 
     def unfinished(self) -> list[str]:
         """Return the abandoned calls that may still change something."""
@@ -133,8 +150,11 @@ class PluginCalls:
         except DragomanError as error:
             bound.warning(f"{hook} failed after {time.monotonic() - began:.3f} s: {error}")
             bound.opt(exception=error).debug(f"where {hook} failed")
+            if hook in _UNATTENDED and isinstance(error, PluginError) and not self.down:
+                self._bugs[hook] = time.monotonic(), str(error)
             raise
 
+        self._bugs.pop(hook, None)
         if hook not in {"verify_devices", "verify_links", "check_standby"}:  # they run every few seconds
             bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
         return result
@@ -142,17 +162,12 @@ class PluginCalls:
     async def _checked(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
         if self.down and hook not in {"start", "stop"}:
             raise PluginError(f"{self.plugin.status} cannot be asked to {hook}{about}: {self.down}")
-        result = await self._run(hook, request, about, wait_for_abandoned=wait_for_abandoned)
-        if errors := result_errors(hook, request, result):
-            raise PluginError(f"{self._what(hook, about)} returned a wrong result: {'; '.join(errors)}")
-        return without_secrets(result)
 
-    async def _run(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
-        plugin, timeout = self.plugin, getattr(self._limits, hook)
+        what, timeout = f"{hook} of {self.plugin.status}{about}", getattr(self._limits, hook)
         # A hanging plugin must not delay shutdown beyond its stop timeout.
         queue_timeout = timeout if hook == "stop" else self._queue_timeout
         call = Call(
-            lambda: plugin.call(hook, request),
+            partial(_checked_call, self.plugin, hook, request, what),
             hook=hook,
             name=f"{hook}{about}",
             timeout=timeout,
@@ -162,22 +177,31 @@ class PluginCalls:
         )
 
         runner = self._readers.get(hook, self._worker)
-        what = self._what(hook, about)
         try:
             await runner.run(call)
         except TimedOut:
             message = f"{what} did not return within {timeout:g} s; what it did is unknown until it returns"
             raise PluginTimeout(message) from None
         except NotStarted as busy:
-            message = f"{what} did not begin within {queue_timeout:g} s: the plugin is busy with {busy.args[0]}"
+            message = f"{what} did not begin within {queue_timeout:g} s: {busy.args[0]}"
             raise PluginTimeout(message) from None
         except EarlierCallHangs as earlier:
             message = f"{what} must wait: {earlier.args[0]} has not returned yet"
             raise PluginTimeout(message) from None
         return _answer(call, what)
 
-    def _what(self, hook: str, about: About) -> str:
-        return f"{hook} of {self.plugin.status}{about}"
+
+def _checked_call(plugin: LoadedPlugin, hook: str, request: object, what: str) -> Any:
+    """Call a hook and check its answer. This runs on the plugin's thread, where a huge answer delays nobody else."""
+    try:
+        result = plugin.call(hook, request)
+        return accepted(hook, request, result) if has_result(hook) else None
+    except WrongResult as error:
+        raise PluginError(f"{what} returned a wrong result: {error}") from None
+    except DragomanError as error:
+        if (shorter := bounded_error(error)) is not error:
+            raise shorter from None
+        raise
 
 
 def _answer(call: Call, what: str) -> Any:
@@ -187,7 +211,7 @@ def _answer(call: Call, what: str) -> Any:
         return call.result
     if isinstance(error, DragomanError):
         raise error
-    raise PluginError(f"{what} raised {described(error)}") from error
+    raise PluginError(f"{what} raised {bounded(described(error))}") from error
 
 
 def _runner(name: str, threads: int, *, inline: bool) -> Runner:

@@ -10,10 +10,15 @@ the device or claim that the call concerns.
 
 from __future__ import annotations
 
+import asyncio
+from collections import defaultdict
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 
+from dragoman.aio import overdue
 from dragoman.aio.clock import Clock
+from dragoman.aio.locks import SharedLock
 from dragoman.config import Limits
 from dragoman.hooks.addresses import AddressHooks
 from dragoman.hooks.calls import NOTHING, About, PluginCalls, PluginError, PluginMissing, PluginTimeout, about
@@ -22,7 +27,7 @@ from dragoman.hooks.link_plugins import LinkHooks
 from dragoman.hooks.watches import WatchClock
 from dragoman.model.claims.parameters import Kind
 from dragoman.model.packages import package_note
-from dragoman.plugins import LoadedPlugin, PluginSet, PluginStatus, Sections
+from dragoman.plugins import LoadedPlugin, PluginSet, PluginState, PluginStatus, Sections
 from dragoman_hookspecs import (
     Allocation,
     AttachDevice,
@@ -56,6 +61,7 @@ from dragoman_hookspecs import (
     Verified,
     VerifyDevices,
     WriteMetadata,
+    Writer,
     WrittenMetadata,
 )
 from dragoman_hookspecs.descriptors import Schema
@@ -116,6 +122,9 @@ class Hooks:
         def calls(plugin: LoadedPlugin) -> PluginCalls:
             return PluginCalls(plugin, limits or Limits(), queue_timeout=queue_timeout, inline=inline)
 
+        self._plugins = plugins
+        self._pruning: defaultdict[PluginCalls, SharedLock] = defaultdict(SharedLock)
+        """By writer. Writes share the lock, so that a prune never removes the files of a claim that is newer."""
         self._lifecycle = Lifecycle(
             plugins,
             calls,
@@ -161,9 +170,20 @@ class Hooks:
         """Set the function that returns a manager's records for ``start`` and ``apply_settings``."""
         self._lifecycle.records = records
 
-    async def start(self) -> None:
-        """Start every plugin and its watch threads; failures are recorded and retried, never raised."""
-        await self._lifecycle.start()
+    async def start(self, seconds: float = overdue.TIMEOUT) -> None:
+        """Start every plugin and its watch threads; failures are recorded and retried, never raised.
+
+        Plugins that take longer than ``seconds`` go on starting in the background.
+        """
+        await self._lifecycle.start(seconds)
+
+    def starting(self) -> Sequence[PluginStatus]:
+        """Return the plugins whose ``start`` is overdue and has not returned."""
+        return self._lifecycle.starting()
+
+    def is_within_start_timeout(self) -> bool:
+        """Return whether a plugin's first ``start`` is running, and has not used up its own timeout."""
+        return self._lifecycle.is_within_start_timeout()
 
     async def stop(self) -> None:
         """Stop the plugins in reverse order."""
@@ -189,9 +209,9 @@ class Hooks:
         """Call back on the event loop with a manager's type and its reports, or None if its watch failed."""
         self._lifecycle.on_health.append(callback)
 
-    def health_watch_failures(self) -> dict[str, str]:
-        """Return why ``watch_health`` keeps failing, by the type of each such manager."""
-        return self._lifecycle.health_watch_failures()
+    def background_failures(self) -> dict[PluginStatus, str]:
+        """Return why watches, and other hooks whose errors reach no claim, keep failing."""
+        return self._lifecycle.background_failures()
 
     def has_health(self, type_: str) -> bool:
         """Return whether the manager watches health at all."""
@@ -211,7 +231,7 @@ class Hooks:
         self, type_: str, device: Device, allocation: Allocation, siblings: Sequence[Allocation] = ()
     ) -> InvalidConfig | None:
         """Return why the manager refuses an allocation's parameters, or None if it does not, or lacks the hook."""
-        calls = self._of(type_)
+        calls = self._for_new_claim(type_)
         if not calls.plugin.has("check_config"):
             return None
         request = CheckConfig(device=device, allocation=allocation, siblings=siblings)
@@ -223,7 +243,7 @@ class Hooks:
 
     async def plan_device(self, type_: str, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
         """Return the manager's plan for a device, or an empty object if it lacks the hook."""
-        calls = self._of(type_)
+        calls = self._for_new_claim(type_)
         if not calls.plugin.has("plan_device"):
             return {}
         request = PlanDevice(allocation=allocation, others=others)
@@ -308,35 +328,53 @@ class Hooks:
         self, claim: MetadataClaim, devices: Sequence[MetadataDevice], *, accepts_edits: bool = False
     ) -> Sequence[WrittenMetadata]:
         """Have each enabled writer write a claim's metadata, in order. Raises the first failure."""
-        name = f"{claim.namespace}/{claim.name} ({claim.uid})"
+        for status, descriptor in self._lifecycle.not_served():
+            is_coming = status.state is PluginState.LOADED or self._plugins.may_load_later(status)
+            if isinstance(descriptor, Writer) and is_coming and status.state is not PluginState.DISABLED:
+                raise PluginMissing(f"{status} writes for every claim, and is not loaded: {status.reason or 'not yet'}")
+
+        subject = About(claim=f"{claim.namespace}/{claim.name} ({claim.uid})", key=("claim", claim.uid))
         request = WriteMetadata(claim=claim, devices=tuple(devices), accepts_edits=accepts_edits)
-        return [
-            await calls.call("write_metadata", request, about=About(claim=name, key=("claim", claim.uid)))
-            for calls in self._writers()
-            if calls.plugin.enabled
-        ]
+        written = []
+        for calls in self._writers():
+            if calls.plugin.enabled:
+                async with self._pruning[calls].shared():
+                    if calls.hangs_in("prune_metadata"):
+                        raise PluginTimeout(f"prune_metadata of {calls.plugin.status} has not returned yet")
+                    written.append(await calls.call("write_metadata", request, about=subject))
+        return written
 
     async def remove_metadata(self, claim_uid: str) -> None:
-        """Have every writer remove a claim's metadata, even if one of them fails. Raises the first failure."""
+        """Have every writer remove a claim's metadata, even if one fails. Raises the first failure of an enabled one.
+
+        Disabling a broken writer must let pods end. Its ``prune_metadata`` can remove what it leaves behind.
+        """
         subject = About(claim=claim_uid, key=("claim", claim_uid))
+        request = RemoveMetadata(claim_uid=claim_uid)
         failures: list[DragomanError] = []
         for calls in self._writers():
+            if not calls.plugin.enabled and calls.problem():
+                continue  # it hangs or is not started, and each pod would wait for the timeout
             try:
-                request = RemoveMetadata(claim_uid=claim_uid)
                 await calls.call("remove_metadata", request, about=subject, wait_for_abandoned=True)
             except DragomanError as error:
-                failures.append(error)
+                if calls.plugin.enabled:
+                    failures.append(error)
         if failures:
             raise failures[0]
 
     async def prune_metadata(self, keep: Callable[[], set[str]]) -> None:
-        """Have the writers remove the files of all claims except those whose UIDs ``keep`` returns.
+        """Have the writers remove the files of all claims except those whose UIDs ``keep`` returns. Never raises.
 
         ``keep`` is called again for each writer, so that a claim that was prepared in the meantime is kept.
         """
-        for calls in self._writers():
-            if calls.plugin.has("prune_metadata"):
-                await calls.call("prune_metadata", PruneMetadata(keep=frozenset(keep())))
+
+        async def prune(calls: PluginCalls) -> None:
+            async with self._pruning[calls].exclusive():
+                with suppress(DragomanError):  # logged by the call
+                    await calls.call("prune_metadata", PruneMetadata(keep=frozenset(keep())))
+
+        await asyncio.gather(*(prune(calls) for calls in self._writers() if calls.plugin.has("prune_metadata")))
 
     async def report_pod(self, request: ReportPod) -> None:
         """Report a pod through each enabled writer that has the hook. Raises the first failure."""
@@ -354,9 +392,19 @@ class Hooks:
                 return calls
 
         reasons = [f" ({status}: {status.reason})" for status in self.statuses() if status.type == type_]
-        advice = "install and enable the distribution that brings it"
+        advice = "install and enable the distribution that brings it, then send the agent SIGHUP or restart it"
         detail = "".join(reasons) or package_note("deviceManager", type_)
         raise PluginMissing(f"device manager {type_} is not loaded{detail}: {advice}")
+
+    def _for_new_claim(self, type_: str) -> PluginCalls:
+        """Like ``_of``, but raise a ``DragomanError`` if the manager is not started, or hangs in its recovery."""
+        calls = self._of(type_)
+        if calls.down:
+            raise PluginError(f"{calls.plugin.status} takes no claims: {calls.down}")
+        # That call removes the devices that it was not told of, so it would remove a new one.
+        if calls.hangs_in("recover_devices"):
+            raise PluginTimeout(f"{calls.plugin.status} takes no claims: recover_devices has not returned yet")
+        return calls
 
     def _with(self, type_: str, hook: str) -> PluginCalls:
         """Like ``_of``, but raise ``PluginError`` if the manager lacks the hook."""

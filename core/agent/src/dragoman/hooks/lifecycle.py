@@ -14,15 +14,17 @@ import asyncio
 import contextlib
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from threading import Event
 from typing import Any
 
 from loguru import logger
 
+from dragoman.aio import overdue
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock, SystemClock
 from dragoman.hooks.calls import PluginCalls, PluginError
-from dragoman.hooks.results import report_errors, without_secrets
+from dragoman.hooks.results import WrongResult, accepted_reports
 from dragoman.hooks.watches import RealClock, Watch, WatchClock
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginState, PluginStatus, Sections
 from dragoman_hookspecs import (
@@ -43,6 +45,15 @@ OnChange = Callable[[str], None]
 OnHealth = Callable[[str, Sequence[HealthReport] | None], None]
 RunRequest = Callable[[str, Event], RunController]
 """Builds the request for the controller of that name, which runs until the event is set."""
+
+
+_HEAD_START = 1.0
+"""Seconds after which the next plugin is started beside one whose ``start`` has not returned."""
+_STARTING = "it is still starting"
+_WATCH_CONSEQUENCES = {
+    "watch_health": "the health of its devices is unknown",
+    "watch_devices": "only the periodic scan finds changes",
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,18 +107,42 @@ class Lifecycle:
         self._started: set[PluginCalls] = set()
         self._watches: dict[PluginCalls, dict[str, Watch]] = {}
         self._retries: dict[PluginCalls, asyncio.Task[None]] = {}
+        """The tasks that start plugins in the background."""
+        self._first_attempts: dict[PluginCalls, asyncio.Task[bool]] = {}
         self._changing = asyncio.Lock()
         """Held by ``start``, ``stop`` and ``apply_settings``, so that they do not overlap."""
         self._crashed: dict[str, str] = {}
         """Controllers that wait for a restart, with the reason."""
 
-    async def start(self) -> None:
-        """Start the plugins that are not running, in order. A failed start is retried until ``stop``."""
+    async def start(self, seconds: float = overdue.TIMEOUT) -> None:
+        """Start the plugins that are not running, in order. A failed start is retried until ``stop``.
+
+        A slow plugin holds up the next for only a moment. After ``seconds`` it goes on in the background.
+        """
         async with self._changing:
-            self._loop = asyncio.get_running_loop()
+            loop = self._loop = asyncio.get_running_loop()
+            deadline = loop.time() + seconds
+            attempts: dict[PluginCalls, asyncio.Task[bool]] = {}
             for calls in self.served:
-                if calls not in self._started and calls not in self._retries:
-                    await self._start_or_retry(calls)
+                if calls not in self._started and calls not in self._retries and self._should_run(calls):
+                    attempts[calls] = self._first_attempts[calls] = asyncio.create_task(self._start_one(calls))
+                    self._retries[calls] = asyncio.create_task(self._finish_start(calls, attempts[calls]))
+                    await asyncio.wait([attempts[calls]], timeout=_HEAD_START)
+
+            if attempts:
+                await asyncio.wait(attempts.values(), timeout=max(deadline - loop.time(), _HEAD_START))
+            for calls, attempt in attempts.items():
+                if not attempt.done():
+                    calls.down = _STARTING
+                    attempt.add_done_callback(partial(self._first_attempt_ended, calls))
+
+    def starting(self) -> list[PluginStatus]:
+        """Return the plugins whose ``start`` is overdue and has not returned."""
+        return [calls.plugin.status for calls in self.served if calls.down == _STARTING or calls.hangs_in("start")]
+
+    def is_within_start_timeout(self) -> bool:
+        """Return whether a plugin's first ``start`` is running, and has not used up its own timeout."""
+        return not all(attempt.done() for attempt in self._first_attempts.values())
 
     async def stop(self) -> None:
         """Stop in reverse order, abandoning threads that hang. ``start`` undoes even a cancelled stop."""
@@ -144,12 +179,16 @@ class Lifecycle:
             for status in self._plugins.statuses
         ]
 
-    def health_watch_failures(self) -> dict[str, str]:
-        """Return why ``watch_health`` keeps failing, by the type of each such manager."""
+    def background_failures(self) -> dict[PluginStatus, str]:
+        """Return why watches, and other hooks whose errors reach no claim, keep failing. These plugins still serve."""
         failures = {}
-        for calls, watches in self._watches.items():
-            if "watch_health" in watches and (reason := watches["watch_health"].lasting_failure()):
-                failures[calls.plugin.status.type] = reason
+        for calls in self.served:
+            reasons = calls.recent_bugs()
+            for hook, consequence in _WATCH_CONSEQUENCES.items():
+                if (watch := self._watches.get(calls, {}).get(hook)) and (reason := watch.lasting_failure()):
+                    reasons.append(f"{hook} keeps failing, so {consequence}: it {reason}")
+            if reasons:
+                failures[calls.plugin.status] = "; ".join(reasons)
         return failures
 
     async def apply_settings(self, sections: Sections) -> Applied:
@@ -180,10 +219,25 @@ class Lifecycle:
     async def _start_or_retry(self, calls: PluginCalls) -> None:
         if self._loop is None:
             return  # another agent is the node's active one; this one starts all plugins when it takes over
-        if isinstance(calls.plugin.descriptor, NodeService) and not calls.plugin.enabled:
-            return  # other plugins run while disabled, to serve their prepared claims, but a node service has none
-        if not await self._start_one(calls):
+        if self._should_run(calls) and not await self._start_one(calls):
             self._retries[calls] = asyncio.create_task(self._retry(calls))
+
+    def _should_run(self, calls: PluginCalls) -> bool:
+        # Other plugins run while disabled, to serve their prepared claims, but a node service has none.
+        return calls.plugin.enabled or not isinstance(calls.plugin.descriptor, NodeService)
+
+    async def _finish_start(self, calls: PluginCalls, first_attempt: asyncio.Task[bool]) -> None:
+        if not await first_attempt:
+            await self._retry(calls)
+
+    def _first_attempt_ended(self, calls: PluginCalls, attempt: asyncio.Task[bool]) -> None:
+        if not attempt.cancelled() and attempt.result():
+            self._announce_late_start(calls)
+
+    def _announce_late_start(self, calls: PluginCalls) -> None:
+        if type_ := calls.plugin.status.type:
+            self._call_on_loop(self.on_late_start, type_)
+            self._call_on_loop(self.on_change, type_)
 
     async def _start_one(self, calls: PluginCalls) -> bool:
         """Start a plugin and its watches, and return whether that succeeded."""
@@ -208,14 +262,13 @@ class Lifecycle:
         while True:
             await self._clock.sleep(backoff.next())
             if await self._start_one(calls):
-                if type_ := calls.plugin.status.type:
-                    self._call_on_loop(self.on_late_start, type_)
-                    self._call_on_loop(self.on_change, type_)
+                self._announce_late_start(calls)
                 return
 
     async def _stop_one(self, calls: PluginCalls) -> None:
-        if retry := self._retries.pop(calls, None):
-            retry.cancel()
+        for task in (self._first_attempts.pop(calls, None), self._retries.pop(calls, None)):
+            if task:
+                task.cancel()
         for watch in self._watches.pop(calls, {}).values():
             watch.stop()
 
@@ -233,7 +286,7 @@ class Lifecycle:
         Raises ``DragomanError``. The plugin then keeps its old settings.
         """
         old = calls.plugin
-        enabled, settings = sections.open(old.descriptor)  # decodes and validates the plugin's section
+        enabled, settings = await self._in_thread(lambda: sections.open(old.descriptor))  # runs the plugin's checks
         if settings == old.settings and enabled == old.enabled:
             return ""
 
@@ -310,10 +363,12 @@ class Lifecycle:
 
     def _health_callback(self, plugin: LoadedPlugin, stopped: Event) -> Callable[[Sequence[HealthReport]], None]:
         def report(reports: Sequence[HealthReport]) -> None:
-            if errors := report_errors(reports):
-                raise PluginError(f"watch_health of {plugin.status} sent an invalid report: {'; '.join(errors)}")
+            try:
+                accepted = accepted_reports(reports)
+            except WrongResult as error:
+                raise PluginError(f"watch_health of {plugin.status} sent an invalid report: {error}") from None
             if not stopped.is_set():
-                self._call_on_loop(self.on_health, plugin.status.type, tuple(without_secrets(reports)))
+                self._call_on_loop(self.on_health, plugin.status.type, accepted)
 
         return report
 

@@ -1,20 +1,21 @@
-"""Validates what hooks return, and removes secrets from the messages in it.
+"""Validates what hooks return.
 
 Plugins are other people's code, so the agent checks the type of every field, and that what the ledger is to store is
-JSON. ``calls`` turns the errors into a ``PluginError``.
+JSON. ``values`` then checks sizes and values, and ``messages`` cleans the texts for people.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Iterator, Sequence, Sized
 from typing import Any
 
+from dragoman.hooks.messages import cleaned, first
+from dragoman.hooks.values import size_errors, value_errors
+from dragoman.text import bounded
 from dragoman_hookspecs import (
     AssignedAddresses,
     Attached,
     ContainerEdits,
-    Device,
     DeviceDescription,
     Fault,
     HealthReport,
@@ -23,13 +24,13 @@ from dragoman_hookspecs import (
     JsonObject,
     Metadata,
     Prepared,
-    Problem,
+    Record,
     Recovered,
     Recovery,
     Verified,
     WrittenMetadata,
 )
-from dragoman_kit.redaction import redact_fault, redact_text
+from dragoman_kit.entries import MAX_DEVICES
 from dragoman_kit.schema import json_errors, type_errors
 
 _TYPES: dict[str, Any] = {
@@ -52,45 +53,57 @@ _ONE_FOR_EACH = {"verify_links": ("links", str), "describe_claim": ("devices", D
 """For the hooks that answer each item of a list: the name of that list in the request, and the type of an answer."""
 
 
-def result_errors(hook: str, request: Any, result: Any) -> list[str]:
-    """Return everything that is wrong with the result of a hook."""
-    return [str(fault) for fault in _errors(hook, request, result)]
+class WrongResult(Exception):
+    """A result cannot be used. The message lists its first errors."""
 
 
-def report_errors(reports: object) -> list[str]:
-    """Return what is wrong with what a health watch reported."""
-    return [str(fault) for fault in _list_errors(reports, HealthReport)]
+def has_result(hook: str) -> bool:
+    """Return whether the agent uses what a hook returns."""
+    return hook in {*_TYPES, *_ONE_FOR_EACH, "verify_devices", "check_config", "check_link"}
 
 
-def without_secrets(result: Any) -> Any:
-    """Redact the messages in a valid result or health report, which become events and conditions."""
-    match result:
-        case list() | tuple():
-            return [without_secrets(item) for item in result]
-        case str():
-            result = redact_text(result)
-        case InvalidConfig():
-            faults = tuple(map(redact_fault, result.faults))
-            if faults != result.faults:
-                result = InvalidConfig(faults)
-        case Inventory() if any(device.unhealthy for device in result.devices):
-            result = replace(result, devices=tuple(without_secrets(result.devices)))
-        case Device() if result.unhealthy:
-            result = replace(result, unhealthy=redact_text(result.unhealthy), cause=without_secrets(result.cause))
-        case HealthReport() | Recovered() if result.message:
-            result = replace(result, message=redact_text(result.message))
-        case Problem():
-            result = replace(
-                result,
-                message=redact_text(result.message),
-                advice=redact_text(result.advice),
-                evidence=redact_text(result.evidence),
-            )
-        case Verified() if result.lost or result.drift or result.problems:
-            drift = tuple(without_secrets(result.drift))
-            problems = tuple(without_secrets(result.problems))
-            result = replace(result, lost=redact_text(result.lost), drift=drift, problems=problems)
+def accepted(hook: str, request: Any, result: Any) -> Any:
+    """Return the result of a hook with clean messages. Raises ``WrongResult``."""
+    if isinstance(result, Inventory) and isinstance(result.devices, Sized):
+        _refuse(_length_errors(result.devices, "devices"))  # first, because the other checks take long
+    _refuse(_errors(hook, request, result))
+
+    result = cleaned(result)
+    if isinstance(result, InvalidConfig):
+        return result
+    answers = result if isinstance(result, list) else [result]
+    for answer, record in zip(answers, _records(request, len(answers)), strict=True):
+        _refuse(size_errors(answer, record))
+        _refuse(value_errors(answer))
     return result
+
+
+def accepted_reports(reports: Any) -> tuple[HealthReport, ...]:
+    """Return what a health watch has reported, with clean messages. Raises ``WrongResult``."""
+    if isinstance(reports, Sized):
+        _refuse(_length_errors(reports, "reports"))
+    _refuse(_list_errors(reports, HealthReport))
+
+    clean = tuple(cleaned(reports))
+    for report in clean:
+        _refuse(size_errors(report))
+    return clean
+
+
+def _refuse(faults: Iterable[Fault]) -> None:
+    if errors := [str(fault) for fault in faults]:
+        raise WrongResult(bounded("; ".join(first(errors))))
+
+
+def _length_errors(items: Sized, what: str) -> Iterator[Fault]:
+    if len(items) > MAX_DEVICES:
+        yield Fault("", f"has {len(items)} {what}, and the limit is {MAX_DEVICES}")
+
+
+def _records(request: Any, answers: int) -> Sequence[Record | None]:
+    """Return the record that each answer is about, if the request has any."""
+    records: Sequence[Record] = getattr(request, "records", ())
+    return records or [getattr(request, "record", None)] * answers
 
 
 def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
@@ -102,9 +115,7 @@ def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
         list_name, answer_type = _ONE_FOR_EACH[hook]
         return _list_errors(result, answer_type) or _count_errors(getattr(request, list_name), result, list_name)
 
-    expected = _TYPES.get(hook)
-    if expected is None:
-        return ()
+    expected = _TYPES[hook]
     if expected is JsonObject:
         return _type_error(result, dict) or _json_errors("", result)
     return _type_error(result, expected) or [*_field_errors(expected, result), *_state_errors("", result)]

@@ -5,6 +5,7 @@ A watch hook, such as ``watch_devices`` or ``watch_health``, blocks until the ag
 
 from __future__ import annotations
 
+import asyncio
 import math
 import threading
 import time
@@ -13,6 +14,8 @@ from dataclasses import dataclass, replace
 from typing import Protocol
 
 from dragoman.aio.backoff import Backoff
+from dragoman.aio.threads import START_RETRY, try_start
+from dragoman.text import bounded
 from dragoman_kit.redaction import described
 
 RETURNED = "returned although it was not stopped"
@@ -68,11 +71,12 @@ class Watch:
         self._clock = clock
         self._failures = _Failures()
         self._stopped = threading.Event()
-        self._thread = threading.Thread(target=self._keep_running, name=f"dragoman {name}", daemon=True)
+        self._name = name
 
     def start(self) -> None:
-        """Start the thread."""
-        self._thread.start()
+        """Start the thread. If the process is short of threads, the running event loop keeps trying."""
+        if not self._stopped.is_set() and not try_start(f"dragoman {self._name}", self._keep_running):
+            asyncio.get_running_loop().call_later(START_RETRY, self.start)
 
     def run_once(self) -> None:
         """Call the hook once on this thread, for tests. Only an exception counts as a failure."""
@@ -113,5 +117,5 @@ class Watch:
         try:
             self._function(self._stopped)
         except BaseException as error:  # noqa: BLE001  # a plugin may even raise SystemExit
-            return f"raised {described(error)}"
+            return f"raised {bounded(described(error))}"
         return RETURNED

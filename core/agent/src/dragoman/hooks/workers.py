@@ -13,10 +13,13 @@ import contextvars
 import threading
 import time
 from collections.abc import Callable, Hashable
+from functools import partial
 from queue import SimpleQueue
 from typing import Any, Protocol
 
 from loguru import logger
+
+from dragoman.aio.threads import START_RETRY, try_start
 
 
 class Runner(Protocol):
@@ -37,7 +40,7 @@ class TimedOut(Exception):
 
 
 class NotStarted(Exception):
-    """The call timed out in the queue and will not run. ``args[0]`` names the calls that held the threads."""
+    """The call timed out in the queue and will not run. ``args[0]`` says why it got no thread."""
 
 
 class EarlierCallHangs(Exception):
@@ -117,7 +120,8 @@ class Worker:
         self._name = name
         self._size = threads
         self._queue: _Queue = SimpleQueue()
-        self._threads: list[threading.Thread] = []
+        self._threads = 0
+        """How many threads have been started."""
         self._unfinished = 0
         """How many calls are queued or running."""
         self._executing: set[Call] = set()
@@ -136,16 +140,19 @@ class Worker:
 
     def close(self) -> None:
         """Let the threads exit once idle. A later call starts new ones."""
-        for _ in self._threads:
+        for _ in range(self._threads):
             self._queue.put(None)
-        self._threads, self._queue = [], SimpleQueue()
+        self._threads, self._queue = 0, SimpleQueue()
 
     def abandoned_calls(self) -> list[Call]:
         """Return the abandoned calls that are still running."""
         return sorted((call for call in self._by_key.values() if call.abandoned), key=lambda call: call.name)
 
-    def _busy_with(self) -> str:
-        return ", ".join(sorted(call.name for call in list(self._executing))) or "nothing"
+    def _why_not_started(self) -> str:
+        if not self._threads:
+            return "the agent cannot start a thread; check the node's limit on process IDs"
+        running = ", ".join(sorted(call.name for call in list(self._executing)))
+        return f"the plugin is busy with {running or 'nothing'}"
 
     async def _wait_for_turn(self, call: Call) -> None:
         """Wait until no other call with the same key is queued or running. Raises ``EarlierCallHangs``."""
@@ -168,12 +175,14 @@ class Worker:
             self._by_key[call.key] = call
         self._queue.put((asyncio.get_running_loop(), call))
         self._unfinished += 1
-        if len(self._threads) < min(self._size, self._unfinished):
-            thread = threading.Thread(
-                target=self._serve, args=(self._queue,), name=f"{self._name}-{len(self._threads)}", daemon=True
-            )
-            self._threads.append(thread)
-            thread.start()
+
+    def _add_threads(self) -> bool:
+        """Start the threads that the queued calls need. Return False if one cannot be started now."""
+        while self._threads < min(self._size, self._unfinished):
+            if not try_start(f"{self._name}-{self._threads}", partial(self._serve, self._queue)):
+                return False
+            self._threads += 1
+        return True
 
     async def _wait(self, call: Call) -> None:
         """Wait until the call has finished. Raises ``TimedOut`` or ``NotStarted``."""
@@ -184,13 +193,13 @@ class Worker:
                 left = call.begun + call.timeout - now
             else:
                 # Check again within the call's own timeout, because it may have started meanwhile.
-                left = min(queued + call.queue_timeout - now, call.timeout)
+                left = min(queued + call.queue_timeout - now, call.timeout if self._add_threads() else START_RETRY)
 
             if left <= 0:
                 had_started = self._abandon(call)
                 if had_started:
                     raise TimedOut
-                raise NotStarted(self._busy_with())
+                raise NotStarted(self._why_not_started())
 
             try:
                 async with asyncio.timeout(left):

@@ -67,6 +67,16 @@ class ListStore(Protocol):
         """Save a list. Raises ``DragomanError``."""
 
 
+class Latecomers(Protocol):
+    """The managers that the agent's start has stopped waiting for."""
+
+    def loading(self) -> Sequence[str]:
+        """Return the types of those that have yet to be created. Their last list stays published."""
+
+    def is_late(self, type_: str) -> bool:
+        """Return whether the start does not wait for this manager's first scan."""
+
+
 class TopologyReader(Protocol):
     """Reads the host's links.
 
@@ -116,6 +126,7 @@ class NodeInventory:
         times: ScanTimes | None = None,
         last: ListStore | None = None,
         adjust: Adjust = lambda lists, *_: lists,
+        late: Latecomers | None = None,
     ) -> None:
         self._hooks = hooks
         self._read_topology = topology
@@ -134,6 +145,7 @@ class NodeInventory:
         self._first_scans_done = asyncio.Event()
         self._listeners: list[Callable[[], None]] = []
         self._adjust = adjust
+        self._late = late
         hooks.on_change(self.hint)
 
     def on_change(self, callback: Callable[[], None]) -> None:
@@ -147,6 +159,7 @@ class NodeInventory:
         try:
             while True:
                 enabled = [info.type for info in self._hooks.managers() if info.enabled]
+                enabled += self._late.loading() if self._late else ()
                 self._managers = {type_: self._managers.get(type_) or self._load(type_) for type_ in enabled}
 
                 for type_ in tasks.keys() - enabled:
@@ -359,7 +372,10 @@ class NodeInventory:
             self._first_scans_done.set()
 
     def _check_first_scans(self) -> None:
-        if all(manager.scanned for manager in self._managers.values()):
+        if self._first_scans_done.is_set():
+            return
+        unscanned = (manager.type for manager in self._managers.values() if not manager.scanned)
+        if all(self._late and self._late.is_late(type_) for type_ in unscanned):
             self._first_scans_done.set()
 
     def _notify(self) -> None:

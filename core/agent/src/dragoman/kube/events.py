@@ -162,7 +162,7 @@ class EventWriter:
                 "uid": subject.uid,
             },
             "reason": event.reason,
-            "message": event.message.encode()[:_MAX_MESSAGE_BYTES].decode(errors="ignore"),
+            "message": event.message.encode(errors="replace")[:_MAX_MESSAGE_BYTES].decode(errors="ignore"),
             "type": "Warning" if event.warning else "Normal",
             "count": waiting.count,
             "firstTimestamp": waiting.first,

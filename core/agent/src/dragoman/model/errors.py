@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.sandboxes import DeviceUse
+from dragoman.text import bounded
 from dragoman_hookspecs import DragomanError
 
 
@@ -58,9 +59,9 @@ class Failure:
     @property
     def reason(self) -> str:
         """What went wrong."""
-        return (
-            f"internal error of Dragoman ({self.error!r}); its log has the details" if self.is_bug else str(self.error)
-        )
+        if self.is_bug:
+            return bounded(f"internal error of Dragoman ({self.error!r}); its log has the details")
+        return bounded(str(self.error))
 
     def __str__(self) -> str:
         return summarize([self])

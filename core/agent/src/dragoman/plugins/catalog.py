@@ -7,7 +7,7 @@ and how to create it. Creating it is left to ``loading``.
 from __future__ import annotations
 
 import importlib
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from importlib.metadata import EntryPoint
 
@@ -20,14 +20,19 @@ from dragoman.plugins.entrypoints import (
     all_links_keys,
     blocked_reason,
     in_name_order,
+    in_order_of_precedence,
     inspect,
     installed,
 )
 from dragoman.plugins.from_images import image_plugins
 from dragoman.plugins.hookcheck import KINDS
-from dragoman.plugins.importing import Rejected, check_descriptor, import_descriptors
+from dragoman.plugins.importing import Rejected, StillLoading, check_descriptor, import_descriptors
 from dragoman.plugins.sections import section_path
 from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, LinkPlugin
+
+Timeout = Callable[[PluginStatus], float]
+LONG_TIMEOUT = 20.0
+"""Seconds for an import or a constructor, if the process cannot go on and load the plugin later."""
 
 _BROKEN = frozenset({PluginState.FAILED, PluginState.INCOMPATIBLE})
 
@@ -44,11 +49,15 @@ class Entry:
 class Catalog:
     """The plugins that were found so far, each with its descriptor or the reason why it has none.
 
-    ``blocked`` names entry points or distributions. ``timeout`` is in seconds per import.
+    ``blocked`` names entry points or distributions. ``timeout`` returns the seconds that one import or
+    constructor of a plugin may take. The distributions ``in_use`` win a conflict with other third parties.
     """
 
-    def __init__(self, *, blocked: Collection[str] = (), timeout: float = 20.0) -> None:
+    def __init__(
+        self, *, blocked: Collection[str] = (), timeout: Timeout = lambda _: LONG_TIMEOUT, in_use: Collection[str] = ()
+    ) -> None:
         self.timeout = timeout
+        self._in_use = in_use
         self._blocked = blocked
         self._entries: list[Entry] = []
         self._owners: dict[str, tuple[object, PluginStatus]] = {}
@@ -91,16 +100,28 @@ class Catalog:
         # Python cannot import a module twice, so another version of a plugin is not a new one.
         known = {(old.status.name, old.status.distribution) for old in self._entries}
 
-        new_entries: list[Entry] = []
-        for entry in in_name_order(installed() if entry_points is None else entry_points):
+        found = in_name_order(installed() if entry_points is None else entry_points)
+        imported: dict[int, list[Entry]] = {}  # by identity, as in ``_reserve``
+        for entry in in_order_of_precedence(found, self._in_use):
             status = inspect(entry)
             if (status.name, status.distribution) not in known:
-                new_entries += self._import(entry, status)
+                imported[id(entry)] = list(self._import(entry, status))
+
+        new_entries = [new for entry in found for new in imported.get(id(entry), ())]
         if entry_points is None:
             new_entries += self._refused_images(known)
 
         self._entries += new_entries
         return new_entries
+
+    def finish_imports(self) -> Iterator[tuple[PluginStatus, list[Entry]]]:
+        """Yield the old status and the new entries of each plugin whose import had timed out, and has ended now."""
+        for old in self._entries:
+            if isinstance(old.result, StillLoading) and old.entry_point:
+                new = list(self._import(old.entry_point, old.status))
+                if not isinstance(new[0].result, StillLoading):
+                    self._entries = [*(entry for entry in self._entries if entry is not old), *new]
+                    yield old.status.became(old.result.state, str(old.result)), new
 
     def add(self, status: PluginStatus, descriptor: Descriptor) -> Entry:
         """Add a plugin that has no entry point."""
@@ -123,7 +144,7 @@ class Catalog:
             if status.state is not PluginState.FOUND:
                 raise Rejected(status.reason, status.state)
             self._reserve(entry, status, f"the name {entry.name}", f"the object {entry.value}")
-            descriptors = import_descriptors(entry, self.timeout)
+            descriptors = import_descriptors(entry, self.timeout(status))
         except Rejected as error:
             yield Entry(status, error, entry)
         else:

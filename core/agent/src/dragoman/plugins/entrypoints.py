@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 import functools
 import importlib.metadata
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from importlib.metadata import Distribution, EntryPoint
 
@@ -13,6 +13,7 @@ from packaging.requirements import InvalidRequirement, Requirement
 from packaging.utils import canonicalize_name
 
 from dragoman.plugins.from_images import image_distributions
+from dragoman.standard.plugins import PACKAGES
 from dragoman_kit.wording import similar_names
 
 GROUP = "dragoman.plugins"
@@ -117,6 +118,20 @@ def in_name_order(entry_points: Iterable[EntryPoint]) -> list[EntryPoint]:
         return distribution in from_images, entry.name, distribution, version
 
     return sorted(entry_points, key=position)
+
+
+def in_order_of_precedence(entry_points: Iterable[EntryPoint], in_use: Collection[str] = ()) -> list[EntryPoint]:
+    """Sort by who gets a name, type or command that several plugins want.
+
+    Dragoman's own distributions are first, then those ``in_use``, so that a new package cannot take over their devices.
+    """
+    standard = set(PACKAGES.values())
+
+    def rank(entry: EntryPoint) -> tuple[bool, bool]:
+        distribution, _ = _distribution(entry)
+        return canonicalize_name(distribution) not in standard, distribution not in in_use
+
+    return sorted(in_name_order(entry_points), key=rank)
 
 
 def discover(entry_points: Iterable[EntryPoint] | None = None) -> Sequence[PluginStatus]:

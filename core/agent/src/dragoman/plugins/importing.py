@@ -8,14 +8,15 @@ from __future__ import annotations
 
 import keyword
 import re
-import threading
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from importlib.metadata import EntryPoint
-from typing import Any
+from typing import Any, TypeVar
 
+from dragoman.aio import overdue
 from dragoman.model.sections import RESERVED_KEY
 from dragoman.plugins.entrypoints import PluginState
 from dragoman.plugins.hookcheck import KINDS
+from dragoman.text import bounded
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     LINK_PARAMETERS,
@@ -28,6 +29,7 @@ from dragoman_hookspecs import (
 from dragoman_kit.redaction import described
 from dragoman_kit.schema import UnusableSchema, check_schema, keys
 
+_T = TypeVar("_T")
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _PARAMETERS = LINK_PARAMETERS | {"vlan"}
 """The common parameters that a manager may list in ``applies``."""
@@ -37,39 +39,38 @@ class Rejected(DragomanError):
     """A plugin cannot be used. Carries the reason and the plugin's resulting state."""
 
     def __init__(self, reason: str, state: PluginState = PluginState.FAILED) -> None:
-        super().__init__(reason)
+        super().__init__(bounded(reason))
         self.state = state
 
 
-def run_with_timeout(what: str, function: Callable[[], Any], seconds: float) -> Any:
-    """Run plugin code on a daemon thread. Raises ``Rejected`` if it raises anything or times out."""
-    outcome: list[Any] = []
-    failure: list[BaseException] = []
+class Crashed(Rejected):
+    """The plugin's code has raised an exception or timed out, so another attempt may succeed."""
 
-    def run() -> None:
+
+class StillLoading(Crashed):
+    """The plugin's code has timed out, and still runs."""
+
+
+def run_with_timeout(what: str, function: Callable[[], _T], seconds: float, key: Hashable = None) -> _T:
+    """Run plugin code as ``overdue.call`` does. Raises ``Crashed`` if it raises anything, or ``StillLoading``."""
+
+    def run() -> _T:
         try:
-            outcome.append(function())
-        except BaseException as error:  # noqa: BLE001  # a plugin may even raise SystemExit
-            failure.append(error)
+            return function()
+        except BaseException as error:  # a plugin may even raise SystemExit or KeyboardInterrupt
+            raise Crashed(f"{what} raised {described(error)}") from error
 
-    thread = threading.Thread(target=run, name=f"dragoman {what}", daemon=True)
-    thread.start()
-    thread.join(seconds)
-
-    if failure:
-        if isinstance(failure[0], KeyboardInterrupt):
-            raise failure[0]
-        raise Rejected(f"{what} raised {described(failure[0])}") from failure[0]
-    if not outcome:
-        raise Rejected(f"{what} did not return within {seconds:g} s")
-    return outcome[0]
+    try:
+        return overdue.call(what, run, seconds, key)
+    except overdue.Overdue as error:
+        raise StillLoading(str(error)) from None
 
 
 def import_descriptors(entry: EntryPoint, seconds: float) -> Sequence[object]:
     """Import what the entry point names: one descriptor or several. Raises ``Rejected``."""
     if not _NAME.fullmatch(entry.name):
         raise Rejected(f"the name of entry point {entry.name!r} must be letters, digits, '.', '_' and '-'")
-    imported = run_with_timeout(f"import of {entry.value}", entry.load, seconds)
+    imported = run_with_timeout(f"import of {entry.value}", entry.load, seconds, key=entry.value)
     descriptors = imported if isinstance(imported, tuple) else (imported,)
     if not descriptors:
         raise Rejected(f"{entry.value} is an empty tuple where a descriptor is expected")

@@ -12,6 +12,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from importlib.metadata import EntryPoint
 from typing import Any
 
@@ -21,11 +22,11 @@ from loguru import logger
 from dragoman.model.embedded_parameters import check_embedded
 from dragoman.model.installed import PLUGIN_PART, Installed, is_unconfigured
 from dragoman.model.packages import package_note
-from dragoman.model.sections import BrokenSettingsClass
-from dragoman.plugins.catalog import Catalog, Entry, is_named
+from dragoman.model.sections import BrokenSettingsClass, CheckOverdue
+from dragoman.plugins.catalog import LONG_TIMEOUT, Catalog, Entry, Timeout, is_named
 from dragoman.plugins.entrypoints import PluginState, PluginStatus
 from dragoman.plugins.hookcheck import hook_errors, implemented
-from dragoman.plugins.importing import Rejected, run_with_timeout
+from dragoman.plugins.importing import Crashed, Rejected, StillLoading, run_with_timeout
 from dragoman.plugins.redacting import redacted_errors
 from dragoman.plugins.sections import Sections, section_path
 from dragoman.plugins.services import MetricsSource, PluginCluster
@@ -37,12 +38,18 @@ from dragoman_hookspecs import (
     Descriptor,
     DragomanError,
     InvalidConfig,
+    LinkPlugin,
     Problem,
+    Writer,
 )
 from dragoman_hookspecs import hooks as specs
 
 ContextFactory = Callable[[str], Context]
 """Returns the context for the plugin of that name, and creates its state directory."""
+
+
+MAX_PROBLEMS = 1000
+"""How many problems of one plugin are kept."""
 
 
 class StartupRefused(DragomanError):
@@ -63,7 +70,7 @@ class ProblemReport:
         reported = tuple(problems)
         if wrong := [problem for problem in reported if not isinstance(problem, Problem)]:
             raise TypeError(f"report_problems takes Problem objects, not {type(wrong[0]).__name__}")
-        self.problems = reported
+        self.problems = reported[:MAX_PROBLEMS]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,6 +116,10 @@ class PluginSet:
         """The plugins that have not been created yet, or could not be created with their settings."""
         self.unimported_for_all_links: tuple[PluginStatus, ...] = ()
         """The enabled link plugins for all links that could not be imported. New links wait for them."""
+        self.sections = Sections()
+        """The sections with which plugins were last created."""
+        self._crashes: dict[PluginStatus, Crashed] = {}
+        """The errors behind the statuses of the plugins whose own code has raised an exception or timed out."""
         self._catalog = catalog
         self._context = context
         self._log_level = log_level
@@ -126,6 +137,16 @@ class PluginSet:
         """Every descriptor that could be read."""
         return self.installed.descriptors
 
+    @property
+    def loading(self) -> list[PluginStatus]:
+        """The plugins whose import, settings check or constructor has timed out, unless they are turned off."""
+        overdue = [status for status in self.statuses if isinstance(self._crashes.get(status), StillLoading)]
+        return [status for status in overdue if status.state is not PluginState.DISABLED]
+
+    def may_load_later(self, status: PluginStatus) -> bool:
+        """Return whether a plugin in ``refused`` could be created without a change of its settings."""
+        return status.state is PluginState.FOUND or status in self._crashes
+
     def add(self, entries: Iterable[Entry]) -> None:
         """Record newly found plugins. Usable ones wait in ``refused`` until ``retry_rejected`` creates them."""
         for entry in entries:
@@ -137,9 +158,13 @@ class PluginSet:
 
     def find_new(self) -> None:
         """Add the plugins that were installed since the last look. It blocks while they are imported."""
+        for old, entries in self._catalog.finish_imports():
+            self.add(entries)
+            self.statuses = tuple(status for status in self.statuses if status != old)
+
         for entry in self._catalog.scan():
             result = entry.result
-            if isinstance(result, Rejected):
+            if isinstance(result, Rejected) and not isinstance(result, StillLoading):
                 # A .pth file or an upgraded dependency takes effect only in a new process.
                 advice = "it was installed after the agent started, and is tried again at a restart"
                 result = Rejected(f"{result}; {advice}", result.state)
@@ -162,6 +187,7 @@ class PluginSet:
 
     def retry_rejected(self, sections: Sections) -> list[LoadedPlugin]:
         """Try to create the plugins that are not loaded, and return those that now are."""
+        self.sections = sections
         created: list[LoadedPlugin] = []
         still_refused = []
         # Other threads must find each plugin in ``loaded`` or ``refused`` at all times, so both change only at the end.
@@ -170,6 +196,10 @@ class PluginSet:
             try:
                 plugin = _create(status, descriptor, sections, self._context, self._catalog)
             except Rejected as error:
+                # Claims wait for these kinds of plugin, so turning one off must help even if its code is broken.
+                is_awaited = isinstance(descriptor, LinkPlugin | Writer) and isinstance(error, Crashed)
+                if is_awaited and sections.turns_off(section_path(descriptor)):
+                    error.state = PluginState.DISABLED
                 still_refused.append((self._reject(status, error), descriptor))
             else:
                 created.append(plugin)
@@ -192,6 +222,8 @@ class PluginSet:
     def _reject(self, old: PluginStatus, error: Rejected) -> PluginStatus:
         """Record why a plugin is not loaded, and return its new status. A new, unintended reason is logged."""
         new = old.became(error.state, str(error))
+        crashes = {status: crash for status, crash in self._crashes.items() if status != old}
+        self._crashes = {**crashes, new: error} if isinstance(error, Crashed) else crashes
         self._record(old, new)
         if new != old and error.state not in {PluginState.BLOCKED, PluginState.DISABLED}:
             bound = logger.bind(plugin=old.name)
@@ -230,7 +262,7 @@ def contexts(base: Context) -> ContextFactory:
     return context
 
 
-def load(
+def load(  # noqa: PLR0913 - independent options, most of which a caller leaves out
     entry_points: Iterable[EntryPoint] | None = None,
     sections: Sections | None = None,
     *,
@@ -238,17 +270,18 @@ def load(
     required: Collection[str] = (),
     blocked: Collection[str] = (),
     only: type[Descriptor] = Descriptor,
-    timeout: float = 20.0,
+    timeout: Timeout = lambda _: LONG_TIMEOUT,
+    in_use: Collection[str] = (),
     log_level: str = "WARNING",
 ) -> PluginSet:
     """Load plugins in name order; by default all that are installed.
 
     ``required`` and ``blocked`` name entry points or distributions. ``only`` restricts the kinds of descriptor.
-    ``timeout`` is in seconds, for each import and creation. Skipped plugins are logged at ``log_level``; use
+    ``timeout`` and ``in_use`` are those of ``Catalog``. Skipped plugins are logged at ``log_level``; use
     DEBUG if the caller shows the statuses itself. Raises ``StartupRefused``. All other failures are reported in
     ``PluginSet.statuses``.
     """
-    catalog = Catalog(blocked=blocked, timeout=timeout)
+    catalog = Catalog(blocked=blocked, timeout=timeout, in_use=in_use)
     plugins = PluginSet(catalog, context, log_level)
     entries = catalog.scan(entry_points)
     # The kind of a rejected plugin may be unknown, so it is listed in any case.
@@ -301,24 +334,24 @@ def _create(
     try:
         enabled, settings = sections.open(descriptor)
         check_embedded(settings, section_path(descriptor), catalog.installed().descriptors)
+    except CheckOverdue as error:
+        raise StillLoading(str(error)) from error
+    except BrokenSettingsClass as error:
+        raise Crashed(str(error), PluginState.INVALID_SETTINGS) from error
     except InvalidConfig as error:
         # A plugin that needs settings and was given none is simply not in use, so it counts as disabled.
         section = sections.configured(section_path(descriptor))
-        if is_unconfigured(section) and not isinstance(error, BrokenSettingsClass):
+        if is_unconfigured(section):
             raise Rejected(f"it is not configured: {error}", PluginState.DISABLED) from error
         raise Rejected(str(error), PluginState.INVALID_SETTINGS) from error
 
-    create = redacted_errors(settings)(descriptor.create)
-    reported, cluster, metrics = ProblemReport(), PluginCluster(), MetricsSource(settings)
-
-    def own_context() -> Context:
-        base = replace(context(status.name), report_problems=reported.set)
-        if isinstance(descriptor, Controller | Commands):  # These get the cluster through their hooks' requests.
-            return base
-        return replace(base, cluster=cluster, metrics=metrics.set, device_metrics=metrics.set_for_devices)
-
-    plugin = run_with_timeout("create", lambda: create(own_context(), settings), catalog.timeout)
-    errors = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), catalog.timeout)
+    timeout = catalog.timeout(status)
+    base = run_with_timeout("creating its state folder", lambda: context(status.name), timeout)
+    create = partial(_instantiate, descriptor, base, settings)
+    path = section_path(descriptor)
+    same_call = (id(descriptor), repr(sections.kept.get(path, sections.configured(path))), base.driver_name)
+    plugin, reported, cluster, metrics = run_with_timeout("create", create, timeout, key=same_call)
+    errors = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)
     if errors:
         raise Rejected("; ".join(errors))
 
@@ -333,6 +366,18 @@ def _create(
         cluster=cluster,
         metrics=metrics,
     )
+
+
+def _instantiate(
+    descriptor: Descriptor, base: Context, settings: object
+) -> tuple[object, ProblemReport, PluginCluster, MetricsSource]:
+    """Call the plugin's constructor, and return its object with the services in its context."""
+    reported, cluster, metrics = ProblemReport(), PluginCluster(), MetricsSource(settings)
+    context = replace(base, report_problems=reported.set)
+    if not isinstance(descriptor, Controller | Commands):  # These get the cluster through their hooks' requests.
+        context = replace(context, cluster=cluster, metrics=metrics.set, device_metrics=metrics.set_for_devices)
+    with redacted_errors(settings):
+        return descriptor.create(context, settings), reported, cluster, metrics
 
 
 def _serving(status: PluginStatus, descriptor: Descriptor, sections: Sections, *, enabled: bool) -> PluginStatus:

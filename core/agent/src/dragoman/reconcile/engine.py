@@ -65,6 +65,7 @@ class Engine:
 
     async def drain(self) -> None:
         """Wait for the queued passes and start no others, before a handover. ``recovery.recover`` undoes this."""
+        await self.recovery.cancel()
         for sandbox in self.sandboxes.running():
             self.sandboxes.lookup.cancel(sandbox)
         await self.workers.drain()

@@ -1,7 +1,8 @@
 """Recovers the node's prepared devices when the agent starts, for example after a crash or a reboot.
 
-First the address providers and the managers get all their records from the ledger, so that they can find or recreate
-their devices. Then every claim is reconciled, and leftover files are removed. A manager that fails is retried.
+First the address providers and the managers get all their records from the ledger, side by side, so that they can find
+or recreate their devices. Then every claim is reconciled, and leftover files are removed. A manager that fails is
+retried. One that is slow goes on in the background, and its lock holds back only its own claims.
 
 A *row* is the ledger's entry for one device of a claim, and a *record* is a row in the form that plugins get.
 While ``ledger.rebuilt`` is True, rows may be missing because the ledger was lost. No leftovers are removed then.
@@ -10,11 +11,16 @@ While ``ledger.rebuilt`` is True, rows may be missing because the ledger was los
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Coroutine, Iterable, Sequence
 from dataclasses import replace
+from typing import Any
 
 from loguru import logger
 
+from dragoman.aio import overdue
+from dragoman.aio.clock import finished
+from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.work_queue import WorkQueue
 from dragoman.model.allocations.records import NOT_RECOVERED, AllocationRow
 from dragoman.model.allocations.states import AllocationState
@@ -44,32 +50,99 @@ class NodeRecovery:
         self._workers = workers
         self._failed: dict[str, DragomanError] = {}
         """Why a manager's last recovery failed, by its type."""
+        self._recovering: list[str] = []
+        """A manager's type for each of its running recoveries."""
+        self._reconciling = 0
+        """How many groups of claims have yet to be reconciled."""
+        self._tasks: set[asyncio.Task[None]] = set()
         self._retries = WorkQueue(self._retry, context.clock, workers=4, max_backoff=LAST_RETRY)
 
     @property
     def reason(self) -> str:
         """Why prepared devices may be missing, or ""."""
-        return "; ".join(f"{type_} could not recover its devices: {error}" for type_, error in self._failed.items())
+        reasons = [f"{type_} could not recover its devices: {error}" for type_, error in self._failed.items()]
+        reasons += [f"{type_} is still recovering its devices" for type_ in self.recovering - self._failed.keys()]
+        if self._reconciling and not reasons:
+            return "the prepared claims are still being reconciled"
+        return "; ".join(sorted(reasons))
 
-    async def recover(self) -> None:
-        """Recover the whole node. While the ledger is being rebuilt, nothing that it does not know is removed."""
+    @property
+    def recovering(self) -> set[str]:
+        """The types of the managers whose ``recover_devices`` is awaited now."""
+        return set(self._recovering)
+
+    @property
+    def is_running(self) -> bool:
+        """Whether a recovery is under way, and has not used up its hooks' timeouts."""
+        return bool(self._recovering or self._reconciling)
+
+    async def recover(self, seconds: float = overdue.TIMEOUT) -> None:
+        """Recover the whole node. What takes longer than ``seconds`` goes on in the background.
+
+        While the ledger is being rebuilt, nothing that it does not know is removed.
+        """
         context, ledger = self._context, self._context.ledger
+        deadline = context.clock.monotonic() + seconds
         # If this agent began a handover and has called it off, its workers must retry failed steps again.
         self._workers.draining = False
         self._workers.publish_lost()
         self._distrust_earlier_boot()
 
-        records = [context.record(row) for row in context.owning_rows() if "addressFrom" in row.parameters]
-        await context.hooks.addresses.recover(records, complete=not ledger.rebuilt)
-        for info in context.hooks.managers():
-            await self._recover_devices(info.type)
+        providers = self._spawn(self._recover_addresses())
+        managers = {info.type: self._spawn(self._recover_devices(info.type)) for info in context.hooks.managers()}
 
-        await self._reconcile(ledger.allocations())
+        # A claim waits only for its own managers.
+        groups: dict[frozenset[str], list[AllocationRow]] = defaultdict(list)
+        for row in ledger.allocations():
+            groups[frozenset(other.manager for other in ledger.of_claim(row.claim.uid))].append(row)
+        claims = [
+            self._spawn(self._reconcile_after([managers[type_] for type_ in types & managers.keys()], rows))
+            for types, rows in groups.items()
+        ]
+        await self._wait([providers, *managers.values(), *claims], seconds)
 
-        await self.prune_files()
+        pruning = self._spawn(self.prune_files())
+        await self._wait([pruning], max(deadline - context.clock.monotonic(), overdue.SHORT_TIMEOUT))
         context.hooks.link_plugins.request_sweeps()
         if context.hooks.link_plugins.loaded():
             self._verifier.wakeup.set()
+
+    async def cancel(self) -> None:
+        """Stop what ``recover`` has left in the background."""
+        await cancel_and_wait(*self._tasks)
+
+    def _spawn(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+        task = asyncio.create_task(work)
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+        return task
+
+    async def _wait(self, tasks: Sequence[asyncio.Task[None]], seconds: float) -> None:
+        """Wait for the tasks, but no longer than the timeout. Raises the error of a task that fails meanwhile."""
+        ended = asyncio.ensure_future(asyncio.wait(tasks, return_when=asyncio.FIRST_EXCEPTION))
+        try:
+            await finished(self._context.clock, seconds, ended)
+            for task in tasks:
+                if task.done():
+                    task.result()
+        except BaseException:
+            await cancel_and_wait(*tasks)
+            raise
+        finally:
+            ended.cancel()
+
+    async def _recover_addresses(self) -> None:
+        context = self._context
+        records = [context.record(row) for row in context.owning_rows() if "addressFrom" in row.parameters]
+        await context.hooks.addresses.recover(records, complete=not context.ledger.rebuilt)
+
+    async def _reconcile_after(self, managers: Sequence[asyncio.Task[None]], rows: Sequence[AllocationRow]) -> None:
+        self._reconciling += 1
+        try:
+            await asyncio.gather(*managers)
+            await self._reconcile(rows)
+        finally:
+            self._reconciling -= 1
 
     async def recover_manager(self, type_: str) -> None:
         """Recover the devices of one manager."""
@@ -130,6 +203,13 @@ class NodeRecovery:
 
     async def _recover_devices(self, type_: str) -> None:
         """Have one manager find or recreate its prepared devices, and store its answers. A failure is retried later."""
+        self._recovering.append(type_)
+        try:
+            await self._ask_manager(type_)
+        finally:
+            self._recovering.remove(type_)
+
+    async def _ask_manager(self, type_: str) -> None:
         context, ledger = self._context, self._context.ledger
         # No step may run meanwhile: a complete recovery removes the manager's devices that have no row.
         async with context.managers.exclusive(type_):

@@ -25,6 +25,7 @@ from dragoman.model.spelling import letters
 from dragoman.plugins import LoadedPlugin, PluginState, PluginStatus
 from dragoman.reporting.views import DeviceView
 from dragoman.standard.plugins import MANAGER_TYPES, PACKAGES
+from dragoman.text import bounded
 from dragoman_hookspecs import Health
 from dragoman_kit import schema
 from dragoman_kit._chain import how_to_install
@@ -77,8 +78,8 @@ def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[Problem]:
         if problems := plugin.reported.problems:
             secrets = list(secrets_in(schema.encode(plugin.settings)))
             for problem in problems:
-                message = f"plugin {plugin.status.name}: {redact_text(problem.message, secrets)}{note_on_cut(problem)}"
-                advice = redact_text(problem.advice, secrets)
+                text, advice = (bounded(redact_text(part, secrets)) for part in (problem.message, problem.advice))
+                message = f"plugin {plugin.status.name}: {text}{note_on_cut(problem)}"
                 has_facts = any((problem.links, problem.entries, problem.evidence, problem.pod_uids, problem.addresses))
                 facts = Facts.of(problem, secrets) if has_facts else NO_FACTS
                 yield Problem(reason=problem.reason, message=message, advice=advice, facts=facts)

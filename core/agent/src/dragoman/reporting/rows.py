@@ -31,12 +31,9 @@ def plugin_views(statuses: Sequence[PluginStatus], degraded: Mapping[str, Degrad
     return [_with_scan_state(status, degraded.get(status.type)) for status in statuses]
 
 
-def with_health_watch(status: PluginStatus, failure: str) -> PluginStatus:
-    """Return the status of a manager as degraded if its ``watch_health`` keeps failing."""
-    if not failure or status.state is not PluginState.LOADED:
-        return status
-    reason = f"watch_health keeps failing, so the health of its devices is unknown: it {failure}"
-    return status.became(PluginState.DEGRADED, reason)
+def with_background_failure(status: PluginStatus, failure: str) -> PluginStatus:
+    """Return the status of a plugin that serves claims as degraded, if a watch or another of its hooks fails."""
+    return status.became(PluginState.DEGRADED, failure) if failure and status.state is PluginState.LOADED else status
 
 
 def device_views(

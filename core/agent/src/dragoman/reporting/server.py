@@ -12,11 +12,14 @@ import socket
 import threading
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler
 from typing import Any, Final, cast
 
 from loguru import logger
+
+from dragoman.aio.threads import try_start
 
 _CONTENT_TYPE: Final = "text/plain; version=0.0.4; charset=utf-8"
 """The content type of Prometheus' text format."""
@@ -64,7 +67,9 @@ async def serve(listener: socket.socket, endpoints: Endpoints) -> None:
         connection, _ = await asyncio.get_running_loop().sock_accept(listener)
         if slots.acquire(blocking=False):
             connections.add(connection)
-            threading.Thread(target=answer, args=(connection,), name="monitoring", daemon=True).start()
+            if not try_start("monitoring", partial(answer, connection)):
+                slots.release()
+                connections.close(connection)
         else:
             connection.close()
         await asyncio.sleep(0)  # sock_accept does not yield while connections are queued

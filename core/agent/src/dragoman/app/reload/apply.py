@@ -69,7 +69,7 @@ async def apply_sections(
     if refused:
         tried = sections
         in_force = live.kept.sections(live.extend(live.now))
-        sections = _disabling(in_force, _never_checked(plugins, live), tried)
+        sections = _disabling(in_force, never_checked(plugins, live), tried)
         stuck = (await apply(sections)).refused
         if stuck:
             # These plugins were created for the refused settings, and cannot run with the old ones.
@@ -83,7 +83,7 @@ async def apply_sections(
         raise InvalidConfig(Fault(path, reason) for path, reason in refused.items())
 
 
-def _never_checked(plugins: PluginSet, live: LiveSettings) -> list[str]:
+def never_checked(plugins: PluginSet, live: LiveSettings) -> list[str]:
     """Return the paths of the sections in which the NodeConfig in force has values that only a node's files may set.
 
     Such a section was accepted unchecked, because its plugin was installed later. A rollback must not pass it on.

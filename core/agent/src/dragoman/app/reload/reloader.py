@@ -48,8 +48,12 @@ class Reloader:
         live = self._live
         while True:
             await live.requested.wait(self._clock)
-            async with live.changing:
-                await self._reload(await asyncio.to_thread(self._find_plugins))
+            try:
+                async with live.changing:
+                    await self._reload(await asyncio.to_thread(self._find_plugins))
+            except RuntimeError:  # No thread could be started. This loop is restarted, and must not lose the request.
+                live.requested.set()
+                raise
             live.notify()
             if not live.file_error and not live.node_config_error:
                 waiting = ", ".join(live.need_restart)

@@ -19,6 +19,8 @@ from dragoman.aio.wakeup import LogOnce
 
 TIMEOUT = 2.0
 """Seconds that a scrape waits for all plugins together. Prometheus gives up after 10 by default."""
+MAX_BYTES = 16 << 20
+"""The size of one plugin's metrics."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -108,6 +110,7 @@ def _start(source: Source) -> Future[_Text]:
 
 def _read(text: str) -> _Text:
     """Parse the text, because one malformed line makes Prometheus reject the whole scrape."""
-    text.encode()  # raises if the text is not valid Unicode
+    if len(text.encode()) > MAX_BYTES:  # raises if the text is not valid Unicode
+        raise ValueError(f"the limit is {MAX_BYTES >> 20} MiB")
     names = metric_names(text_string_to_metric_families(text))
     return _Text(f"{text.rstrip()}\n" if names else "", names)

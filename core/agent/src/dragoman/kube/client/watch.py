@@ -16,6 +16,7 @@ from typing import Any, Self
 import msgspec
 from urllib3.exceptions import HTTPError, ReadTimeoutError
 
+from dragoman.aio.threads import try_start
 from dragoman.kube.client.decoding import read
 from dragoman.kube.client.errors import ServerUnavailable, WatchSilent, event_failure
 from dragoman_hookspecs import DragomanError
@@ -66,7 +67,8 @@ class WatchStream:
 
     async def __aenter__(self) -> Self:
         self._running.add(self)
-        threading.Thread(target=self._follow, name="kube-watch", daemon=True).start()
+        if not try_start("kube-watch", self._follow):
+            self._deliver(ServerUnavailable(f"{self._what}: no thread can be started for it"))
         return self
 
     async def __aexit__(
