@@ -285,6 +285,8 @@ class Attached:
     autoconfigured: tuple[str, ...] = ()
     """Up to 16 further IPv6 addresses from router advertisements, which ``verify_devices`` reports. They are not
     published like ``ips``, because any host on the link can cause them. Network policy lets traffic to them in."""
+    mtu: int | None = None
+    """The link's MTU. ``verify_devices`` reports a new one, whoever has set it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -245,6 +245,17 @@ async def kill_switch_holds_when_a_lease_returns(node):
     await node.recreate("app", "netdev", dhcp=True, dhcpDefaultRoute="preferred")
 
 
+@fault("MtuLowered", naming=["1400", "1500", "parent lan4"])
+async def parent_loses_its_mtu(node):
+    ip("link add lan4 up type veth peer name lan4-wire", "link set lan4-wire up")
+    await node.offer("lan4-mv0", macvlan={"ifaces": [{"parentIfName": "lan4"}]})
+    node.pod("app", "macvlan", mtu=1500)
+    await node.running("app")
+    ip("link set lan4 mtu 1400")
+    yield
+    ip("link set lan4 mtu 1500")
+
+
 @not_attached("cannot inherit", naming=["lan2", "192.0.2.50/24"])
 async def inherited_address_would_expire(node):
     with (await neighbour(node, "lan2")).entered():

@@ -50,6 +50,7 @@ class _Addresses(_Part, frozen=True):
 class _Attached(_Part, frozen=True):
     ips: tuple[str, ...] = ()
     autoconfigured: tuple[str, ...] | None = None
+    mtu: int | None = None
 
 
 class _LinkPlugin(_Part, frozen=True):
@@ -125,6 +126,11 @@ class StatusData(_Part, frozen=True, kw_only=True):
         if self.attachment and self.attachment.attached:
             return self.attachment.attached.autoconfigured
         return ()
+
+    @property
+    def mtu(self) -> int | None:
+        """The MTU of its link in the pod. None without such a link, and if an agent up to 0.1.7 has attached it."""
+        return self.attachment.attached.mtu if self.attachment and self.attachment.attached else None
 
     @property
     def parent(self) -> str:

@@ -143,8 +143,8 @@ def verify_devices(request: req.VerifyDevices) -> Sequence[Verified]:  # type: i
     How often: any number of times, concurrently with other hooks. If records share something, such as a PF, read it
     only once.
     May already be true: a record is being attached, detached or freed. Core asks again before it acts on a result.
-    Never: change anything, or report what a pod did to its own link. But if another device of the claim has to rejoin
-    a link that is ``created_in_pod``, as a bond's member does, report that as drift of the link.
+    Never: change anything, or report what a pod did to its own link as lost or as drift. But if another device of the
+    claim has to rejoin a link that is ``created_in_pod``, as a bond's member does, that is drift of the link.
     Raises: any error is logged, and the devices stay as they are.
     """
 

@@ -43,7 +43,7 @@ from dragoman_hookspecs.parameter_rules import check_parameters
 from dragoman_kit.hardware.pci_drivers import is_vfio
 from dragoman_kit.host import identity, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
-from dragoman_kit.pod import Leases, _autoconfigured, _links, delete_inside
+from dragoman_kit.pod import Leases, _autoconfigured, _links, _mtu, delete_inside
 from dragoman_kit.pod._created import OpenPod, open_pod
 from dragoman_kit.pod._dhcp.problems import lease_problems
 from dragoman_kit.pod._withheld_routes import route_problems
@@ -241,9 +241,13 @@ class InPodManager(Generic[S]):
 
     def __verify(self, record: Record) -> Verified:
         """Compare one record with its link in the pod."""
-        # The record's ``attached`` with the present addresses from DHCP and IPv6 autoconfiguration, if they differ.
-        readdressed = _autoconfigured.updated(record, _links.current(record, self.__leases))
-        link_problems = (*lease_problems(record, self.__leases), *route_problems(record))
+        # The record's ``attached`` with the present MTU and addresses, if they differ.
+        readdressed = _mtu.updated(record, _autoconfigured.updated(record, _links.current(record, self.__leases)))
+        link_problems = (
+            *lease_problems(record, self.__leases),
+            *route_problems(record),
+            *_mtu.problems(record, readdressed),
+        )
         if record.attached and record.netns:
             # What one pod does to its links must not stop the verification of all others.
             with contextlib.suppress(DeviceError, OSError), open_pod(record.netns) as pod:

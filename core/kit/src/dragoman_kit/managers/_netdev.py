@@ -56,7 +56,7 @@ from dragoman_kit.managers import _host_link
 from dragoman_kit.managers._companions import Companions, Mover
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 from dragoman_kit.netlink._link_snapshot import as_snapshot
-from dragoman_kit.pod import Leases, _autoconfigured, _links, move_back, move_in
+from dragoman_kit.pod import Leases, _autoconfigured, _links, _mtu, move_back, move_in
 from dragoman_kit.pod._dhcp.problems import lease_problems
 from dragoman_kit.pod._withheld_routes import route_problems
 
@@ -245,13 +245,18 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Report a link's new addresses, an ended lease, a route that could not be used, and changed RDMA devices."""
+        """Report a link's new addresses and MTU, an ended lease, an unusable route, and changed RDMA devices."""
         results = []
         for record in request.records:
-            # ``attached`` is an update of ``record.attached``, or None if the link's addresses have not changed.
+            # ``attached`` is an update of ``record.attached``, or None if the link's addresses and MTU are the same.
             # ``current`` looks for a change of the DHCP lease, and ``updated`` adds those by IPv6 autoconfiguration.
             attached = _autoconfigured.updated(record, _links.current(record, self.__leases))
-            problems = (*lease_problems(record, self.__leases), *route_problems(record))
+            attached = _mtu.updated(record, attached)
+            problems = (
+                *lease_problems(record, self.__leases),
+                *route_problems(record),
+                *_mtu.problems(record, attached),
+            )
             results.append(Verified(attached=attached, problems=problems))
         return Companions(self.context.host, self.__movers).verify(request.records, results)
 

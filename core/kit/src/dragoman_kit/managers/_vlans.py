@@ -19,6 +19,7 @@ from typing import NamedTuple
 
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.host import _uppers, created_links, host_links, identity, parents, tags
+from dragoman_kit.managers._parent_mtu import Lower
 from dragoman_kit.netlink import LinkInfo, Netlink, step, sysctl
 
 
@@ -56,8 +57,8 @@ class OnDemandVlans:
         self._all_known = False
         """Whether a complete recovery has named all users."""
 
-    def acquire(self, netlink: Netlink, parent: LinkInfo, key: VlanKey, user: str) -> LinkInfo:
-        """Return the VLAN's link, creating it if necessary. An administrator's link is used as it is."""
+    def acquire(self, netlink: Netlink, parent: LinkInfo, key: VlanKey, user: str, mtu: int) -> LinkInfo:
+        """Return the VLAN's link, creating it or raising it to ``mtu``. An administrator's link is used as it is."""
         with self._lock:
             self._users[user] = key
             link = find_vlan(host_links(netlink), parent, key.id)
@@ -66,6 +67,7 @@ class OnDemandVlans:
                 link = self._create(netlink, parent, key)
 
             if created_links.is_of(self._owner, link):
+                Lower(link, limit=parent).make_room(netlink, mtu)
                 if not link.up:
                     self._bring_up(netlink, link)
             elif identity.tag_of(link) is not None or tags.is_staging_name(link.name):
@@ -76,6 +78,11 @@ class OnDemandVlans:
             elif not link.up:
                 raise DeviceError(f"the host's link {link.name} for VLAN {key.id} is down; bring it up or delete it")
             return link
+
+    def lower(self, netlink: Netlink, parent: LinkInfo, key: VlanKey) -> Lower:
+        """Return what the links in a VLAN sit on. That is the parent while the VLAN has no link."""
+        link = find_vlan(host_links(netlink), parent, key.id) or parent
+        return Lower(link, limit=parent if created_links.is_of(self._owner, link) else link)
 
     def release(self, key: VlanKey, user: str) -> None:
         """Delete the VLAN's link if this was certainly its last user. Otherwise ``recover`` will decide."""

@@ -203,4 +203,4 @@ def describe(inside: Netlink, link: LinkInfo) -> Attached:
         _log.warning(
             "the claim's status has no room for %s of %s, so pools and policies miss that", some(unlisted), link.name
         )
-    return Attached(interface=link.name, mac=link.mac, ips=tuple(ips[:MAX_ADDRESSES]))
+    return Attached(interface=link.name, mac=link.mac, ips=tuple(ips[:MAX_ADDRESSES]), mtu=link.mtu)

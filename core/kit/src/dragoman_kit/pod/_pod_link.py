@@ -133,8 +133,8 @@ class PodLink:
             with step(f"set {json_key(key)} of link {link.name} to {size}"):
                 self.netlink.set_link(link.index, **{key: size})
 
-        # Read the link again, so that the later steps use its new MAC.
-        if parameters.mac:
+        # Read the link again, so that the later steps use its new MAC and MTU.
+        if parameters.mac or parameters.mtu:
             self.link = self.netlink.link_at(link.index) or link
 
     def _set_driver(self) -> None:

@@ -263,7 +263,9 @@ def _restore_attributes(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot
                 # Ignore a created link that does not support setting its MAC, because no pod can have changed that
                 # MAC either. It differs because an ipvlan link follows its parent's MAC.
                 has_fixed_mac = key == "mac" and error.errno == errno.EOPNOTSUPP
-                if not (has_fixed_mac and snapshot["identity"].startswith("tag:")):
+                # Its parent may also have a smaller MTU by now. The next attach sets what is possible then.
+                exceeds_parent = key == "mtu" and error.errno in (errno.EINVAL, errno.ERANGE)
+                if not ((has_fixed_mac or exceeds_parent) and snapshot["identity"].startswith("tag:")):
                     raise
 
     sizes: JsonObject = snapshot.get("offload_sizes", {})

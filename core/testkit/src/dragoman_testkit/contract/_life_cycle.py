@@ -115,7 +115,12 @@ class LifeCycle(ContractBase):
         _require(self, "simulate_workload")
         record = _attach_if_needed(bench, prepared, pod)
         self.simulate_workload(record, pod)
-        _assert_clean(self, bench, record, pod)
+        # Only the link's new MTU is reported, and that is no loss or drift.
+        verified = _verify(self, bench, record, pod)
+        assert (verified.lost, verified.drift) == ("", ())
+        assert {problem.reason for problem in verified.problems} <= {"MtuLowered"}
+        if verified.attached and record.attached:
+            assert replace(verified.attached, mtu=record.attached.mtu) == record.attached
         before = _state(self, pod)
         record = _repair(bench, record)
         assert _state(self, pod) == before

@@ -238,6 +238,9 @@ def _node_differences(evidence: _Evidence) -> Iterator[str]:
             yield f"the link was attached as {recorded.interface} and is now {evidence.link.interface}"
         if lost := sorted(set(recorded.ips) - set(evidence.link.ips)):
             yield f"the link no longer has {', '.join(lost)}"
+    # Only the manager knows whether the link may have less than its parameter, as a bond's member may.
+    problems = evidence.verified.problems if evidence.verified else ()
+    yield from (problem.message for problem in problems if problem.reason == "MtuLowered")
 
 
 def _status_differences(evidence: _Evidence) -> Iterator[str]:

@@ -66,13 +66,17 @@ def metadata_device(row: AllocationRow, attachment: AttachmentRow | None, metada
     published = {**row.device.attributes, "deviceManager": row.manager}
     if row.logical_pool is not None:
         published["pool"] = row.logical_pool
+    attributes = {**published, **metadata.attributes}
+    mtu = attachment.attached.mtu if attachment and attachment.attached else None
+    if mtu and ("mtu" in attributes or len(attributes) < ENTRIES_PER_DEVICE):
+        attributes["mtu"] = mtu
     return MetadataDevice(
         request=row.key.request,
         driver=row.key.driver,
         pool=row.key.pool,
         device=row.key.device,
         share_id=row.share_id or None,
-        attributes={name: attribute_json(value) for name, value in {**published, **metadata.attributes}.items()},
+        attributes={name: attribute_json(value) for name, value in attributes.items()},
         network_data=_network_json(_network_data(row, attachment, metadata)),
     )
 

@@ -179,8 +179,8 @@ def _held(rows: Iterable[AllocationRow]) -> dict[str, AllocationRow]:
 def _as_held(listed: NodeDevice | None, row: AllocationRow, listing: Inventory | None) -> NodeDevice:
     """Return a held device as it was recorded, because its manager sees less of it or nothing while it is in a pod.
 
-    ``listed`` is the device as its manager lists it now, if it does. From that, only health and taints and the links
-    that it depends on are taken.
+    ``listed`` is the device as its manager lists it now, if it does. From that, only health, taints, the links
+    that it depends on and its parent's MTU are taken.
     """
     if listed and row.key.share_id:  # A shared device stays on the host, so its manager's list is accurate.
         return listed
@@ -190,8 +190,10 @@ def _as_held(listed: NodeDevice | None, row: AllocationRow, listing: Inventory |
     # The API rejects a device that consumes from a counter set which is no longer published.
     published_sets = {counter_set.name for counter_set in listing.counter_sets} if listing else set()
     counters = tuple(consumed for consumed in row.device.counters if consumed.counter_set in published_sets)
+    parent_mtu = {name: value for name, value in live.attributes.items() if name == "parentMtu"}
     device = _with(
         row.device,
+        attributes={**row.device.attributes, **parent_mtu},
         counters=counters,
         taints=live.taints,
         unhealthy=unhealthy,
