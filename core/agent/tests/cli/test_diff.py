@@ -56,6 +56,7 @@ def node(name, rack):
     yield {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": {"rack": rack}}}
     attributes = {"deviceManager": "macvlan", "pool": "storage", "parentIfName": "eth1"}
     device = {"name": "eth1-mv3", "attributes": {key: {"string": value} for key, value in attributes.items()}}
+    device["attributes"]["parentMtu"] = {"int": 1500 if rack == "1" else 9000}
     yield dra("ResourceSlice", name, spec={"driver": DRIVER, "pool": {"name": name}, "devices": [device]})
     result = {"request": "net", "driver": DRIVER, "pool": name, "device": device["name"]}
     yield dra(
@@ -110,6 +111,23 @@ async def test_a_cluster_config_that_replaces_a_network_shows_what_is_lost_and_w
     assert "class storage is left without devices on 2 nodes (a, b); other nodes that have some: 1\n" in output
     assert "again: default/on-a, default/on-b\n" in output
     assert "which devices the new settings find" in output
+
+
+async def test_an_mtu_above_that_of_a_parent_is_named_with_its_nodes(diff):
+    def with_mtu(mtu, *expressions):
+        body = storage_class()
+        body["spec"]["selectors"] += [{"cel": {"expression": expression}} for expression in expressions]
+        body["spec"]["config"] = [opaque(mtu=mtu)]
+        return body
+
+    refusal = "could not start on node a, b: mtu 9000 is above the 1500 of parent eth1"
+    assert f"new pods of class storage {refusal}" in await diff(with_mtu(9000))
+    assert "could not start" not in await diff(with_mtu(1500))
+    assert "could not start" not in await diff(with_mtu(9000, f'device.attributes["{DRIVER}"].parentMtu >= 9000'))
+
+    devices = {"requests": [{"name": "net", "exactly": {"deviceClassName": "storage"}}], "config": [opaque(mtu=9000)]}
+    template = dra("ResourceClaimTemplate", "jumbo", spec={"spec": {"devices": devices}})
+    assert f"request net of template default/jumbo {refusal}" in await diff(template)
 
 
 async def test_a_fragment_takes_nothing_away_unless_it_is_left_out(diff):

@@ -5,6 +5,7 @@
 2. ``controllers`` asks each installed controller what it would write in turn, such as NodeConfigs.
 3. ``nodes`` groups the nodes that have the same layers, and merges those as the agent does. ``changes`` compares them.
 4. ``devices`` follows each published device into the new settings, and ``usage`` finds the classes and pods concerned.
+   ``mtus`` compares the parameter ``mtu`` with the devices' parents.
 
 ``forecast`` runs these steps, and ``report`` has the result.
 """

@@ -46,7 +46,7 @@ _FILTERED: Final = {
     "drivers": ("driver",),
 }
 """The attributes that show what each field of a filter is compared with."""
-READ_ATTRIBUTES: Final = frozenset({"pool", ENTRY}.union(*_FILTERED.values()))
+READ_ATTRIBUTES: Final = frozenset({"pool", "parentMtu", ENTRY}.union(*_FILTERED.values()))
 """All attributes that the prediction reads."""
 _PARENT: Final = "parentIfName"
 _NO_POOLS: Final = PoolConfig(name="", filter=PoolFilter())

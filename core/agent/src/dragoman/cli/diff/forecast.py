@@ -16,7 +16,7 @@ import msgspec
 
 from dragoman.cli import chart
 from dragoman.cli.cluster_objects import decode_claims, list_slices
-from dragoman.cli.diff import changes, controllers, usage, workloads
+from dragoman.cli.diff import changes, controllers, mtus, usage, workloads
 from dragoman.cli.diff.devices import Transition
 from dragoman.cli.diff.nodes import Labels, Layers, State
 from dragoman.cli.diff.proposal import CONFIG_KINDS, Inputs, Proposed, by_name, required
@@ -138,7 +138,9 @@ class Forecast:
         classes = [
             Classes(by_name(objects, kinds.DEVICE_CLASSES), self._driver) for objects in (self._reader, self._proposed)
         ]
-        devices = usage.published(list_slices(self._reader, self._driver, None) or (), classes, self._driver)
+        mtu_check = self._mtu_check()
+        slices = list_slices(self._reader, self._driver, None) or ()
+        devices = usage.published(slices, [*classes, mtu_check.selectors], self._driver)
 
         # A ``Group`` is one change with the nodes that share it. Its key is its JSON before any node is added.
         groups: dict[bytes, Group] = {}
@@ -155,13 +157,30 @@ class Forecast:
                 self._report.notes.append(note)
             impacts = usage.impacts(transition, {node: labels[node] for node in nodes}, devices, *classes)
             self._impacts |= impacts
+            prospects = list(transition.prospects())
+            for node in nodes:
+                mtu_check.add_node(node, devices.get(node, {}), prospects)
 
             group = changes.compare(old, new)
-            group.may_add_devices = bool(list(transition.prospects()))
+            group.may_add_devices = bool(prospects)
             if group != Group():  # anything changes
                 # Nodes with different layers can still change alike.
                 _add_nodes(groups.setdefault(msgspec.json.encode(group), group), impacts)
         self._report.groups = sorted(groups.values(), key=lambda group: -len(group.nodes))
+        self._report.consequences += mtu_check.consequences()
+
+    def _mtu_check(self) -> mtus.MtuCheck:
+        """Return the check of all classes, and of all templates if the input has one."""
+        given = [body for body in self._inputs.objects if body.get("kind") == "ResourceClaimTemplate"]
+        before, after = (
+            mtus.demands(
+                by_name(objects, kinds.DEVICE_CLASSES),
+                (objects.list(kinds.CLAIM_TEMPLATES) or ()) if given else (),
+                self._driver,
+            )
+            for objects in (self._reader, self._proposed)
+        )
+        return mtus.MtuCheck(before, after, self._driver)
 
     def _nodes_with_agents(self, old: Release, new: Release) -> dict[str, Labels]:
         """Return the labels of the nodes that have an agent afterwards, and report the nodes that lose theirs."""
