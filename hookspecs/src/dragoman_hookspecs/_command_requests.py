@@ -7,14 +7,14 @@ bundle (``RegisterBundle``). A ``Fault`` is one error in an object, with the pat
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Protocol
+from typing import Any
 
 from dragoman_hookspecs._cluster import Cluster, Connect, Connection
-from dragoman_hookspecs._explainers import Explainer
+from dragoman_hookspecs._explainers import CheckParameters, Explainer
 from dragoman_hookspecs.allocations import AssignedAddresses, JsonObject
 from dragoman_hookspecs.descriptors import DeviceManager
 from dragoman_hookspecs.errors import DragomanError, Fault
@@ -26,27 +26,6 @@ def _nowhere(
 ) -> AbstractContextManager[Connection]:
     """Refuse to connect. This is the default of ``RegisterCommands.connect``."""
     raise DragomanError("this program connects to no API server")
-
-
-class CheckParameters(Protocol):
-    """Checks a ``resource.k8s.io/v1`` ResourceClaim's parameters for ``driver``, by the agent's rules.
-
-    ``classes`` are the claim's DeviceClasses, as far as they are known. If the claim is allocated, the copy of their
-    parameters in its status counts instead. ``managers`` maps a request's name to the types of the managers whose
-    devices the request can get. It leaves out the requests for which that is not known. ``drivers`` are those that have
-    ResourceSlices. If they are given, parameters for another name that is nearly ``driver`` are an error.
-    """
-
-    def __call__(
-        self,
-        claim: JsonObject,
-        classes: Sequence[JsonObject],
-        *,
-        driver: str,
-        managers: Mapping[str, Collection[str]],
-        drivers: Collection[str] = (),
-    ) -> ParameterFindings:
-        """Check one claim."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,12 +6,13 @@ question (``ExplainSubject`` or ``ExplainStatus``), and shows the causes and fac
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
 
 from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.allocations import JsonObject
+from dragoman_hookspecs.results import ParameterFindings
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,6 +118,27 @@ Explainer = Callable[[ExplainSubject], Iterable[Cause | Origin | Fact]]
 """Returns what a plugin knows about one subject, the most important cause first."""
 
 
+class CheckParameters(Protocol):
+    """Checks a ``resource.k8s.io/v1`` ResourceClaim's parameters for ``driver``, by the agent's rules.
+
+    ``classes`` are the claim's DeviceClasses, as far as they are known. If the claim is allocated, the copy of their
+    parameters in its status counts instead. ``managers`` maps a request's name to the types of the managers whose
+    devices the request can get. It leaves out the requests for which that is not known. ``drivers`` are those that have
+    ResourceSlices. If they are given, parameters for another name that is nearly ``driver`` are an error.
+    """
+
+    def __call__(
+        self,
+        claim: JsonObject,
+        classes: Sequence[JsonObject],
+        *,
+        driver: str,
+        managers: Mapping[str, Collection[str]],
+        drivers: Collection[str] = (),
+    ) -> ParameterFindings:
+        """Check one claim."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExplainStatus:
     """What ``dragoman status`` is asked about."""
@@ -137,6 +159,8 @@ class ExplainStatus:
     None if the user may not list pods."""
     nearby_objects: ObjectReader | None = None
     """The reader that the property ``nearby`` returns. If it is None, that returns ``objects``."""
+    check_parameters: CheckParameters = lambda *_, **__: ParameterFindings()
+    """Checks a claim's parameters by the agent's rules."""
 
     @property
     def nearby(self) -> ObjectReader:

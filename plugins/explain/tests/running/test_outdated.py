@@ -3,7 +3,7 @@
 import pytest
 
 from dragoman_explain._outdated.findings import problems
-from dragoman_hookspecs import ExplainStatus
+from dragoman_hookspecs import ExplainStatus, Fault, ParameterFindings
 from plugins.explain.tests.cluster_folder import DRIVER, device, device_class, held, slice_
 
 POOL = {"addressFrom": {"pool": "lan"}}
@@ -27,14 +27,16 @@ def config(parameters, **fields):
     return {"opaque": {"driver": DRIVER, "parameters": parameters}, **fields}
 
 
-def running(parameters, *, pod="old", address="192.0.2.2/29", gateway="192.0.2.1", own=None, had=None, **data):
+def running(
+    parameters, *, pod="old", address="192.0.2.2/29", gateway="192.0.2.1", own=None, had=None, mtu=None, **data
+):
     """Return the claim of a pod whose class had these parameters, and whose device ``had`` those attributes."""
     claim = held(pod, "link")
     claim["metadata"]["creationTimestamp"] = f"2026-01-0{1 if pod == 'old' else 2}T00:00:00Z"
     configs = [config(parameters, source="FromClass"), config(own or {}, source="FromClaim")]
     claim["status"]["allocation"]["devices"]["config"] = configs
     data = {"addresses": {"addresses": [address], "gateways": [gateway]}, "target": {"link": "link"}} | data
-    data |= {"apiVersion": "status.dragoman.dev/v1", "attachment": {"podName": pod}}
+    data |= {"apiVersion": "status.dragoman.dev/v1", "attachment": {"podName": pod, "attached": {"mtu": mtu}}}
     data["advertised"] = {"attributes": typed(had or {})}
     entry = {"driver": DRIVER, "pool": "p", "device": "link", "data": data, "networkData": {"ips": [address]}}
     claim["status"]["devices"] = [entry]
@@ -51,8 +53,16 @@ def pool(*ranges, **spec):
     return {"kind": "AddressPool", "metadata": {"name": "lan"}, "spec": {"ranges": ranges, **spec}}
 
 
-def reported(*objects, node=""):
-    return list(problems(ExplainStatus(objects=Listed(objects), driver=DRIVER, node=node)))
+def reported(*objects, node="", **request):
+    if not any(body["kind"] == "ResourceSlice" for body in objects):
+        objects += (slice_(device("link")),)
+    return list(problems(ExplainStatus(objects=Listed(objects), driver=DRIVER, node=node, **request)))
+
+
+def on_parent(mtu, node="p", **fields):
+    body = slice_(device("link", attributes=typed({"parentIfName": "eth1", "parentMtu": mtu}), **fields))
+    body["spec"]["pool"]["name"] = node
+    return body
 
 
 def kept(*objects):
@@ -159,7 +169,7 @@ def test_a_gateway_that_an_early_release_did_not_record_is_no_change():
     ],
 )
 def test_a_class_counts_with_what_it_changes_on_the_link(old, new, own, expected):
-    assert kept(running(old, own=own, had={"parentMtu": 1500}), nic(new)) == expected
+    assert kept(running(old, own=own, had={"parentMtu": 1500}), nic(new), on_parent(1500)) == expected
 
 
 @pytest.mark.parametrize(
@@ -219,3 +229,63 @@ def test_an_unreadable_claim_is_named_and_hides_no_other():
     problem, note = reported(running({}, pod="odd", manager=7), running({}), nic({"vlan": 8}))
     assert problem.advice.startswith("recreate pod default/old;")
     assert note.text.startswith("claim default/odd: its status is unreadable")
+
+
+@pytest.mark.parametrize(
+    ("parameters", "mtu", "parent", "expected"),
+    [
+        ({"mtu": 9000}, 1500, 9000, "in class nic, 1 running pod keeps MTU 1500 (new pods get 9000)"),
+        ({}, 1500, 9000, "in class nic, 1 running pod keeps MTU 1500 (new pods get 9000)"),
+        ({}, 9000, 9000, None),
+        ({}, 1500, 1500, None),
+        ({"mtu": 9000}, 1500, 1500, None),  # The agent reports that.
+        ({"vlan": 7}, 1500, 9000, None),  # The node's VLAN link may have 1500.
+    ],
+)
+def test_the_mtu_that_a_link_has_now_is_compared(parameters, mtu, parent, expected):
+    claim = running(parameters, had={"parentIfName": "eth1", "parentMtu": 9000}, mtu=mtu)
+    messages = [problem.message for problem in reported(claim, nic(parameters), on_parent(parent))]
+    assert messages == ([expected] if expected else [])
+
+
+MOVED = pool({"cidr": "198.51.100.0/24"})
+OTHER_VLAN = nic({"vlan": 8})
+
+
+@pytest.mark.parametrize(
+    ("objects", "cause"),
+    [
+        ([nic({"mtu": 9000}), on_parent(1500)], "mtu 9000 is above the 1500 of parent eth1 on node p"),
+        ([nic({"mtu": 9000}), on_parent(9000), on_parent(1500, "q")], "above the 1500 of parent eth1 on node q"),
+        ([MOVED], "class nic does not exist"),
+        ([nic({"addressFrom": {"pool": "wan"}, "vlan": 8})], "AddressPool wan does not exist"),
+        ([nic(POOL), MOVED | {"status": {"free": 0}}], "AddressPool lan has too few free addresses (0 for 1)"),
+        (
+            [nic(POOL), MOVED | {"status": {"conditions": [{"type": "Ready", "status": "False", "message": "why"}]}}],
+            "AddressPool lan is refused (why)",
+        ),
+        ([OTHER_VLAN, slice_(), on_parent(1500, "q")], "node p offers no usable device for class nic"),
+        ([OTHER_VLAN, on_parent(1500, taints=[{"key": "k", "effect": "NoSchedule"}])], "offers no usable device"),
+        ([OTHER_VLAN, slice_(device("other")), held("rival", "other")], "all devices of class nic are in use"),
+    ],
+)
+def test_a_pod_that_could_not_start_again_is_not_to_be_recreated(objects, cause):
+    (problem,) = reported(running(POOL), *objects)
+    assert problem.advice.startswith("keep pod default/old running, because a new pod could not start: ")
+    assert cause in problem.advice
+    assert "recreate" not in problem.advice
+
+
+def test_a_pod_whose_parameters_would_be_refused_is_not_to_be_recreated():
+    def check(claim, classes, **_):
+        assert "status" not in claim  # which has the class's old parameters
+        return ParameterFindings(errors=[Fault("vlan", f"is locked by class {classes[0]['metadata']['name']}")])
+
+    (problem,) = reported(running({}), OTHER_VLAN, check_parameters=check)
+    assert "the node would refuse its parameters (vlan: is locked by class nic)" in problem.advice
+
+
+def test_a_pod_makes_room_for_its_successor_in_a_full_pool():
+    full = pool(SMALL | {"gateway": "192.0.2.6"}) | {"status": {"free": 0}}
+    (problem,) = reported(running(POOL), nic(POOL), full)
+    assert problem.advice.startswith("recreate pod default/old;")

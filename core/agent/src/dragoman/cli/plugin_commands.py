@@ -18,7 +18,11 @@ from dragoman_hookspecs import DeviceManager, Explainer, ParameterFindings
 def discover_commands(ctx: click.Context, taken: Collection[str]) -> Mapping[str, click.Command]:
     """Return the commands, and warn about those that are left out."""
     commands, problems = command_plugins.commands(
-        taken, connect=partial(_connect, ctx), check_parameters=_check, explainers=_explainers, managers=_managers
+        taken,
+        connect=partial(_connect, ctx),
+        check_parameters=check_parameters,
+        explainers=_explainers,
+        managers=_managers,
     )
     _warn(problems)
     return commands
@@ -45,7 +49,8 @@ def _connect(*arguments: Any, **keywords: Any) -> Any:
     return open_cluster(*arguments, **keywords)
 
 
-def _check(*arguments: Any, **keywords: Any) -> ParameterFindings:
+def check_parameters(*arguments: Any, **keywords: Any) -> ParameterFindings:
+    """Implement ``CheckParameters``."""
     from dragoman.cli.check.for_plugins import check  # noqa: PLC0415 - too slow for --help
 
     return check(*arguments, **keywords)

@@ -42,6 +42,8 @@ class Link:
     """The link of which this one is a member."""
     addresses: Sequence[str] = ()
     mac: str = ""
+    mtu: int = 0
+    """0 if it is not reported."""
     health: str = ""
     """Empty if nobody reports the device's health."""
     health_message: str = ""

@@ -4,5 +4,6 @@ A link keeps what it got, and its claim's status records that. ``survey`` works 
 same node today: from the class's parameters, the AddressPool, and the devices that the class selects there. A Multus
 definition and a node's settings need no case of their own, because they reach pods through those three.
 
-``findings`` words the differences for ``explain`` and ``status``.
+``obstacles`` finds what would keep a recreated pod from starting. ``findings`` words both for ``explain``
+and ``status``.
 """

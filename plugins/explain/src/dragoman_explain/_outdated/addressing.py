@@ -76,6 +76,13 @@ def withdrawn(link: PodLink, specs: Sequence[JsonObject]) -> Iterator[Change]:
             yield Change("address", str(address), "one that the pool contains")
 
 
+def needs_other_address(link: PodLink, spec: JsonObject) -> bool:
+    """Return whether a new link would need an address of the pool that the old one does not free."""
+    families = {_subnet(entry).version for entry in spec["ranges"]}
+    addresses = [ip for ip in (ip_interface(text).ip for text in link.assignment.addresses) if ip.version in families]
+    return not addresses or not all(_can_assign(spec, address) for address in addresses)
+
+
 def _can_assign(spec: JsonObject, address: _Address) -> bool:
     if address in _next_hops([*spec["ranges"], *(spec.get("routes") or ())]):
         return False

@@ -19,7 +19,7 @@ from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.objects import Device
 from dragoman_explain._outdated.records import Change, Offer, PodLink, compare, number
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.json_access import objects_at, text_at
+from dragoman_kit.json_access import object_at, objects_at, text_at
 
 _CACHED_DEVICES: Final = 10_000
 """Most devices are the same on all nodes, so a selector is evaluated once for them."""
@@ -31,6 +31,31 @@ class Selection(NamedTuple):
     node: str
     device: str
     selectors: tuple[str, ...]
+
+
+class Candidate(NamedTuple):
+    """A device that a new claim could get."""
+
+    node: str
+    name: str
+    manager: str
+    links: int | None
+    """How many claims it can serve at once, or None if that is not known."""
+    offer: Offer
+
+
+def candidates(
+    selectors: tuple[str, ...], slices: Sequence[JsonObject], driver: str, *, has_tolerations: bool
+) -> Iterator[Candidate]:
+    """Yield the devices of all nodes that the selectors accept, without those that a taint keeps from the claim."""
+    search = _Search(slices, driver)
+    for node, published in search.devices():
+        device = published | object_at(published, "basic")
+        is_tainted = any(taint.get("effect") != "None" for taint in objects_at(device, "taints"))
+        if (has_tolerations or not is_tainted) and (offer := search.offer(selectors, msgspec.json.encode(device))):
+            links = text_at(device, "capacity", "links", "value") if device.get("allowMultipleAllocations") else "1"
+            manager = text_at(device, "attributes", "deviceManager", "string")
+            yield Candidate(node, device["name"], manager, int(links) if links.isdecimal() else None, offer)
 
 
 def offers(
@@ -55,7 +80,7 @@ class _Search:
         self._slices = slices
         self._driver = driver
         self._compile = cache(Environment().compile)
-        self._offer = lru_cache(maxsize=_CACHED_DEVICES)(self._offer_if_selected)
+        self.offer = lru_cache(maxsize=_CACHED_DEVICES)(self._offer_if_selected)
 
     def offers(self, selections: Iterable[Selection], *, only_own: bool) -> dict[Selection, list[Offer]]:
         """Return the offer of each selection's old device if ``only_own``, or else those of all its node's devices."""
@@ -65,13 +90,14 @@ class _Search:
             wanted[selection.node, selection.device if only_own else ""].append(selection)
 
         by_selection: dict[Selection, list[Offer]] = {}
-        for node, device in self._devices():
+        for node, device in self.devices():
             for selection in wanted.get((node, text_at(device, "name") if only_own else ""), ()):
-                if offer := self._offer(selection.selectors, msgspec.json.encode(device)):
+                if offer := self.offer(selection.selectors, msgspec.json.encode(device)):
                     by_selection.setdefault(selection, []).append(offer)
         return by_selection
 
-    def _devices(self) -> Iterator[tuple[str, JsonObject]]:
+    def devices(self) -> Iterator[tuple[str, JsonObject]]:
+        """Yield each device with its node."""
         for body in self._slices:
             if text_at(body, "spec", "driver") == self._driver:
                 # An agent names the pool of its slices after its node.
@@ -97,8 +123,8 @@ def changes(link: PodLink, offered: Sequence[Offer], parameters: JsonObject) -> 
     # If the link's old device is unknown, only the parameters can be compared.
     if link.offer is None:
         return list(_changes(link, Offer(), Offer(), parameters))
-    candidates = dict.fromkeys(offered or [link.offer])
-    return min((list(_changes(link, link.offer, new, parameters)) for new in candidates), key=len)
+    distinct = dict.fromkeys(offered or [link.offer])
+    return min((list(_changes(link, link.offer, new, parameters)) for new in distinct), key=len)
 
 
 def _changes(link: PodLink, old: Offer, new: Offer, parameters: JsonObject) -> Iterator[Change]:
@@ -125,14 +151,26 @@ def _lower_link(offer: Offer, vlan: int) -> str:
 def _mtu_change(link: PodLink, old: Offer, new: Offer, chosen: int) -> Iterator[Change]:
     """Yield the change of the MTU. ``chosen`` is the one in today's parameters, or 0."""
     old_chosen = number(link.parameters, "mtu")
-    old_mtu = old_chosen or old.default_mtu or old.parent_mtu
     new_mtu = chosen or new.default_mtu or new.parent_mtu
-    if new_mtu and not old_mtu:
-        old_mtu = link.unpublished_mtu
-    if not old_chosen and new.parent_mtu and new.parent == old.parent:
-        # When a parent's MTU changes, the kernel lowers the MTU of every link on it, but raises only that of ipvlan.
-        old_mtu = new.parent_mtu if link.manager == "ipvlan" else min(old_mtu, new.parent_mtu)
+    expected = _expected_mtu(link, old, new) or (link.unpublished_mtu if new_mtu else 0)
+    if not (expected or chosen):
+        return
 
-    # If the old MTU is unknown, only an MTU that today's parameters choose counts as a change.
-    if old_mtu or chosen:
-        yield from compare("MTU", [old_mtu or "of the device"], [new_mtu or "that of the device"])
+    # The node's own link for a VLAN may have less than the published parent, and then new links get no more either.
+    has_unknown_limit = not (chosen or old_chosen) and number(link.parameters, "vlan")
+    # The agent reports a link that its parent holds below an unchanged ``mtu``, and restores it.
+    is_held_down = chosen == old_chosen and 0 < new.parent_mtu < chosen
+    present = expected if has_unknown_limit or is_held_down else link.mtu or expected
+    for change in compare("MTU", [present or "of the device"], [new_mtu or "that of the device"]):
+        yield change._replace(is_edit=expected != new_mtu)
+
+
+def _expected_mtu(link: PodLink, old: Offer, new: Offer) -> int:
+    """Return the MTU that the link's parameters and device lead to, or 0 if they name none."""
+    if chosen := number(link.parameters, "mtu"):
+        return chosen
+    mtu = old.default_mtu or old.parent_mtu
+    if new.parent_mtu and new.parent == old.parent:
+        # When a parent's MTU changes, the kernel lowers the MTU of every link on it, but raises only that of ipvlan.
+        return new.parent_mtu if link.manager == "ipvlan" else min(mtu, new.parent_mtu)
+    return mtu

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_explain._model.pod_network import Link
+from dragoman_explain._outdated.obstacles import Obstacle
 from dragoman_explain._outdated.records import Change, PodLink
 from dragoman_explain._outdated.survey import Outdated, Survey
 from dragoman_hookspecs import Cause, ExplainStatus, Problem
@@ -17,12 +18,15 @@ from dragoman_kit.commands.kinds import RESOURCE_SLICES
 from dragoman_kit.wording import some
 
 _PODS_SHOWN: Final = 20
+_OBSTACLES_SHOWN: Final = 3
 
 
 def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
     """Yield a problem for each group of pods that keep a network's old settings."""
-    survey = Survey(request.objects, request.driver, lambda *_: request.nearby.list(RESOURCE_SLICES))
-    for cause in _causes(survey.of_node(request.node)):
+    survey = Survey(
+        request.objects, request.driver, lambda *_: request.nearby.list(RESOURCE_SLICES), request.check_parameters
+    )
+    for cause in _causes(survey, survey.of_node(request.node)):
         yield Problem(reason="PodsOutdated", message=cause.text, advice=cause.advice)
     yield from (Cause(text=note) for note in malformed(survey))
 
@@ -33,7 +37,12 @@ def of_pod(survey: Survey, pod: str, links: Sequence[Link]) -> list[Cause]:
     for link in links:
         if link.manager:
             outdated |= survey.of_class(link.device_class)
-    return list(_causes(outdated, pod))
+    return list(_causes(survey, outdated, pod))
+
+
+def is_outdated(survey: Survey, pod: str, links: Sequence[Link]) -> bool:
+    """Return whether the pod itself is among those that ``of_pod`` reports."""
+    return any(other.pod == pod for link in links if link.manager for other in survey.of_class(link.device_class))
 
 
 def malformed(survey: Survey) -> list[str]:
@@ -49,20 +58,37 @@ def unchecked(survey: Survey) -> list[str]:
     return [f"changes of its network are unknown: you may not list {denied}"] if denied else []
 
 
-def _causes(outdated: Outdated, subject: str = "") -> Iterator[Cause]:
-    """Yield one cause for all pods of a network with the same changes. The pod ``subject`` is named first."""
-    # The inner dictionaries are ordered sets of pod names.
-    groups: defaultdict[tuple[str, Sequence[Change]], dict[str, None]] = defaultdict(dict)
-    for link in sorted(outdated, key=lambda link: (link.pod != subject, link.pod)):
-        groups[_what_changed(link, outdated[link]), outdated[link]][link.pod] = None
+def hold_back(survey: Survey, pod: str) -> str:
+    """Return the advice to keep a pod if a new one could not start, or else ""."""
+    obstacles = survey.obstacles({pod}).get(pod)
+    return _keep_running("the pod", obstacles) if obstacles else ""
 
-    for (network, changes), pods in groups.items():
-        steps = [change.fix_first for change in changes if change.fix_first]
-        steps.append(f"recreate {'pod' if len(pods) == 1 else 'the pods'} {some(list(pods), _PODS_SHOWN)}")
-        yield Cause(
-            text=f"{network} has changed, and {_who_keeps(list(pods), subject)} {' and '.join(map(str, changes))}",
-            advice=f"{', then '.join(steps)}; until then, old and new pods may not reach the same hosts or each other",
-        )
+
+def _causes(survey: Survey, outdated: Outdated, subject: str = "") -> Iterator[Cause]:
+    """Yield one cause for all pods of a network with the same changes. The pod ``subject`` is named first."""
+    obstacles = survey.obstacles({link.pod for link in outdated})
+    # The inner dictionaries are ordered sets of pod names.
+    groups: defaultdict[tuple[str, Sequence[Change], bool], dict[str, None]] = defaultdict(dict)
+    for link in sorted(outdated, key=lambda link: (link.pod != subject, link.pod)):
+        groups[_what_changed(link, outdated[link]), outdated[link], link.pod in obstacles][link.pod] = None
+
+    for (network, changes, is_blocked), pods in groups.items():
+        named = f"{'pod' if len(pods) == 1 else 'the pods'} {some(list(pods), _PODS_SHOWN)}"
+        if is_blocked:
+            advice = _keep_running(named, [obstacle for pod in pods for obstacle in obstacles[pod]])
+        else:
+            steps = [*(change.fix_first for change in changes if change.fix_first), f"recreate {named}"]
+            advice = f"{', then '.join(steps)}; until then, old and new pods may not reach the same hosts or each other"
+        opening = f"{network} has changed, and" if any(change.is_edit for change in changes) else f"in {network},"
+        text = f"{opening} {_who_keeps(list(pods), subject)} {' and '.join(map(str, changes))}"
+        yield Cause(text=text, advice=advice)
+
+
+def _keep_running(pods: str, obstacles: Sequence[Obstacle]) -> str:
+    shown = list(dict.fromkeys(obstacles))[:_OBSTACLES_SHOWN]
+    causes = ", and ".join(dict.fromkeys(obstacle.cause for obstacle in shown))
+    fixes = "; ".join(dict.fromkeys(obstacle.fix for obstacle in shown))
+    return f"keep {pods} running, because a new pod could not start: {causes}; first {fixes}"
 
 
 def _what_changed(link: PodLink, changes: Sequence[Change]) -> str:

@@ -8,7 +8,7 @@ is what the running pod has, as its claim's status shows it. A ``Change`` is one
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from dragoman_hookspecs import JsonObject, values
@@ -30,6 +30,8 @@ class Change(NamedTuple):
     """What the user must correct first, before recreating the pod. Empty if recreating the pod is enough."""
     pool: str = ""
     """The AddressPool whose edit has caused it, if the link's class still names the same pool."""
+    is_edit: bool = True
+    """False if the link has changed, and its network has not."""
 
     def __str__(self) -> str:
         return f"{self.setting} {self.old} (new pods get {self.new})"
@@ -85,6 +87,8 @@ class PodLink:
     """The network or class that the user has asked for."""
     created: str
     """The claim's creation timestamp."""
+    claim: str
+    """As ``namespace/name``."""
     has_named_claim: bool
     """Whether the user created the claim, so that it outlives the pod."""
     device: str
@@ -92,6 +96,7 @@ class PodLink:
     request: str
     selectors: tuple[str, ...]
     """The request's own selectors."""
+    has_tolerations: bool
     parameters: JsonObject
     """The merged parameters of the class and the claim that the link was set up with. Only those in ``_COMPARED``."""
     skipped_keys: frozenset[str]
@@ -105,6 +110,8 @@ class PodLink:
     manager: str
     is_link: bool
     """Whether the pod has the device as a network interface. Only then is the MTU compared."""
+    mtu: int
+    """Its MTU in the pod. 0 if its agent does not report that, and for a member of a bond, which has the bond's."""
     unpublished_mtu: int
     """The MTU from the manager's own status data, or 0. It is used if neither ``parameters`` nor ``offer`` has one."""
 
@@ -120,7 +127,9 @@ def pod_links(claim: JsonObject, driver: str) -> Iterator[PodLink]:
             # ``data`` is the very object from its status entry, so identity finds that entry.
             node = next(entry["pool"] for entry in entries if entry.get("data") is device.data)
             pod = f"{claim['metadata']['namespace']}/{status.attachment.pod_name}"
-            yield _link(claim, device, status, pod, node)
+            link = _link(claim, device, status, pod, node)
+            is_member = any(other.status.has_member(device.request) for other in devices)
+            yield replace(link, mtu=0) if is_member else link
 
     # reported_devices() silently skips an entry whose data it cannot parse, so look for such an entry.
     parsed = {id(device.data) for device in devices}
@@ -137,11 +146,13 @@ def _link(claim: JsonObject, device: ReportedDevice, status: StatusData, pod: st
         # report_as is the network name that the class sets, such as a Multus definition's namespace/name.
         network=f"network {device.report_as}" if device.report_as else f"class {device.device_class}",
         created=str(claim["metadata"].get("creationTimestamp") or ""),
+        claim=claim_key(claim),
         has_named_claim=not _is_generated(claim),
         device=device.name,
         device_class=device.device_class,
         request=device.request,
         selectors=selectors_of(requests_of(claim)[device.request]),
+        has_tolerations=bool(requests_of(claim)[device.request].get("tolerations")),
         parameters=_compared(device.applied_parameters),
         skipped_keys=frozenset(device.parameters.keys() - device.applied_parameters.keys()),
         claim_parameters=device.claim_parameters,
@@ -150,6 +161,7 @@ def _link(claim: JsonObject, device: ReportedDevice, status: StatusData, pod: st
         offer=None if "advertised" in status.truncated else Offer.of(object_at(data, "advertised")),
         manager=status.manager,
         is_link=status.is_link,
+        mtu=status.mtu or 0,
         # Before 0.1.4, only the SR-IOV manager's own data had the MTU of a VF's group. Without a default from the
         # group, use the MTU in the snapshot of the link from before it was attached.
         unpublished_mtu=number(object_at(data, "private", "defaults"), "mtu")
@@ -179,6 +191,11 @@ def _is_generated(claim: JsonObject) -> bool:
 def _compared(parameters: JsonObject) -> JsonObject:
     """Return the parameters that decide a link's subnet, gateway, VLAN and MTU."""
     return {key: parameters[key] for key in _COMPARED if key in parameters}
+
+
+def claim_key(claim: JsonObject) -> str:
+    """Return ``namespace/name``."""
+    return f"{claim['metadata']['namespace']}/{claim['metadata']['name']}"
 
 
 def requests_of(claim: JsonObject) -> dict[str, JsonObject]:

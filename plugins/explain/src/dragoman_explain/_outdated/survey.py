@@ -9,15 +9,35 @@ pod would get.
 from __future__ import annotations
 
 import contextlib
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from functools import cached_property
+from functools import cache, cached_property
 
-from dragoman_explain._outdated import addressing, devices
-from dragoman_explain._outdated.records import MALFORMED, Change, Offer, PodLink, pod_links, requests_of, selectors_of
-from dragoman_hookspecs import JsonObject, ObjectKind, ObjectReader, merge_parameters, select_parameters
+from dragoman_allocator.errors import AllocatorError
+from dragoman_explain._outdated import addressing, devices, obstacles
+from dragoman_explain._outdated.obstacles import Obstacle, Supply
+from dragoman_explain._outdated.records import (
+    MALFORMED,
+    Change,
+    Offer,
+    PodLink,
+    claim_key,
+    number,
+    pod_links,
+    requests_of,
+    selectors_of,
+)
+from dragoman_hookspecs import (
+    CheckParameters,
+    Fault,
+    JsonObject,
+    ObjectKind,
+    ObjectReader,
+    merge_parameters,
+    select_parameters,
+)
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, PODS, RESOURCE_CLAIMS, RESOURCE_SLICES
-from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit.json_access import object_at, objects_at, text_at
 
 Outdated = Mapping[PodLink, Sequence[Change]]
 """The changes for each outdated link."""
@@ -35,13 +55,21 @@ class Survey:
     covers only ``namespaces``.
     """
 
-    def __init__(self, objects: ObjectReader, driver: str, slices: ReadSlices, namespaces: Iterable[str] = ()) -> None:
+    def __init__(
+        self,
+        objects: ObjectReader,
+        driver: str,
+        slices: ReadSlices,
+        check: CheckParameters,
+        namespaces: Iterable[str] = (),
+    ) -> None:
         self.unread: list[ObjectKind] = []
         """The kinds other than claims that it needed and could not list."""
         self.malformed: set[str] = set()
         """The claims that it could not parse, as ``namespace/name``."""
         self._objects = objects
         self._slices = slices
+        self._check = check
         self._driver = driver
         self._namespaces = namespaces
         self._outdated: dict[str, Outdated] = {}
@@ -59,13 +87,96 @@ class Survey:
             self._outdated[name] = self._compare([link for link in links if link.device_class == name])
         return self._outdated[name]
 
+    def obstacles(self, pods: Collection[str]) -> dict[str, list[Obstacle]]:
+        """Return what would keep each of these pods, given as ``namespace/name``, from starting again."""
+        if not pods:
+            return {}
+        namespaces = {pod.partition("/")[0] for pod in pods}
+        claims = (claim for claim in self._claims if claim["metadata"]["namespace"] in namespaces)
+        links = [link for link in self._links(claims) if link.pod in pods]
+
+        parameters, found = {}, []
+        for link in links:
+            if device_class := self._classes.get(link.device_class):
+                with contextlib.suppress(*MALFORMED):
+                    parameters[link] = self._parameters(link, device_class)
+            elif DEVICE_CLASSES not in self.unread:
+                found.append((link, obstacles.of_missing_class(link)))
+        supplies, known_nodes = self._supplies(parameters)
+        for link, supply in supplies.items():
+            with contextlib.suppress(*MALFORMED):
+                mtu = number(parameters[link], "mtu")
+                found += ((link, each) for each in supply.obstacles(link, mtu, is_node_known=link.node in known_nodes))
+        found += [*self._refusals(parameters, supplies), *self._pool_obstacles(parameters)]
+
+        by_pod = defaultdict(list)
+        for link, obstacle in found:
+            by_pod[link.pod].append(obstacle)
+        return dict(by_pod)
+
+    def _supplies(self, links: Collection[PodLink]) -> tuple[dict[PodLink, Supply], set[str]]:
+        """Return the devices that each link's request could get, and the nodes whose slices were read."""
+        slices = self._slices({link.node for link in links}, ()) if links else None
+        if slices is None:
+            return {}, set()
+
+        holders = Counter(
+            (text_at(result, "pool"), text_at(result, "device"))
+            for claim in self._claims
+            for result in objects_at(claim, "status", "allocation", "devices", "results")
+            if result.get("driver") == self._driver and not result.get("adminAccess")
+        )
+
+        @cache
+        def supply(selectors: tuple[str, ...], *, has_tolerations: bool) -> Supply:
+            return Supply(devices.candidates(selectors, slices, self._driver, has_tolerations=has_tolerations), holders)
+
+        supplies = {link: supply(self._selectors(link), has_tolerations=link.has_tolerations) for link in links}
+        return supplies, {text_at(body, "spec", "pool", "name") for body in slices}
+
+    def _refusals(
+        self, links: Collection[PodLink], supplies: Mapping[PodLink, Supply]
+    ) -> Iterator[tuple[PodLink, Obstacle]]:
+        """Yield the errors for which a node would refuse a new allocation of the links' claims."""
+        by_claim = defaultdict(list)
+        for link in links:
+            by_claim[link.claim].append(link)
+
+        errors: dict[str, Sequence[Fault]] = {}  # The claims of a template are alike, and are checked once.
+        for claim in self._claims:
+            if not (own := by_claim.get(claim_key(claim))):
+                continue
+            body = {"metadata": {"namespace": claim["metadata"]["namespace"]}, "spec": claim["spec"]}
+            managers = {link.request: sorted(supplies[link].managers - {""}) for link in own if link in supplies}
+            names = {text_at(request, "deviceClassName") for request in requests_of(claim).values()}
+            classes = [self._classes[name] for name in sorted(names & self._classes.keys())]
+            if (key := repr((body, managers))) not in errors:
+                errors[key] = ()
+                with contextlib.suppress(*MALFORMED, AllocatorError, RecursionError):
+                    errors[key] = self._check(body, classes, driver=self._driver, managers=managers).errors
+            for fault in errors[key]:
+                yield own[0], Obstacle(f"the node would refuse its parameters ({fault})", "correct them")
+
+    def _pool_obstacles(self, parameters: Mapping[PodLink, JsonObject]) -> Iterator[tuple[PodLink, Obstacle]]:
+        by_pool = defaultdict(list)
+        for link, new in parameters.items():
+            with contextlib.suppress(*MALFORMED):
+                by_pool[addressing.pool_name(new)].append(link)
+        for name, links in by_pool.items():
+            if name and (name in self._pools or ADDRESS_POOLS not in self.unread):
+                with contextlib.suppress(*MALFORMED):
+                    yield from obstacles.of_pool(name, self._pools.get(name), links)
+
+    def _selectors(self, link: PodLink) -> tuple[str, ...]:
+        return (*selectors_of(object_at(self._classes[link.device_class], "spec")), *link.selectors)
+
     def _links(self, claims: Iterable[JsonObject]) -> list[PodLink]:
         links: list[PodLink] = []
         for claim in claims:
             try:
                 links.extend(pod_links(claim, self._driver))
             except MALFORMED:
-                self.malformed.add(f"{claim['metadata']['namespace']}/{claim['metadata']['name']}")
+                self.malformed.add(claim_key(claim))
         return links
 
     def _compare(self, links: Sequence[PodLink], node: str = "") -> Outdated:
@@ -88,9 +199,8 @@ class Survey:
         """Return the devices that a new claim would be offered in place of each link."""
         selections = {}
         for link in links:
-            if device_class := self._classes.get(link.device_class):
-                selectors = (*selectors_of(object_at(device_class, "spec")), *link.selectors)
-                selections[link] = devices.Selection(link.node, link.device, selectors)
+            if link.device_class in self._classes:
+                selections[link] = devices.Selection(link.node, link.device, self._selectors(link))
 
         # In a large cluster, the reader fetches the slices of other nodes only for these suspects.
         suspects = (link.node for link in selections if self._has_other_parameters(link))

@@ -38,7 +38,8 @@ def _details(link: Link) -> Iterator[str]:
     if link.bond:
         yield f"member of {link.bond}"
     elif link.interface:
-        yield f"addresses: {', '.join(link.addresses) or 'none'}" + (f"; MAC {link.mac}" if link.mac else "")
+        known = [f"{name} {value}" for name, value in (("MAC", link.mac), ("MTU", link.mtu)) if value]
+        yield "; ".join([f"addresses: {', '.join(link.addresses) or 'none'}", *known])
     yield f"health: {link.health or 'not reported'}" + (f", {link.health_message}" if link.health_message else "")
     for outage in link.outages:
         yield f"down {outage.period}" + (f": {outage.cause}" if outage.cause else "")
@@ -100,7 +101,7 @@ def _link_json(link: Link) -> JsonObject:
     ]
     return _filled(
         {key: getattr(link, key) for key in plain}
-        | {"deviceClass": link.device_class, "addresses": list(link.addresses), "routes": routes}
+        | {"deviceClass": link.device_class, "addresses": list(link.addresses), "mtu": link.mtu, "routes": routes}
         | {"health": link.health, "healthMessage": link.health_message, "outages": outages}
     )
 

@@ -116,6 +116,7 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
         manager=data.manager,
         parent=data.parent or data.host_link or "",
         vlan=data.vlan(parameters),
+        mtu=data.mtu or 0,
         bond=next((bond.interface for bond in bonds), ""),
         routes=device.routes if data.is_link and link.interface else None,
         warnings=[LinkWarning(warning.reason, warning.message, warning.advice) for warning in device.status.warnings],

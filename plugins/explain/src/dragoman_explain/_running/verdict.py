@@ -8,8 +8,9 @@ created it, as for a Multus definition.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
+from functools import cache
 
 from dragoman_explain._causes.device_health import unhealthy_devices
 from dragoman_explain._input.nearby import Nearby
@@ -84,12 +85,14 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
         return replace(report, causes=[*report.causes, *from_node.causes])
 
     generated = {origin.name: origin for origin in report.origins if origin.kind == "DeviceClass"}
+    name = f"{report.key.namespace}/{report.key.name}"
+    hold_back = cache(lambda: outdated.hold_back(survey, name))
     causes = [
         *_in_other_pods(links),
         *_unhealthy(links, report.bound_to, objects, driver),
         *from_node.causes,
-        *outdated.of_pod(survey, f"{report.key.namespace}/{report.key.name}", links),
-        *_changed_classes(links),
+        *outdated.of_pod(survey, name, links),
+        *_changed_classes(links, hold_back),
         *diverted_replies(objects, pod, links, generated),
         *routing.routing_warnings(links, pod.ips, generated),
         *report.causes,
@@ -97,6 +100,10 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
     ]
 
     notes = [*report.notes, *outdated.malformed(survey)]
+    # The advice of most causes ends in a new pod. That about a changed network or class has been replaced already.
+    is_warned = outdated.is_outdated(survey, name, links) or any(link.changed for link in links)
+    if causes and not is_warned and any(link.manager for link in links):
+        notes += filter(None, [hold_back()])
     if not cluster.store.from_files:
         notes += outdated.unchecked(survey)
     # Only Dragoman's own links have a manager. For those, say which distant objects the comparison has left out.
@@ -156,12 +163,12 @@ def _unhealthy(links: Sequence[Link], node: str, objects: ObjectReader, driver: 
         yield Cause(text=f"{link.name} is unhealthy" + (f": {why}" if why else ""), advice=advice)
 
 
-def _changed_classes(links: Sequence[Link]) -> Iterator[Cause]:
+def _changed_classes(links: Sequence[Link], hold_back: Callable[[], str]) -> Iterator[Cause]:
     for link in links:
         if link.changed:
             yield Cause(
                 text=f"{link.source} has changed since the pod got its device ({', '.join(link.changed)})",
-                advice="recreate the pod: a running pod keeps its settings",
+                advice=hold_back() or "recreate the pod: a running pod keeps its settings",
             )
 
 

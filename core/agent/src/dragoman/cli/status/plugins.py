@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 
 import msgspec
 
-from dragoman.cli import command_plugins
+from dragoman.cli import command_plugins, plugin_commands
 from dragoman.cli.cluster_devices import DeviceId
 from dragoman.cli.cluster_objects import ClusterObjects, DeviceUsage, list_slices
 from dragoman.cli.status.down_nodes import without_failed_prepares
@@ -124,6 +124,7 @@ def _request(reader: CompactReader, driver: str, node: str) -> ExplainStatus:
         nearby_objects=_Nearby(reader, driver, node),
         driver=driver,
         node=node,
+        check_parameters=plugin_commands.check_parameters,
         running_pods=functools.partial(_running_pods, reader, node),
     )
 
