@@ -339,7 +339,7 @@ def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
     return make
 
 
-async def eventually(condition: Condition, what: str, limit: float = 60.0) -> None:
+async def eventually(condition: Condition, what: str, limit: float = 60.0, pause: float = _LOOK) -> None:
     """Wait until a condition holds that nobody announces."""
     try:
         async with asyncio.timeout(limit):
@@ -347,7 +347,7 @@ async def eventually(condition: Condition, what: str, limit: float = 60.0) -> No
                 held = condition()
                 if await held if inspect.isawaitable(held) else held:
                     return
-                await asyncio.sleep(_LOOK)
+                await asyncio.sleep(pause)
     except TimeoutError as error:
         raise AssertionError(f"not within {limit:g} s: {what}") from error
 

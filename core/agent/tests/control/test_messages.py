@@ -76,3 +76,7 @@ def test_an_error_keeps_kind_and_message() -> None:
 def test_an_answer_that_is_none_is_an_error(line: bytes) -> None:
     with pytest.raises(messages.RemoteError, match="cannot be read"):
         messages.parse_answer(line)
+
+
+def test_a_name_that_is_not_utf_8_does_not_break_an_answer() -> None:
+    assert messages.parse_answer(messages.encode_result({"link": "caf\udce9"})) == {"link": "caf?"}

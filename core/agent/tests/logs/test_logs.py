@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import errno
 import io
 import json
 import logging
@@ -207,3 +208,16 @@ def test_signal_writes_the_stacks_of_all_threads() -> None:
     assert done.returncode == 0, f"ended by signal {signal.SIGUSR1}"
     assert "waits_in_a_thread" in done.stderr
     assert done.stderr.count("Thread 0x") + done.stderr.count("Current thread 0x") == 2
+
+
+def test_a_long_record_is_cut_and_any_bytes_can_be_logged(stream: io.StringIO) -> None:
+    logger.bind(device="caf\udce9").error("cannot read caf\udce9: {} the end", "x" * 1_000_000)
+    (entry,) = entries(stream)
+    assert (entry["device"], len(entry["message"])) == ("caf?", 8192)
+    assert re.fullmatch(r"cannot read caf\?: x.*x the end", entry["message"])
+
+
+def test_asyncio_logs_a_lack_of_descriptors_once_and_not_for_each_attempt(stream: io.StringIO) -> None:
+    for _ in range(100):
+        logging.getLogger("asyncio").error("accept failed", exc_info=OSError(errno.EMFILE, "Too many open files"))
+    assert [entry["message"] for entry in entries(stream)] == ["accept failed"]

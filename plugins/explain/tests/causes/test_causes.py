@@ -109,6 +109,14 @@ def test_a_failure_on_the_node_is_told_without_the_kubelets_words(explain):
     )
 
 
+@pytest.mark.parametrize("status", ["rpc error: code = DeadlineExceeded", "DEADLINE_EXCEEDED"])
+def test_a_prepare_call_that_times_out_points_to_the_agent(explain, status):
+    web = pod("web", {"name": "a", "resourceClaimName": "mine"}, nodeName="node-a")
+    mine = held("mine", "d1", users=[{"resource": "pods", "name": "web", "uid": "uid-web"}])
+    world = node(), device_class(), slice_(device("d1")), web, mine, event("FailedPrepareDynamicResources", status)
+    assert "restart an agent that hangs" in explain(*world, subject="pod/web")
+
+
 @pytest.mark.parametrize("message", ["no lease", "stop what uses claim mine: (nic): d1; class nic"])
 def test_a_generated_device_is_called_by_its_network_and_the_nodes_message_stays_as_it_is(explain, message):
     web = pod("web", {"name": "a", "resourceClaimName": "mine"}, nodeName="node-a")

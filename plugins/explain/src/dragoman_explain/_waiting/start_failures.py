@@ -38,6 +38,11 @@ _KUBELETS_PREFIX: Final = re.compile(
     r"^(Failed to prepare dynamic resources: )?(.*?NodePrepareResources (of|failed for) (claim|ResourceClaim) \S+ )?"
 )
 """What comes before the driver's own error in the event of a failed preparation."""
+_TIMED_OUT: Final = re.compile(r"DeadlineExceeded|DEADLINE_EXCEEDED")
+"""gRPC's status of a call that the driver has not answered."""
+_IF_TIMED_OUT: Final = (
+    "; the driver has not answered in time, so see dragoman status --cluster, and restart an agent that hangs"
+)
 _UNRESOLVABLE: Final = "unresolvable CDI devices "
 _REFUSED_BY_AGENT: Final = re.compile(r"container \S+ of .+ waits for |its devices are (still being|attached)")
 """The agent's errors when it refuses the creation of a container, as the kubelet quotes them."""
@@ -108,7 +113,9 @@ def of_pod(pod: PodDetails, events: Iterable[Event]) -> Iterator[NodeFailure]:
     if failed or starting or restarting or has_no_statuses_yet:
         for event in _current(pod, events):
             if not any(failure.message and failure.message in event.text for failure in failed.values()):
-                yield _reported("the node reports a failure", event.reason, event.text)
+                is_unanswered = event.reason == "FailedPrepareDynamicResources" and _TIMED_OUT.search(event.text)
+                text = event.text + _IF_TIMED_OUT if is_unanswered else event.text
+                yield _reported("the node reports a failure", event.reason, text)
 
     for name, failure in failed.items():
         yield _reported(f"container {name} cannot start", failure.reason, failure.message)
