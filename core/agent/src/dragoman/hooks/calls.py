@@ -67,6 +67,8 @@ class About:
     device: str = ""
     claim: str = ""
     key: Hashable = None
+    is_optional: bool = False
+    """Whether the subject can do without the call, and so must not wait for a plugin that hangs."""
 
     def __str__(self) -> str:
         device = f" for device {self.device}" if self.device else ""
@@ -176,6 +178,8 @@ class PluginCalls:
             wait_for_abandoned=wait_for_abandoned,
         )
 
+        call.is_optional = about.is_optional
+
         runner = self._readers.get(hook, self._worker)
         try:
             await runner.run(call)
@@ -183,7 +187,8 @@ class PluginCalls:
             message = f"{what} did not return within {timeout:g} s; what it did is unknown until it returns"
             raise PluginTimeout(message) from None
         except NotStarted as busy:
-            message = f"{what} did not begin within {queue_timeout:g} s: {busy.args[0]}"
+            outcome = "was skipped" if about.is_optional else f"did not begin within {queue_timeout:g} s"
+            message = f"{what} {outcome}: {busy.args[0]}"
             raise PluginTimeout(message) from None
         except EarlierCallHangs as earlier:
             message = f"{what} must wait: {earlier.args[0]} has not returned yet"

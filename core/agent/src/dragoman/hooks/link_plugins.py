@@ -97,7 +97,8 @@ class LinkHooks:
         if missing:
             name = min(missing)
             package = package_note("linkPlugins", name)
-            raise PluginMissing(f"link plugin {name} is not installed on this node{package}; install its distribution")
+            advice = "install its distribution, or see in dragoman plugins why it is not loaded"
+            raise PluginMissing(f"link plugin {name} is not installed on this node{package}; {advice}")
         return wanted
 
     def broken(self, type_: str) -> PluginMissing | None:
@@ -166,14 +167,16 @@ class LinkHooks:
         with_hook = ((plugin, calls) for plugin, calls in self._in_order() if calls.plugin.has("describe_claim"))
         return [plugin for plugin, calls in with_hook if plugin.type in named or calls.plugin.enabled]
 
-    async def describe(self, plugin: LinkPlugin, devices: Sequence[ClaimDevice]) -> Sequence[DeviceDescription]:
+    async def describe(
+        self, plugin: LinkPlugin, devices: Sequence[ClaimDevice], *, is_named: bool
+    ) -> Sequence[DeviceDescription]:
         """Return what the plugin adds to each device of one claim. Raises ``DeviceError``."""
         calls = self._calls(plugin)
         await self._settled(calls)
 
         claim = about(devices[0].record.allocation).claim
         request = DescribeClaim(devices=tuple(devices))
-        subject = About(claim=claim, key=claim)
+        subject = About(claim=claim, key=claim, is_optional=not is_named)
         try:
             descriptions: Sequence[DeviceDescription] = await calls.call("describe_claim", request, about=subject)
         except DragomanError as error:

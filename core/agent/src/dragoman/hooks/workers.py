@@ -72,6 +72,8 @@ class Call:
         self.queue_timeout = queue_timeout
         self.key = key
         self.wait_for_abandoned = wait_for_abandoned
+        self.is_optional = False
+        """Whether the caller can do without it. It then does not wait for threads that abandoned calls hold."""
         self.begun: float | None = None
         """The monotonic time at which it began to run."""
         self.abandoned = False
@@ -191,6 +193,8 @@ class Worker:
             now = time.monotonic()
             if call.begun is not None:
                 left = call.begun + call.timeout - now
+            elif call.is_optional and len(self.abandoned_calls()) >= self._size:
+                left = 0
             else:
                 # Check again within the call's own timeout, because it may have started meanwhile.
                 left = min(queued + call.queue_timeout - now, call.timeout if self._add_threads() else START_RETRY)

@@ -117,7 +117,8 @@ async def describe(context: EngineContext, rows: Sequence[AllocationRow]) -> dic
     named = {type_ for row in rows for type_ in link_plugins.named(row.parameters)}
     for plugin in hooks.describers(named):
         try:
-            descriptions = await hooks.describe(plugin, [_claim_device(context, plugin, row) for row in rows])
+            devices = [_claim_device(context, plugin, row) for row in rows]
+            descriptions = await hooks.describe(plugin, devices, is_named=plugin.type in named)
         except DragomanError:
             if plugin.type in named:
                 raise
