@@ -68,6 +68,10 @@ class MemoryClaims:
             raise Unavailable(f"pod {ref.name} cannot be read: the API server does not answer")
         return self.pods.get(ref.name, set())
 
+    async def may_route(self, ref: PodRef) -> bool:
+        """Return False: these pods have no spec."""
+        return False
+
     async def watch_pods(self) -> None:
         """Return at once: ``of_pod`` needs no watch."""
 

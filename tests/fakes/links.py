@@ -156,6 +156,13 @@ class MemoryLinks:
     async def set_muted(self, netns: Netns, interface: str, *, muted: bool) -> None:
         """Do nothing: these links carry no traffic."""
 
+    async def forwards(self, netns: Netns, interface: str) -> bool:
+        """Return False: these links carry no traffic."""
+        return False
+
+    async def stop_forwarding(self, netns: Netns, interface: str) -> None:
+        """Do nothing, for the same reason."""
+
     def host_addresses(self) -> tuple[str, ...]:
         """Return no addresses."""
         return ()

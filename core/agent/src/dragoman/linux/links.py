@@ -17,6 +17,7 @@ from typing import ParamSpec, TypeVar
 
 from dragoman.aio.shared_reader import SharedReader
 from dragoman.aio.threads import DaemonThreads
+from dragoman.linux import forwarding
 from dragoman.linux.held_namespaces import HeldNamespaces
 from dragoman.linux.link_events import Removed, watch_removed_links
 from dragoman.linux.topology import read_topology
@@ -139,6 +140,14 @@ class HostLinks:
     async def set_muted(self, namespace: Netns, interface: str, *, muted: bool) -> None:
         """Keep a pod's kernel from sending on the link of this name, or let it send again. Raises ``DeviceError``."""
         await self._run(pod.set_muted, namespace, interface, muted=muted)
+
+    async def forwards(self, namespace: Netns, interface: str) -> bool:
+        """Return whether a pod's link forwards IPv4 packets; False if it is not there. Raises ``DeviceError``."""
+        return await self._run(forwarding.is_on, namespace, interface)
+
+    async def stop_forwarding(self, namespace: Netns, interface: str) -> None:
+        """Turn off IPv4 forwarding on a pod's link. Raises ``DeviceError``."""
+        await self._run(forwarding.turn_off, namespace, interface)
 
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them. Raises ``DeviceError``.

@@ -26,7 +26,7 @@ from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims import runtimes
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
-from dragoman.reconcile import link_steps, standby
+from dragoman.reconcile import forwarding, link_steps, standby
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
@@ -93,6 +93,7 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
         attached = await context.hooks.attach_device(
             row.manager, context.with_siblings(row, record), netns, attachment.pod_name
         )
+    await forwarding.turn_off_if_inherited(context, row, attachment, attached.interface)
     try:
         attached = await context.hooks.addresses.attach(record, netns, attached)
     except AttachPending:

@@ -35,6 +35,9 @@ class NodeClaims(Protocol):
     async def of_pod(self, ref: PodRef) -> Collection[str] | None:
         """Return the names of one pod's claims; None if the API server does not have the pod."""
 
+    async def may_route(self, ref: PodRef) -> bool:
+        """Return whether a pod's spec turns forwarding on, or lets it set up a router."""
+
     async def watch_pods(self) -> None:
         """Follow the node's pods until cancelled, so that ``of_pod`` rarely needs a request. Never raises."""
 
@@ -119,6 +122,12 @@ class Links(Protocol):
 
     async def set_muted(self, netns: Netns, interface: str, /, *, muted: bool) -> None:
         """Keep a pod's kernel from sending on the link of this name, or let it send again."""
+
+    async def forwards(self, netns: Netns, interface: str, /) -> bool:
+        """Return whether a pod's link forwards IPv4 packets."""
+
+    async def stop_forwarding(self, netns: Netns, interface: str, /) -> None:
+        """Turn off IPv4 forwarding on a pod's link."""
 
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them; ``other_namespaces`` includes upper links there."""

@@ -1,7 +1,7 @@
 """Finds the ResourceClaims of the pods on this node, by way of the pods that name them.
 
 ``of_node`` reads all of them. ``of_pod`` returns the claim names of one pod, from a watch of the node's pods if that
-has seen the pod, and otherwise with a request.
+has seen the pod, and otherwise with a request. ``may_route`` answers from the same source.
 """
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ from __future__ import annotations
 import asyncio
 from collections import ChainMap
 from collections.abc import Container, Iterator
-from typing import TypeAlias
+from typing import NamedTuple, TypeAlias
 
 import msgspec
 from loguru import logger
@@ -22,6 +22,7 @@ from dragoman.kube.client.reflector import Position, Reflector
 from dragoman.kube.client.rest import KubeClient, decode
 from dragoman.kube.client.retry import with_retries
 from dragoman.kube.client.watch import WatchEvent, watch_query
+from dragoman.model.claims import forwarding
 from dragoman.model.claims.claim import Claim, NodeClaimsRead
 from dragoman.model.claims.sandboxes import PodRef
 from dragoman.model.errors import ClaimNotFound, Refused, Unavailable
@@ -44,10 +45,54 @@ class PodClaim(msgspec.Struct, rename="camel"):
     resource_claim_name: str | None = None
 
 
+class Sysctl(msgspec.Struct):
+    """An entry of a pod's ``securityContext.sysctls``."""
+
+    name: str = ""
+    value: str = ""
+
+
+class Capabilities(msgspec.Struct):
+    """A container's ``securityContext.capabilities``."""
+
+    add: list[str] | None = None
+
+
+class Security(msgspec.Struct):
+    """The ``securityContext`` of a pod or a container."""
+
+    sysctls: list[Sysctl] | None = None
+    privileged: bool | None = None
+    capabilities: Capabilities | None = None
+
+    @property
+    def may_route(self) -> bool:
+        """Whether it turns forwarding on, or lets a container set up a router."""
+        added = self.capabilities.add if self.capabilities else None
+        is_turned_on = forwarding.is_turned_on_by({sysctl.name: sysctl.value for sysctl in self.sysctls or ()})
+        return is_turned_on or bool(self.privileged) or forwarding.can_configure_network(added or ())
+
+
+class PodContainer(msgspec.Struct, rename="camel"):
+    """An entry of ``spec.containers`` or ``spec.initContainers``."""
+
+    security_context: Security | None = None
+
+
 class Spec(msgspec.Struct, rename="camel"):
     """``spec``."""
 
     resource_claims: list[PodClaim] | None = None
+    security_context: Security | None = None
+    containers: list[PodContainer] | None = None
+    init_containers: list[PodContainer] | None = None
+
+
+class Summary(NamedTuple):
+    """What is remembered of a pod."""
+
+    claim_names: set[str]
+    may_route: bool
 
 
 class Status(msgspec.Struct, rename="camel"):
@@ -65,7 +110,7 @@ class Meta(msgspec.Struct):
 
 
 class Pod(msgspec.Struct):
-    """The fields of a pod that name claims."""
+    """The fields of a pod that name claims, or show that it may be a router."""
 
     metadata: Meta = msgspec.field(default_factory=Meta)
     spec: Spec = msgspec.field(default_factory=Spec)
@@ -85,6 +130,13 @@ class Pod(msgspec.Struct):
         for entry in entries:
             if entry.resource_claim_name:
                 yield self.metadata.namespace, entry.resource_claim_name
+
+    def summary(self) -> Summary:
+        """Return what is remembered of the pod."""
+        containers = [*(self.spec.containers or ()), *(self.spec.init_containers or ())]
+        contexts = [self.spec.security_context, *(container.security_context for container in containers)]
+        may_route = any(context.may_route for context in contexts if context)
+        return Summary({name for _, name in self.claims()}, may_route)
 
 
 class ListMeta(msgspec.Struct, rename={"continue_": "continue"}):
@@ -112,10 +164,10 @@ class NodeClaimReader:
         self._clock = clock
         self._node = node
         self._size = page
-        self._watched: ChainMap[str, set[str]] = ChainMap({}, {})
-        """Claim names by pod UID. The first map is from the present watch. The second is from the watch before, and
+        self._watched: ChainMap[str, Summary] = ChainMap({}, {})
+        """By pod UID. The first map is from the present watch. The second is from the watch before, and
         answers until the present one has delivered its pods."""
-        self._requested: dict[str, set[str]] = {}
+        self._requested: dict[str, Summary] = {}
         """The same for the last pods that needed a request, so that a pod's prepare and its sandbox share one."""
 
     async def watch_pods(self) -> None:
@@ -134,7 +186,7 @@ class NodeClaimReader:
             if event.type == "DELETED":
                 self._watched.pop(pod.metadata.uid, None)
             elif pod.claims_resolved:
-                self._watched[pod.metadata.uid] = {name for _, name in pod.claims()}
+                self._watched[pod.metadata.uid] = pod.summary()
 
         reflector = Reflector(self._client, self._clock, "pods", position=position, on_event=on_event, final={403})
         while True:
@@ -164,8 +216,17 @@ class NodeClaimReader:
 
     async def of_pod(self, ref: PodRef) -> set[str] | None:
         """Return the names of one pod's claims; None if it is gone. Raises ``Unavailable`` or ``Refused``."""
-        if (names := self._watched.get(ref.uid, self._requested.get(ref.uid))) is not None:
-            return names
+        summary = await self._summary(ref)
+        return summary.claim_names if summary else None
+
+    async def may_route(self, ref: PodRef) -> bool:
+        """Return whether a pod's spec turns forwarding on or lets it set up a router. Raises like ``of_pod``."""
+        summary = await self._summary(ref)
+        return summary is not None and summary.may_route
+
+    async def _summary(self, ref: PodRef) -> Summary | None:
+        if known := self._watched.get(ref.uid, self._requested.get(ref.uid)):
+            return known
 
         # A list by name is as cheap as a get, and needs no further RBAC verb.
         path = api_path("/api/v1/namespaces", ref.namespace, "pods")
@@ -179,12 +240,12 @@ class NodeClaimReader:
         pod = next((pod for pod in page.items or () if pod.metadata.uid == ref.uid), None)
         if pod is None:
             return None
-        names = {name for _, name in pod.claims()}
+        summary = pod.summary()
         if pod.claims_resolved:
-            self._requested[ref.uid] = names
+            self._requested[ref.uid] = summary
             if len(self._requested) > _REMEMBERED_PODS:
                 del self._requested[next(iter(self._requested))]
-        return names
+        return summary
 
     async def _read(self, name: Name) -> Claim | str | None:
         """Return the claim, None if it was deleted, or a message that says why it cannot be read."""
