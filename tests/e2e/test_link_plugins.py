@@ -132,3 +132,45 @@ async def test_explain_names_each_mistake_but_only_warns_of_a_plugin_that_the_no
     node.apply(wrong)
     output = await node.run("explain", f"claim/{mistake}")
     assert (output.code, message in " ".join(output.out.split())) == (code, True)
+
+
+DOORMAN = """
+from dragoman_hookspecs import DeviceError, LinkPlugin, hookimpl
+
+
+class Doorman:
+    def __init__(self, context, settings):
+        self.closed = context.state_dir.parent / "closed"
+
+    @hookimpl
+    def plan_link(self, request):
+        if request.is_new and self.closed.exists():
+            raise DeviceError("no new links")
+        return {}
+
+    @hookimpl
+    def before_attach(self, request):
+        pass
+
+
+plugin = LinkPlugin(type="doorman", settings_key="doorman", create=Doorman)
+"""
+
+
+@pytest.mark.variation
+async def test_a_plugin_that_refuses_new_links_lets_that_of_a_running_pod_return(make_trial):
+    trial = await make_trial()
+    trial.offer_uplink()
+    thirdparty.install(site := trial.node.folder / "site", "doorman", DOORMAN)
+    trial.environ.update(thirdparty.path(site))
+    await trial.start()
+    parameters = {"podIfName": "net1", "linkPlugins": {"doorman": {}}}
+    trial.start_pod("old", parameters, objects.request(device_class_name="uplink"))
+    await trial.running("old")
+
+    (trial.node.state_dir / "plugins/closed").touch()
+    trial.start_pod("new", parameters, objects.request(device_class_name="uplink"))
+    await trial.until(lambda: "no new links" in str(trial.events("new")), "the new pod waits")
+    with inside(trial, "old") as pod:
+        pod.delete_link(pod.link("net1").index)
+        await eventually(lambda: pod.link("net1"), "the running pod has its link again")

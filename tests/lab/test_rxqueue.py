@@ -12,7 +12,10 @@ import yaml
 from dragoman_hookspecs import DeviceError, Parameters, Recovery, Verified
 from dragoman_kit.hardware import queues
 from dragoman_kit.host import Selector
+from dragoman_kit.netlink import Netlink
 from dragoman_rxqueue import plugin
+from dragoman_rxqueue._rss import RssCheck
+from dragoman_rxqueue.nic import Nic
 from dragoman_rxqueue.settings import Iface, RxQueueSettings
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate
@@ -255,34 +258,32 @@ class TestRss:
         yield
         reload_driver(nics["pf0"])
 
-    def test_each_claim_is_warned_until_the_table_avoids_its_queue(self, tmp_path):
-        bench = Bench.of(plugin, RxQueueSettings(ifaces=(Iface(if_name="pf0", count=2),)), tmp_path, 120)
-        [device] = bench.scan().devices
-        first = bench.prepare(allocate(device, Parameters()))
-        second = bench.prepare(allocate(device, Parameters(), 1), [first])
-        table = sh("ethtool -x pf0")
+    def test_each_queue_is_a_problem_until_the_table_avoids_it(self):
+        def problems():
+            with Netlink() as netlink:
+                nic = Nic.read(netlink.link("pf0"))
+            return [problem for queue in (3, 2) for problem in RssCheck().problems(nic, queue, count=2)]
 
-        [[of_first], [of_second]] = [verified.problems for verified in bench.verify(first, second)]
+        table = sh("ethtool -x pf0")
+        of_first, of_second = problems()
         assert ("queue 3 of pf0" in of_first.message, "queue 2 of pf0" in of_second.message) == (True, True)
         assert "`ethtool -X pf0 equal 2`" in of_first.advice
-        assert (sh("ethtool -x pf0"), bench.scan().devices[0].unhealthy) == (table, "")
+        assert sh("ethtool -x pf0") == table
 
         sh("ethtool -X pf0 equal 3")
-        assert [verified.problems for verified in bench.verify(first, second)] == [(), (of_second,)]
+        assert problems() == [of_second]
         sh("ethtool -X pf0 equal 2")
-        assert bench.verify(first, second) == [Verified(), Verified()]
+        assert problems() == []
 
-    async def test_the_pod_and_the_status_show_the_warning_before_the_lease(self, lab):
+    async def test_the_pod_waits_for_rss_before_the_lease_is_tried(self, lab):
         await lab.offer("pf0", deviceManagerConfigs={"rxQueue": {"ifaces": [{"ifName": "pf0"}]}})
         lab.start_pod("app")
-        await lab.until(lambda: lab.events("app", "RxQueueNotIsolated"), "the pod is warned")
-        assert "ethtool -X pf0 equal 3" in (await lab.run("status")).out
-
-        async def is_cleared():
-            return "RxQueueNotIsolated" not in (await lab.run("status")).out
+        await lab.until(lambda: "ethtool -X pf0 equal 3" in str(lab.events("app")), "the pod is told why it waits")
+        await lab.until(lambda: lab.waits("app"), "the container is held back")
+        assert "netkit" not in str(lab.events("app"))
 
         await lab.sh("ethtool -X pf0 equal 3")
-        await eventually(is_cleared, "the warning is gone")
+        await lab.until(lambda: "can only be leased to netkit" in str(lab.events("app")), "the attach goes on")
 
 
 @pytest.mark.extended

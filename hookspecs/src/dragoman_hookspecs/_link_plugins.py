@@ -92,6 +92,8 @@ class AdmitDevice:
     """The device. ``record.prepared.target`` shows if it has a link."""
     manager: str
     """The type of the device's manager."""
+    parameters: Any = None
+    """The plugin's own parameters, as in ``Attachment``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -99,6 +101,9 @@ class AttachLink:
     """The link to act on. ``link.record.attached`` is set once it is configured in the pod."""
 
     link: Attachment
+    is_new: bool = True
+    """Whether the link enters this sandbox for the first time. If not, it is being repaired, or returns after a loss:
+    the pod may be running, so a plugin should do what it can instead of refusing the link."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_hookspecs import CheckLink, DeviceError, Parameters
+from dragoman_hookspecs import AttachLink, CheckLink, DeviceError, Parameters
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink, add_address, address_entry
 from dragoman_node_access import plugin
@@ -250,6 +250,25 @@ class TestNodeAccess(LinkPluginContract):
 
         bench.detach(link)
         assert ip("rule show", place=link) == before
+
+    @pytest.mark.nftables
+    def test_without_its_table_a_new_link_is_refused_and_that_of_a_running_pod_is_served(self, bench, link, far):
+        chain = "add table ip cluster; add chain ip cluster out { type nat hook postrouting priority 100; }"
+        subprocess.run(["nft", f"{chain}; add rule ip cluster out masquerade"], check=True)
+        assert exchange(None, far, FAR[0]) == NODE[0]  # From now on, the node tracks connections.
+        link = bench.attach(link)
+        tables = subprocess.check_output(["nft", "list", "tables", "inet"], text=True)
+        (table,) = tables.splitlines()
+
+        # The kernel lets nobody else change a table with the flag owner, for as long as its creator lives.
+        with subprocess.Popen(["nft", "--interactive"], stdin=subprocess.PIPE, text=True) as owner:
+            print(f"delete {table}; add {table} {{ flags owner; }}", file=owner.stdin, flush=True)
+            while "owner" not in subprocess.check_output(["nft", "list", "ruleset"], text=True):
+                assert owner.poll() is None
+            with pytest.raises(DeviceError, match="refuses the nftables table of node access"):
+                bench.call("after_attach", AttachLink(link=link))
+            bench.call("after_attach", AttachLink(link=link, is_new=False))
+            assert exchange(None, link, POD[0]) is not None
 
     def test_a_family_that_the_parent_lacks_is_left_out(self, bench, link):
         link = bench.attach(addressed(link, *POD))

@@ -16,7 +16,7 @@ class Node:
     """Has mlx5_1 and mlx5_2, whose tos is 8."""
 
     def __init__(self, folder):
-        self.sys, self.problems, self._scrapes = folder / "sys", [], []
+        self.sys, self._scrapes = folder / "sys", []
         self.rdma = SimulatedRdma(self.sys)
         for number in (1, 2):
             (function := self.sys / f"devices/0000:0{number}:00.0").mkdir(parents=True)
@@ -24,7 +24,7 @@ class Node:
             write_files(self.tos(number).parent, default_roce_tos=8)
         self.device = self.sys / "class/infiniband/mlx5_1"
         base = context(folder, specs.HostPaths(sys=self.sys))
-        self.context = replace(base, report_problems=self.problems.append, device_metrics=self._scrapes.append)
+        self.context = replace(base, device_metrics=self._scrapes.append)
         self.start()
 
     def start(self):
@@ -41,8 +41,8 @@ class Node:
         listed = [specs.ClaimDevice(record=each, manager="any", parameters=parameters) for each, parameters in devices]
         return self.bench.call("describe_claim", specs.DescribeClaim(devices=listed))
 
-    def attach(self, device, **parameters):
-        link = specs.Attachment(
+    def link(self, device, **parameters):
+        return specs.Attachment(
             id="1",
             pod=specs.Pod(namespace="default", name="app", uid="uid"),
             netns=specs.Netns(path="", cookie=""),
@@ -51,7 +51,9 @@ class Node:
             record=device,
             parameters=plugin.parameters(**parameters),
         )
-        self.bench.repair(link := self.bench.plan(link))
+
+    def attach(self, device, **parameters):
+        self.bench.repair(link := self.bench.plan(self.link(device, **parameters)))
         return link
 
     def detach(self, link):

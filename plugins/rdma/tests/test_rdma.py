@@ -101,7 +101,7 @@ def test_the_class_of_nvidias_driver_is_set_and_restored(node, before, restored)
     write_files(node.device / "tc/1", traffic_class=before)
     file = node.device / "tc/1/traffic_class"
     link = node.attach(own(), traffic_class=106)
-    assert (file.read_text(), node.problems[-1]) == ("106", [])
+    assert file.read_text() == "106"
     file.write_text("Global tclass=106\n")  # as the driver shows it
     assert node.bench.verify(link) == [""]
     node.detach(link)
@@ -142,24 +142,31 @@ def test_a_pod_that_starts_before_the_sweep_does_not_take_a_leftover_class_for_t
     assert not list(node.context.state_dir.rglob("*.json"))
 
 
-def test_a_class_that_the_driver_lacks_is_a_problem_until_the_pod_ends_also_after_a_restart(node):
-    link = node.attach(own(), tos=96, traffic_class=96)
-    [problem] = node.problems[-1]
-    assert (problem.pod_uids, node.tos().read_text()) == (("uid",), "96")
-    assert "NVIDIA's own driver" in problem.message
-    node.problems.clear()
-    node.start()
-    node.bench.sweep(link)
-    node.detach(link)
-    assert node.problems == [[problem], []]
+def test_a_class_that_the_driver_lacks_holds_back_a_new_link_and_changes_nothing(node):
+    with pytest.raises(specs.DeviceError, match="NVIDIA's own driver"):
+        node.attach(own(), tos=96, traffic_class=96)
+    assert int(node.tos().read_text()) == 8
 
 
-def test_a_node_without_configfs_has_a_problem_only_if_tos_is_set(node):
+def test_the_link_of_a_running_pod_gets_what_the_node_can_set(node):
+    link = node.link(own(), tos=96, traffic_class=96)
+    link = replace(link, plan=node.bench.call("plan_link", specs.AttachLink(link=link, is_new=False)))
+    node.bench.repair(link)
+    assert (int(node.tos().read_text()), node.bench.verify(link)) == (96, [""])
+
+
+def test_a_node_without_configfs_refuses_a_link_only_if_tos_is_set(node):
     shutil.rmtree(node.sys / "kernel")
-    node.attach(own())
-    assert node.problems[-1] == []
-    node.attach(own(), tos=96)
-    assert "mount configfs" in node.problems[-1][0].advice
+    assert node.attach(own()).plan == {}
+    with pytest.raises(specs.DeviceError, match="mount configfs"):
+        node.attach(own(), tos=96)
+
+
+def test_a_device_without_a_link_is_refused_only_with_a_class(node):
+    request = specs.AdmitDevice(record=replace(plain(), prepared=specs.Prepared()), manager="any", parameters=ALL_LISTS)
+    node.bench.call("admit_device", request)
+    with pytest.raises(specs.DeviceError, match="device nic has no link"):
+        node.bench.call("admit_device", replace(request, parameters=plugin.parameters(tos=96)))
 
 
 def test_the_class_of_a_shared_device_is_refused_and_never_written(node):
@@ -167,7 +174,8 @@ def test_the_class_of_a_shared_device_is_refused_and_never_written(node):
     request = specs.CheckLink(allocation=allocation, manager="macvlan", parameters=plugin.parameters(tos=0))
     assert [each.path for each in node.bench.plugin.check_link(request).faults] == ["linkPlugins.rdma.tos"]
     assert node.bench.plugin.check_link(replace(request, parameters=ALL_LISTS)) is None
-    node.attach(shared(), tos=96)
+    with pytest.raises(specs.DeviceError, match="no RDMA device of its own"):
+        node.attach(shared(), tos=96)
     assert int(node.tos().read_text()) == 8
 
 

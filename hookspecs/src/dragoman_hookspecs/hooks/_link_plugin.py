@@ -42,8 +42,8 @@ def check_link(request: CheckLink) -> InvalidConfig | None:
 def admit_device(request: AdmitDevice) -> None:
     """Refuse a device on which the plugin could not act, such as one under vfio. Optional.
 
-    When: only for a plugin with ``all_links``. It is called during prepare, after ``setup_device``, for every device
-    with or without a link, except those with admin access.
+    When: during prepare, after ``setup_device``, for a device with or without a link whose parameters name the plugin.
+    With ``all_links``, for every device. Never for admin access.
     How often: once per prepare attempt.
     May already be true: nothing.
     Never: change anything.

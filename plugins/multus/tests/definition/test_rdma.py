@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from dragoman_hookspecs import ConfigWarning
+from dragoman_hookspecs import ConfigWarning, InvalidConfig
 from dragoman_multus._pod.annotation import parse_annotation
 from plugins.multus.tests.definitions import network, parameters
 
@@ -33,13 +33,18 @@ def test_the_traffic_class_becomes_parameters_of_the_link_plugin(keys, plugins):
         *(({"rdmaQoS": {"tc": value}}, "rdmaQoS.tc") for value in (256, -1, "96", True, 1.5, [96])),
         ({"rdmaQoS": 96}, "rdmaQoS"),
         ({"args": {"cni": {"rdmaQoS": {"tos": 96}}}}, "args.cni.rdmaQoS"),
-        ({"args": {"cni": {"rdmaDeviceName": "rail0"}}}, "args.cni.rdmaDeviceName"),
     ],
 )
-def test_what_cannot_be_honoured_is_a_warning(keys, path):
-    found = translated(keys)
+def test_a_traffic_class_that_cannot_be_honoured_is_refused(keys, path):
+    with pytest.raises(InvalidConfig) as raised:
+        translated(keys)
+    assert [fault.path for fault in raised.value.faults] == [f"plugins[1].{path}"]
+
+
+def test_a_name_for_the_device_is_a_warning():
+    found = translated({"args": {"cni": {"rdmaDeviceName": "rail0"}}})
     [note] = found.notes
-    assert (type(note), note.path) == (ConfigWarning, f"plugins[1].{path}")
+    assert (type(note), note.path) == (ConfigWarning, "plugins[1].args.cni.rdmaDeviceName")
     assert "ignored, as by" not in note.message
     assert "linkPlugins" not in parameters(found)
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from dragoman_hookspecs import InvalidConfig
 from plugins.multus.tests.definitions import ipam, network
 
 SBR = {"type": "sbr"}
@@ -46,9 +47,9 @@ def test_only_a_definition_without_a_gateway_is_told_about_table_100(main, sbr, 
         (ipam("whereabouts", range="192.0.2.0/24", gateway="192.0.2.1", addresses=[SECOND]), "198.51.100.5"),
     ],
 )
-def test_an_address_that_gets_the_gateway_of_another_has_a_warning(main, address):
-    (warning,) = network(main, SBR).warnings
-    assert f"packets from {address} use that of the first address" in warning.message
+def test_an_address_that_would_get_the_gateway_of_another_is_refused(main, address):
+    with pytest.raises(InvalidConfig, match=f"packets from {address} would use that of the first address"):
+        network(main, SBR)
 
 
 @pytest.mark.parametrize(

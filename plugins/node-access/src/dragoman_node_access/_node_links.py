@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import suppress
 
-from dragoman_hookspecs import Context, Route
+from dragoman_hookspecs import Context, DeviceError, Route
 from dragoman_kit.host import created_links, host_links, identity, tags
 from dragoman_kit.host.nat_exemptions import Exemption, NatExemptions, from_node
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, route_entry, sysctl
@@ -103,6 +103,14 @@ class NodeLinks:
         if is_on != self._exemptions.is_installed(_exemption(link)):
             return "forwards without its nftables rules" if is_on else "does not forward replies"
         return ""
+
+    def require_firewall(self, link: LinkInfo) -> None:
+        """Raise ``DeviceError`` if the node needs the link's rules, and the kernel has refused them."""
+        if refusal := self._exemptions.refusal(_exemption(link)):
+            raise DeviceError(
+                f"the kernel refuses the nftables table of node access: {refusal}; use such a kernel, or turn node "
+                "access off"
+            )
 
     def masquerade_address(self, netlink: Netlink, link: LinkInfo) -> str | None:
         """Return the source of the IPv4 connections that the node masquerades, if a node link forwards the replies."""

@@ -164,6 +164,8 @@ class NodeAccess:
             if access.routes:
                 # The node's neighbour entries for the pod, the pod's for the node, and last the routes that use them.
                 node_link = self._node_links.ensure(netlink, host.parent.link, link.manager)
+                if request.is_new:
+                    self._node_links.require_firewall(node_link)
                 for address in host.receivers(access):
                     _neighbours.add(netlink, node_link.index, address, pod_link.mac)
                 for address in access.node_addresses:

@@ -1,4 +1,4 @@
-"""Plans the change of a link's RDMA traffic class, and reports the parameters that this node cannot apply.
+"""Plans the change of a link's RDMA traffic class, and finds the parameters that this node cannot apply.
 
 The traffic class is the QoS marking of a device's RoCE packets. It has two settings: ``tos``, in the configfs of
 rdma_cm, and ``trafficClass``, which only NVIDIA's own driver has. The agent stores the plan before the link enters its
@@ -8,13 +8,11 @@ pod, so that the node's values can be restored afterwards.
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterable, Iterator
 
 import msgspec
 
-from dragoman_hookspecs import Attachment, Problem
+from dragoman_hookspecs import Attachment
 from dragoman_kit.hardware import TrafficClasses
-from dragoman_kit.wording import some
 from dragoman_rdma._parameters import TOS, TRAFFIC_CLASS, RdmaParameters
 
 
@@ -30,20 +28,20 @@ class Obstacle(enum.Enum):
 _CAUSE_AND_ADVICE = {
     Obstacle.NO_DEVICE: (
         "the link has no RDMA device of its own",
-        "select devices with the attribute rdma, or remove the traffic class; then recreate the pods",
+        "select devices with the attribute rdma, or remove the traffic class; then recreate the pod",
     ),
     Obstacle.NO_CONFIGFS: (
         "tos needs /sys/kernel/config/rdma_cm, which the agent does not see",
         "load rdma_cm and mount configfs on the node, and give the agent /sys with the chart value "
-        "plugins.rdma.writableSysfs=true; then restart the agent and recreate the pods",
+        "plugins.rdma.writableSysfs=true; then restart the agent",
     ),
     Obstacle.NO_DRIVER: (
         "trafficClass (tc in a definition) needs NVIDIA's own driver",
-        "set the class in the application, as with NCCL_IB_TC, and remove that key; then recreate the pods",
+        "set the class in the application, as with NCCL_IB_TC, and remove that key; then recreate the pod",
     ),
     Obstacle.READ_ONLY: (
         "the agent's /sys is read-only",
-        "set the chart value plugins.rdma.writableSysfs=true; then recreate the pods",
+        "set the chart value plugins.rdma.writableSysfs=true",
     ),
 }
 _IF_MISSING = {TOS: Obstacle.NO_CONFIGFS, TRAFFIC_CLASS: Obstacle.NO_DRIVER}
@@ -56,12 +54,17 @@ class Plan(msgspec.Struct, frozen=True, omit_defaults=True):
     before: dict[str, int] = {}
     """The host's value of each setting that the plugin looks after, by the key of its parameter."""
     obstacles: tuple[Obstacle, ...] = ()
-    """Why some of the parameters cannot be applied."""
+    """Why some of the parameters cannot be applied. Only a pod that was running already has a link with any."""
 
     @classmethod
     def of(cls, link: Attachment) -> Plan:
         """Read a link's stored plan."""
         return msgspec.convert(link.plan, cls)
+
+    @property
+    def why_not_set(self) -> str:
+        """The cause of each obstacle with its advice, or ""."""
+        return "; ".join(text for obstacle in dict.fromkeys(self.obstacles) for text in _CAUSE_AND_ADVICE[obstacle])
 
     def wanted(self, parameters: RdmaParameters) -> dict[str, int]:
         """Return the values that the device must have in the pod."""
@@ -84,20 +87,3 @@ def create(kernel: TrafficClasses, device: str | None, parameters: RdmaParameter
         elif key in parameters.classes:
             obstacles.append(Obstacle.READ_ONLY if is_read_only else _IF_MISSING[key])
     return Plan(before, tuple(obstacles))
-
-
-def problems(links: Iterable[Attachment]) -> Iterator[Problem]:
-    """Yield one problem for each obstacle that these links have met."""
-    pods_by_obstacle: dict[Obstacle, dict[str, str]] = {}
-    for link in links:
-        for obstacle in Plan.of(link).obstacles:
-            pods_by_obstacle.setdefault(obstacle, {})[link.pod.uid] = f"{link.pod.namespace}/{link.pod.name}"
-
-    for obstacle, names in pods_by_obstacle.items():
-        cause, advice = _CAUSE_AND_ADVICE[obstacle]
-        yield Problem(
-            reason="TrafficClassNotSet",
-            message=f"RDMA packets of pod {some(sorted(names.values()))} may lack their traffic class: {cause}",
-            advice=advice,
-            pod_uids=tuple(sorted(names)),
-        )

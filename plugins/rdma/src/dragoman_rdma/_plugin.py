@@ -11,12 +11,12 @@ RDMA devices belong to one network namespace each, and move into the pod with th
 
 from __future__ import annotations
 
-import threading
 from collections.abc import Sequence
 
 import msgspec
 
 from dragoman_hookspecs import (
+    AdmitDevice,
     AttachLink,
     Attachment,
     CheckLink,
@@ -41,6 +41,8 @@ from dragoman_rdma._leftovers import Leftovers
 from dragoman_rdma._parameters import TYPE, RdmaSettings
 from dragoman_rdma._plan import Plan
 
+_NOT_SET = "cannot set the RDMA traffic class"
+
 
 class Rdma:
     """The RDMA link plugin. It looks up RDMA devices by their hardware each time, because their names change."""
@@ -50,9 +52,6 @@ class Rdma:
         self._sys = context.host.sys
         self._classes = TrafficClasses(self._sys)
         self._leftovers = Leftovers(context, self._classes)
-        self._links: dict[str, Attachment] = {}
-        """The links in pods by id, for the report of problems."""
-        self._links_lock = threading.Lock()
         if settings.counters:
             context.device_metrics(self._metrics)
 
@@ -65,24 +64,36 @@ class Rdma:
         return InvalidConfig(Fault(f"linkPlugins.{TYPE}.{key}", message) for key in request.parameters.classes)
 
     @hookimpl
+    def admit_device(self, request: AdmitDevice) -> None:
+        """Refuse a traffic class for a device without a link, because the plugin's steps run only for links."""
+        prepared = request.record.prepared
+        if request.parameters.classes and prepared and not isinstance(prepared.target, Link):
+            raise DeviceError(
+                f"{_NOT_SET}: device {request.record.allocation.device.name} has no link; select devices with a link, "
+                "or remove the traffic class; then recreate the pod"
+            )
+
+    @hookimpl
     def describe_claim(self, request: DescribeClaim) -> Sequence[DeviceDescription]:
         """Return what tells the containers their RDMA devices and GID indexes (which select a source address)."""
-        for device in request.devices:
-            prepared, name = device.record.prepared, device.record.allocation.device.name
-            if device.parameters and device.parameters.classes and prepared and not isinstance(prepared.target, Link):
-                self._context.logger.warning("device %s has no link, so its RoCE traffic class is not set", name)
         with step("read the claim's RDMA devices"):
             return _workload.describe(self._sys, request.devices)
 
     @hookimpl
     def plan_link(self, request: AttachLink) -> JsonObject:
-        """Record the traffic class that the device has on the host."""
+        """Record the traffic class that the device has on the host, and refuse a new link that would lack its own."""
         [device] = self._own_devices([request.link])
         with step(f"read the traffic class of RDMA device {device}"):
             plan = _plan.create(self._classes, device, request.link.parameters)
             if device:
                 # Values that an earlier pod left on the device are not the host's, so prefer the noted originals.
                 plan = Plan(plan.before | self._leftovers.unrestored(request.link, device), plan.obstacles)
+
+        if plan.obstacles:
+            if request.is_new:
+                raise DeviceError(f"{_NOT_SET}: {plan.why_not_set}")
+            pod = request.link.pod
+            self._context.logger.warning("%s of pod %s/%s: %s", _NOT_SET, pod.namespace, pod.name, plan.why_not_set)
         stored: JsonObject = msgspec.json.decode(msgspec.json.encode(plan))
         return stored
 
@@ -96,10 +107,6 @@ class Rdma:
                 self._leftovers.record(link, device)
             self._write(device, Plan.of(link).wanted(link.parameters))
 
-        with self._links_lock:
-            self._links[link.id] = link
-            self._report()
-
     # The same runs again after the move into the pod, because in exclusive mode the move resets tos. trafficClass
     # cannot be reached from the host by then, so it has to be set before the move.
     after_attach = before_attach
@@ -108,10 +115,6 @@ class Rdma:
     def after_detach(self, request: DetachLink) -> None:
         """Restore the traffic class."""
         link = request.link
-        with self._links_lock:
-            self._links.pop(link.id, None)
-            self._report()
-
         [device] = self._own_devices([link])
         before = Plan.of(link).before if device else {}
         if device and before:
@@ -129,10 +132,7 @@ class Rdma:
 
     @hookimpl
     def sweep_links(self, request: SweepLinks) -> None:
-        """Report the problems of the links in the request, and restore the traffic classes that other links left."""
-        with self._links_lock:
-            self._links = {link.id: link for link in request.links}
-            self._report()
+        """Restore the traffic classes that ended links have left."""
         with step("restore the traffic classes that ended pods have left"):
             self._leftovers.sweep(request.links)
 
@@ -156,10 +156,6 @@ class Rdma:
             except OSError as error:
                 return f"{key} of RDMA device {device} cannot be read: {error}"
         return ""
-
-    def _report(self) -> None:
-        """Report the problems of all links in pods. The caller holds ``_links_lock``."""
-        self._context.report_problems(list(_plan.problems(self._links.values())))
 
     def _metrics(self, devices: Sequence[HeldDevice]) -> str:
         from dragoman_rdma._counters import Scrape  # noqa: PLC0415 - commands need not load Prometheus's client

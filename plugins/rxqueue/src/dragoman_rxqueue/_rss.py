@@ -1,4 +1,4 @@
-"""Warns if receive side scaling (RSS) still spreads the node's traffic over a claimed queue.
+"""Finds out whether receive side scaling (RSS) spreads the node's traffic over a claimed queue.
 
 Whatever the NIC puts into a queue that the pod has bound lands in the pod's memory.
 """
@@ -13,13 +13,13 @@ from dragoman_rxqueue.nic import Nic
 
 
 class RssCheck:
-    """The check of one round of verification. It reads each NIC's RSS table once, and never changes it."""
+    """One attach's or one verification's check. It reads each NIC's RSS table once, and never changes it."""
 
     def __init__(self) -> None:
         self._queues_by_link: dict[int, frozenset[int]] = {}
 
     def problems(self, nic: Nic, queue: int, count: int) -> tuple[Problem, ...]:
-        """Return a warning if RSS feeds a claimed queue. ``count`` is the number of queues that the NIC reserves."""
+        """Return a problem if RSS feeds a claimed queue. ``count`` is the number of queues that the NIC reserves."""
         if queue not in nic.rx_queues or queue not in self._fed_queues(nic):
             return ()
 

@@ -137,16 +137,22 @@ class RxQueues:
 
     @hookimpl
     def attach_device(self, request: AttachDevice) -> Attached:
-        """Lease the reserved queue to the pod's netkit interface."""
+        """Lease the reserved queue to the pod's netkit interface, unless RSS uses that queue too."""
         allocation, queue = request.record.allocation, _queue(request.record)
         parameters, device = allocation.parameters, allocation.device
         name = parameters.pod_if_name or _PRIMARY_INTERFACE
+        nic = Nic.of(device, self._sys)
+        # A lease that exists is that of a running pod, whose attach is repeated. A lease cannot be taken back anyway.
+        if nic.lease_of(queue) is None:
+            for problem in RssCheck().problems(nic, queue, device.private["count"]):
+                raise DeviceError(f"{problem.message}; {problem.advice}")
+
         with step(f"lease RX queue {queue} of {device.name} to {name}"), netns.opened(request.netns) as pod:
             interface = pod_interface(pod, name)
             with netns.entered(pod):
                 sysctl.write(self._context.host.proc, "ipv4", interface.name, parameters.interface_sysctl_ipv4)
                 sysctl.write(self._context.host.proc, "ipv6", interface.name, parameters.interface_sysctl_ipv6)
-            virtual = ensure_lease(Nic.of(device, self._sys), queue, pod, interface)
+            virtual = ensure_lease(nic, queue, pod, interface)
         return Attached(interface=name, mac=interface.mac, state={_PHYSICAL: queue, _VIRTUAL: virtual})
 
     @hookimpl
@@ -181,7 +187,7 @@ class RxQueues:
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Check that each queue exists and, once attached, is leased to its pod. Warn if RSS feeds it."""
+        """Check that each queue exists and, once attached, is leased to its pod. Warn if RSS feeds a leased queue."""
         nics: dict[tuple[str, str], Nic] = {}
         rss = RssCheck()
         return [self._verify(record, nics, rss) for record in request.records]
@@ -233,7 +239,8 @@ class RxQueues:
         reported = {**device.attributes, **_stored_changes(record)}
         now = {**device.attributes, **self._current_changes(nic, record)}
         drift = tuple(f"{name} is {now[name]}, not {reported[name]}" for name in now if now[name] != reported[name])
-        return Verified(drift=drift, problems=rss.problems(nic, queue, device.private["count"]))
+        problems = rss.problems(nic, queue, device.private["count"]) if record.attached else ()
+        return Verified(drift=drift, problems=problems)
 
     def _current_changes(self, nic: Nic, record: Record) -> JsonObject:
         """Return the published attributes that have another value now."""

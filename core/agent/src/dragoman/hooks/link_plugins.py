@@ -120,18 +120,18 @@ class LinkHooks:
             return error
         return refusal
 
-    async def admit(self, request: Callable[[], AdmitDevice]) -> None:
-        """Let each plugin with ``all_links`` refuse a device that has been set up. Raises ``DeviceError``.
+    async def admit(self, named: Collection[str], request: Callable[[LinkPlugin], AdmitDevice]) -> None:
+        """Let the plugins that act on a device refuse it once it is set up. Raises ``DeviceError``.
 
         ``request`` builds the hook's argument, and is called only for plugins that have the hook.
         """
-        for plugin in self.wanted(named=()):
+        for plugin in self.wanted(named):
             calls = self._calls(plugin)
             if not calls.plugin.has("admit_device"):
                 continue
             await self._settled(calls)
             try:
-                admission = request()
+                admission = request(plugin)
                 await calls.call("admit_device", admission, about=about(admission.record.allocation))
             except DragomanError as error:
                 raise DeviceError(f"link plugin {plugin.type}: {error}") from error

@@ -159,6 +159,9 @@ async def detach(
         await context.cdi.write_device(row.key, writer_edits)
     else:
         await context.cdi.close_guard(row.key)
+    running = context.sandboxes.running.get(attachment.key.sandbox_id)
+    if running and attachment.state is AttachmentState.ATTACHED:
+        running.detached.add(row.key)
     attachment = replace(attachment, state=AttachmentState.DETACHING)
     ledger.put_attachments([attachment])
 

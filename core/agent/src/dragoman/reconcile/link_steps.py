@@ -68,14 +68,20 @@ async def check_config(context: EngineContext, planned: PlannedDevice) -> None:
 async def admit(context: EngineContext, row: AllocationRow) -> None:
     """Refuse a device that has turned out not to suit the link plugins. Raises ``UnusableClaim`` or ``DeviceError``."""
     optional = {plugin.type for plugin in context.hooks.link_plugins.loaded().values() if not plugin.needs_link}
-    need_link = link_plugins.named(row.parameters).keys() - optional
+    named = link_plugins.named(row.parameters)
+    need_link = named.keys() - optional
     if need_link and not isinstance(row.target, Link):
         raise UnusableClaim(
             f"request {row.key.request} names link plugin {min(need_link)}, but device {row.key.device} puts no link "
             f"into the pod; remove {link_plugins.KEY}, or list the other requests in that entry of config"
         )
+
+    def request(plugin: LinkPlugin) -> AdmitDevice:
+        parameters = decode_own(named[plugin.type], plugin.parameters) if plugin.type in named else None
+        return AdmitDevice(record=context.record(row), manager=row.manager, parameters=parameters)
+
     if not row.admin_access:
-        await context.hooks.link_plugins.admit(lambda: AdmitDevice(record=context.record(row), manager=row.manager))
+        await context.hooks.link_plugins.admit(named, request)
 
 
 async def plan(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> AttachmentRow:
@@ -93,7 +99,7 @@ async def _with_plan(
     """Return the attachment with one more plugin's plan. ``late`` means that the link is already in its pod."""
     if running := context.sandboxes.running.get(attachment.key.sandbox_id):
         attachment = replace(attachment, pod_labels=running.sandbox.labels)
-    request = AttachLink(link=view(context, plugin, row, attachment))
+    request = AttachLink(link=view(context, plugin, row, attachment), is_new=not late and _is_new(context, attachment))
     entry = LinkPlan(
         type=plugin.type, plan=await context.hooks.link_plugins.step(plugin, "plan_link", request), pending=late
     )
@@ -104,7 +110,13 @@ async def run(context: EngineContext, hook: str, row: AllocationRow, attachment:
     """Run ``before_attach`` or ``after_attach`` of each plugin in order."""
     loaded = context.hooks.link_plugins.loaded() if attachment.link_plans else {}
     for plugin in (loaded[entry.type] for entry in attachment.link_plans):
-        await context.hooks.link_plugins.step(plugin, hook, AttachLink(link=view(context, plugin, row, attachment)))
+        request = AttachLink(link=view(context, plugin, row, attachment), is_new=_is_new(context, attachment))
+        await context.hooks.link_plugins.step(plugin, hook, request)
+
+
+def _is_new(context: EngineContext, attachment: AttachmentRow) -> bool:
+    running = context.sandboxes.running.get(attachment.key.sandbox_id)
+    return running is None or attachment.key.allocation not in running.detached
 
 
 async def describe(context: EngineContext, rows: Sequence[AllocationRow]) -> dict[AllocationKey, DeviceDescription]:
@@ -245,7 +257,8 @@ async def _repair(context: EngineContext, plugin: LinkPlugin, row: AllocationRow
         context.ledger.put_attachments([attachment])
 
     for hook in ("before_attach", "after_attach"):
-        await context.hooks.link_plugins.step(plugin, hook, AttachLink(link=view(context, plugin, row, attachment)))
+        request = AttachLink(link=view(context, plugin, row, attachment), is_new=False)
+        await context.hooks.link_plugins.step(plugin, hook, request)
 
     plans = tuple(
         replace(entry, pending=False) if entry.type == plugin.type else entry for entry in attachment.link_plans

@@ -104,7 +104,7 @@ class NatExemptions:
         self._connections = proc / _CONNECTIONS
         self._logger = logger
         self._is_needed = is_needed or self._tracks_connections
-        self._refused: set[Exemption] = set()
+        self._refused: dict[Exemption, str] = {}
 
     def is_in_force(self, exemption: Exemption) -> bool:
         """Return whether an exemption is needed, and its table has its rules."""
@@ -119,6 +119,10 @@ class NatExemptions:
         """Return whether a table is missing that is needed and that the kernel has not refused."""
         return exemption not in self._refused and self._is_missing(exemption)
 
+    def refusal(self, exemption: Exemption) -> str:
+        """Return why a table that is needed could not be added by the last ``ensure``, or ""."""
+        return self._refused[exemption] if exemption in self._refused and self._is_missing(exemption) else ""
+
     def ensure(self, exemption: Exemption) -> None:
         """Add an exemption's table if it is missing. The kernel's refusal is logged once."""
         if not self._is_missing(exemption):
@@ -132,9 +136,9 @@ class NatExemptions:
             if exemption not in self._refused:
                 message = "cannot exempt %s from the node's masquerade, which needs %s: %s"
                 self._logger.warning(message, exemption._subject, _KERNEL_NEEDS, error.strerror or error)
-            self._refused.add(exemption)
+            self._refused[exemption] = f"{error.strerror or error}; it needs {_KERNEL_NEEDS}"
         else:
-            self._refused.discard(exemption)
+            self._refused.pop(exemption, None)
 
     def keep_only(self, exemptions: Iterable[Exemption]) -> None:
         """Delete the owner's other tables."""

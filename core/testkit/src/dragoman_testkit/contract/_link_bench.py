@@ -61,10 +61,10 @@ class LinkBench:
             time.sleep(_PENDING_SECONDS)
         return self.call("plan_link", request)
 
-    def step(self, hook: str, link: Attachment) -> None:
+    def step(self, hook: str, link: Attachment, *, is_new: bool = True) -> None:
         """Call ``before_attach`` or ``after_attach``."""
         try:
-            self.call(hook, AttachLink(link=link))
+            self.call(hook, AttachLink(link=link, is_new=is_new))
         except AttachPending as error:
             raise AssertionError(f"{hook} raised AttachPending; only plan_link may wait") from error
 
@@ -78,8 +78,8 @@ class LinkBench:
 
     def repair(self, link: Attachment) -> None:
         """Run both steps with the link in its pod."""
-        self.step("before_attach", link)
-        self.step("after_attach", link)
+        self.step("before_attach", link, is_new=False)
+        self.step("after_attach", link, is_new=False)
 
     def detach(self, link: Attachment) -> None:
         """Undo both steps around the move to the host."""

@@ -102,10 +102,10 @@ def _sbr(plugin: Fields, network: Network) -> Network:
         advice = "write a default router into sbr's gateways, and other routes into ipam"
         plugin.note("type", f"sbr works, but a route that the pod adds to table 100 has no effect; for those, {advice}")
     for static in addressing.with_foreign_gateway(network):
-        plugin.warn(
+        plugin.error(
             "type",
-            f"a link has one gateway for each IP family, so packets from {static.address.ip} use that of the first "
-            "address that has one, unlike under Multus; move this address to a definition of its own",
+            f"a link has one gateway for each IP family, so packets from {static.address.ip} would use that of the "
+            "first address that has one; move this address to a definition of its own",
         )
     return network
 

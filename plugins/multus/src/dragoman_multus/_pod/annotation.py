@@ -133,7 +133,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     for_nv_ipam = tuple(key for key in nv_ipam.ARGUMENTS if nv_ipam.is_given(arguments, key))
     maps_ports = bool(entry.raw("portMappings"))
 
-    rdma.warn_of_arguments(arguments)
+    rdma.check_arguments(arguments)
     entry.finish("Multus")
     return Attachment(
         network=network,
