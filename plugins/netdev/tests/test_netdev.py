@@ -4,9 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import InvalidConfig
+from dragoman_hookspecs import HostPaths, InvalidConfig, Link
 from dragoman_kit.hardware.rdma import RdmaMover
 from dragoman_kit.host import identity
+from dragoman_kit.managers._companions import Companions
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_netdev import plugin
 from dragoman_netdev.discovery import discover
@@ -235,3 +236,14 @@ def test_a_port_is_not_blamed_for_the_mac_that_its_bridge_took(tmp_path):
     ]
     devices, problems = discover(tmp_path, [Selector(if_names=("veth0",))], links)
     assert ([device.link for device in devices], problems) == (["veth0"], [])  # the agent withholds it as a port
+
+
+@pytest.mark.parametrize(("selectors", "expected"), [([False], []), ([None], ["mlx5_0"]), ([False, True], ["mlx5_0"])])
+def test_a_link_comes_without_its_rdma_device_if_all_its_selectors_say_so(tmp_path, azure, selectors, expected):
+    (device,), _ = discover(tmp_path, [NamedSelector(if_names=("eth1",), rdma=value) for value in selectors], azure)
+    companions = Companions(HostPaths(sys=tmp_path), [RdmaMover(tmp_path)])
+    target, _ = companions.find(device, Link(name="eth1", identity=device.identity), azure[1])
+    assert ([companion.name for companion in target.companions], device.attributes["rdma"]) == (
+        expected,
+        bool(expected),
+    )

@@ -169,7 +169,7 @@ def config_map(*resources):
 def test_a_node_policy_becomes_groups_of_vfs_on_its_nodes():
     nic = {"vendor": "15b3", "pfNames": ["ens1#0-3", "ens2#0-3", "ens3"]}
     [fragment] = last(policy(nicSelector=nic, nodeSelector={"rack": "7"}, mtu=9000, deviceType="vfio-pci")).objects
-    common, vendor = {"vfCount": 8, "mtu": 9000, "driver": "vfio-pci"}, {"vendorIDs": ["0x15b3"]}
+    common, vendor = {"vfCount": 8, "mtu": 9000, "driver": "vfio-pci", "rdma": False}, {"vendorIDs": ["0x15b3"]}
     assert settings_of(fragment)["sriov"] == [
         common | {"pfs": [vendor | {"ifNames": ["ens1", "ens2"]}], "indexes": ["0-3"]},
         common | {"pfs": [vendor | {"ifNames": ["ens3"]}]},
@@ -221,10 +221,11 @@ def test_the_device_plugin_s_resources_keep_their_order_and_take_nics_without_a_
     first = {"resourceName": "a", "selectors": [{"rootDevices": ["3b:00.0#1,4-5"]}]}
     second = {"resourceName": "b", "resourcePrefix": "example.com", "selectors": {"drivers": ["ena"]}}
     one, two = last(config_map(first, second)).objects
-    assert settings_of(one) == {"sriov": [{"pfs": [{"pciAddrs": ["0000:3b:00.0"]}], "indexes": ["1", "4-5"]}]}
+    pfs = [{"pciAddrs": ["0000:3b:00.0"]}]
+    assert settings_of(one) == {"sriov": [{"pfs": pfs, "indexes": ["1", "4-5"], "rdma": False}]}
     assert settings_of(two) == {
-        "sriov": [{"selectors": [{"drivers": ["ena"]}], "priority": 1}],
-        "netdev": [{"drivers": ["ena"], "standalone": True}],
+        "sriov": [{"selectors": [{"drivers": ["ena"]}], "priority": 1, "rdma": False}],
+        "netdev": [{"drivers": ["ena"], "standalone": True, "rdma": False}],
     }
     assert two["spec"]["spec"]["pools"][0]["attributes"]["resourcePrefix"] == {"value": "example.com"}
 

@@ -21,7 +21,7 @@ from dragoman_kit.hardware.rdma_only import Facts
 from dragoman_kit.host import Selected, Selector, identity, select, tags
 from dragoman_kit.netlink import LinkInfo
 from dragoman_netdev import functions
-from dragoman_netdev.settings import NamedSelector, by_entry, fitting, with_entry
+from dragoman_netdev.settings import NamedSelector, by_entry, fitting, giving_rdma, with_entry
 
 _IMMOVABLE = frozenset({"bond", "bridge", "openvswitch", "team", "vrf"})
 """The kinds of link that the kernel does not move to another network namespace."""
@@ -88,7 +88,11 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
                 twins = [other for other in by_mac[_mac(link)] if other is not link]
                 nic = _Nic(selected=selected, multiport=multiport, twins=twins)
                 if _is_offered(sys, selectors, nic):
-                    devices.append(with_entry(_device(sys, nic, rdma_devices), entry))
+                    device = with_entry(_device(sys, nic, rdma_devices), entry)
+                    of_entry = selectors_by_entry[entry]
+                    with_rdma = giving_rdma(of_entry)
+                    gives_rdma = with_rdma == of_entry or _select(sys, with_rdma, link)
+                    devices.append(device if gives_rdma else rdma.withheld(device))
             elif problem := _missing_rdma(sys, selectors, link):
                 problems.append(problem)
         except (OSError, DeviceError) as error:
@@ -123,7 +127,7 @@ def _missing_rdma(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> P
     entries = []
     for selector in selectors:
         if isinstance(selector, NamedSelector) and selector.rdma and selector.matches_name(link):
-            selected = _select(sys, [replace(selector, rdma=False)], link)
+            selected = _select(sys, [replace(selector, rdma=None)], link)
             if selected and selected.by_name:
                 entries.append(selector.name)
     if not entries:

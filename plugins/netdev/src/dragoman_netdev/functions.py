@@ -17,7 +17,7 @@ from dragoman_kit import hardware
 from dragoman_kit.hardware import pci, pci_drivers, rdma, vfio
 from dragoman_kit.hardware.rdma_only import Facts
 from dragoman_kit.host import Selector, is_representor
-from dragoman_netdev.settings import by_entry, fitting, with_entry
+from dragoman_netdev.settings import by_entry, fitting, giving_rdma, with_entry
 
 _NETWORK_CLASS = "0x02"
 """How the PCI class code of a network controller begins."""
@@ -89,13 +89,14 @@ def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> 
             if device := describe(sys, selectors, function):
                 # The device belongs to the first entry that matches.
                 entry = next(name for name, group in by_entry(selectors).items() if _is_selected(sys, group, function))
-                devices.append(with_entry(device, entry))
+                gives_rdma = _is_selected(sys, giving_rdma(by_entry(selectors)[entry]), function)
+                devices.append(with_entry(device if gives_rdma else rdma.withheld(device), entry))
         except (OSError, DeviceError) as error:
             problems.append(f"{address} is not offered: {error}")
 
     if hardware_selectors:
         for address in _rdma_without_link(sys):
-            add(address, hardware_selectors, _rdma_device)
+            add(address, giving_rdma(hardware_selectors), _rdma_device)
 
     # A NIC on vfio may belong to a virtual machine or to the host's own DPDK program. So only a selector that names its
     # PCI address or a vfio driver can select it, and vendor IDs are not enough.

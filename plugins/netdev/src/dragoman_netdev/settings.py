@@ -27,8 +27,8 @@ class NamedSelector(Selector):
     """The attribute `entry` of its devices. One that an unnamed or earlier selector matches too belongs to that."""
     standalone: bool = False
     """Only PCI functions that have neither VFs nor a PF on the node."""
-    rdma: bool = False
-    """Only PCI functions with an RDMA device."""
+    rdma: bool | None = None
+    """With `true`, only PCI functions with an RDMA device. With `false`, pods get links without their RDMA devices."""
     link_layer: Literal["Ethernet", "InfiniBand"] | None = None
     """Only PCI functions of this kind."""
 
@@ -83,6 +83,11 @@ def _fits(sys: Path, selector: NamedSelector, function: pci.PciDevice | None) ->
     if selector.rdma and not rdma_names:
         return False
     return selector.link_layer in (None, link_layer)
+
+
+def giving_rdma(selectors: Sequence[Selector]) -> list[Selector]:
+    """Return the selectors whose devices come with their RDMA devices."""
+    return [selector for selector in selectors if not isinstance(selector, NamedSelector) or selector.rdma is not False]
 
 
 def with_entry(device: Device, name: str) -> Device:

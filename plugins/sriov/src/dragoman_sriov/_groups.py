@@ -32,8 +32,8 @@ class Group:
     """Only VFs that one of these matches by `drivers`, `vendorIDs`, `deviceIDs` and `pciAddrs`."""
     link_layer: Literal["Ethernet", "InfiniBand"] | None = None
     """Only VFs of this kind of PF."""
-    rdma: bool = False
-    """Only VFs with an RDMA device."""
+    rdma: bool | None = None
+    """With `true`, only VFs with an RDMA device. With `false`, pods get the VFs without their RDMA devices."""
     priority: int = 0
     """Of several groups that match a VF, the lowest number wins, and then the first."""
     vf_count: int | None = None

@@ -175,6 +175,8 @@ class VfConfigurator:
         link = vf.wait_for_link() if has_link else None
         expects_rdma = self.plan.rdma or link is None
         devices = vf.wait_for_rdma() if expects_rdma else vf.rdma_devices()
+        if rdma.is_withheld(self._allocation.device):
+            devices = []
         stored = replace(state, rdma_devices=tuple(devices)).to_json()
 
         if link is None:

@@ -201,7 +201,8 @@ def _in_group(device: Device, group: Group | None) -> Device:
     attributes = {**device.attributes, entries.ATTRIBUTE: group.name}
     if group.mtu:
         attributes["defaultMtu"] = group.mtu
-    return replace(device, attributes=attributes, private={**device.private, DEFAULTS: group.defaults})
+    device = replace(device, attributes=attributes, private={**device.private, DEFAULTS: group.defaults})
+    return rdma.withheld(device) if group.rdma is False else device
 
 
 def _vf_problem(vf: Vf) -> Problem | None:

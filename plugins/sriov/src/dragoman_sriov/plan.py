@@ -9,8 +9,8 @@ import contextlib
 from collections.abc import Collection
 from dataclasses import asdict, dataclass, replace
 
-from dragoman_hookspecs import Allocation, DeviceError, HostPaths, InvalidConfig, JsonObject
-from dragoman_kit.hardware import SriovKernel, pci_drivers
+from dragoman_hookspecs import Allocation, DeviceError, Fault, HostPaths, InvalidConfig, JsonObject
+from dragoman_kit.hardware import SriovKernel, pci_drivers, rdma
 from dragoman_kit.hardware.pci_drivers import VFIO_PCI, Binding, is_vfio
 from dragoman_kit.hardware.vf_settings import NO_MAC, VfSettings
 from dragoman_kit.netlink import step
@@ -206,6 +206,9 @@ def _check(pf: Pf, plan: Plan, allocation: Allocation) -> None:
         faults += parameters.vfio_faults(common)
     elif plan.is_rdma_only(pf):
         faults += parameters.rdma_only_faults(common)
+        if rdma.is_withheld(allocation.device):
+            message = "this InfiniBand VF has only an RDMA device, which its group's rdma: false withholds"
+            faults.append(Fault("", f"{message}; load the module ib_ipoib on the node, or set rdma (isRdma) to true"))
     if faults:
         raise InvalidConfig(faults)
 

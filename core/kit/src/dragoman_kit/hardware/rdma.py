@@ -16,10 +16,10 @@ from __future__ import annotations
 import contextlib
 import functools
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
-from dragoman_hookspecs import DeviceError, DeviceNode, JsonObject, Link, Netns, Record
+from dragoman_hookspecs import Device, DeviceError, DeviceNode, JsonObject, Link, Netns, Record
 from dragoman_kit import netns as namespaces
 from dragoman_kit.hardware import _rdma_netlink, _sysfs, pci
 from dragoman_kit.hardware._sysfs import list_folder, read_attribute
@@ -36,13 +36,17 @@ __all__ = [
     "from_state",
     "instances",
     "is_exclusive",
+    "is_withheld",
     "names_of",
     "of_link",
     "to_state",
+    "withheld",
 ]
 
 STATE_KEY = "rdmaDevices"
 """The key that ``to_state`` adds to a device's state."""
+_WITHHELD_KEY = "withoutRdma"
+"""The key that ``withheld`` adds to a device's private data."""
 _SHARED_NODES_KEY = "rdmaNodes"
 """The key under which a link's state has the character devices of its parent."""
 
@@ -220,6 +224,17 @@ def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
         else:
             accesses.append(Access())
     return accesses
+
+
+def withheld(device: Device) -> Device:
+    """Return the device such that a pod gets its link without its RDMA devices, which are not published either."""
+    attributes = {name: value for name, value in device.attributes.items() if name != "rdmaDevice"} | {"rdma": False}
+    return replace(device, attributes=attributes, private={**device.private, _WITHHELD_KEY: True})
+
+
+def is_withheld(device: Device) -> bool:
+    """Return whether the device comes from ``withheld``. A prepared device stays as it was when it was prepared."""
+    return bool(device.private.get(_WITHHELD_KEY))
 
 
 class RdmaMover:

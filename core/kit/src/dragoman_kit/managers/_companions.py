@@ -69,7 +69,8 @@ class Companions:
         """Return the target with the companions of its link, and what the prepared state needs to find them again."""
         if not self._movers:
             return target, {}
-        companions = tuple(Companion(kind=mover.kind, name=name) for mover in self._movers for name in mover.find(link))
+        movers = [mover for mover in self._movers if not (mover is self._rdma and rdma.is_withheld(device))]
+        companions = tuple(Companion(kind=mover.kind, name=name) for mover in movers for name in mover.find(link))
         rdma_names = set()
         if self._rdma:
             rdma_names = {companion.name for companion in companions if companion.kind == self._rdma.kind}

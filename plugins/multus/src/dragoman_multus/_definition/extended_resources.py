@@ -330,7 +330,8 @@ def _resource(
         by_name = {}
         for entry in map(_without_empty, entries):
             by_name[label(name, source, json.dumps(entry), shown=1)] = entry
-        return [{"name": entry_name, **entry} for entry_name, entry in by_name.items()]
+        # Without isRdma, the device plugin gives a pod no RDMA device. That takes an explicit false here.
+        return [{"name": entry_name, **entry, "rdma": "rdma" in entry} for entry_name, entry in by_name.items()]
 
     managers = {"sriov": {"groups": named(groups)}}
     if nics:
