@@ -540,7 +540,8 @@ spec:
                               minimum: 0
                               maximum: 1
                               x-kubernetes-preserve-unknown-fields: true
-                              description: Only PCI functions with an RDMA device.
+                              description: With `true`, only PCI functions with an RDMA device. With `false`, pods get links
+                                without their RDMA devices.
                               nullable: true
                             linkLayer:
                               type: string
@@ -919,7 +920,8 @@ spec:
                               minimum: 0
                               maximum: 1
                               x-kubernetes-preserve-unknown-fields: true
-                              description: Only VFs with an RDMA device.
+                              description: With `true`, only VFs with an RDMA device. With `false`, pods get the VFs without
+                                their RDMA devices.
                               nullable: true
                             priority:
                               pattern: ^(-?(0|[1-9][0-9]{0,17}))$

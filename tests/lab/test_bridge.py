@@ -47,11 +47,14 @@ def test_pods_on_the_nodes_bridge_reach_only_their_vlans(net, tmp_path):
     access, record = net.start(bench, vlan=7, addresses=("198.51.100.2/24", "192.0.2.2/24"))
     trunk, _ = net.start(bench, addresses=("192.0.2.3/24",), own=BridgeParameters(vlan_trunk=("5-9", "2000-4094")))
     outsider, _ = net.start(bench, vlan=8)
-    for pod, host in ((trunk, 3), (outsider, 4)):
+    only_tagged = BridgeParameters(vlan_trunk=(7,), preserve_default_vlan=False)
+    tagged, _ = net.start(bench, addresses=("192.0.2.5/24",), own=only_tagged)
+    for pod, host in ((trunk, 3), (outsider, 4), (tagged, 5)):
         run(pod, f"ip link add v7 up link net1 type vlan id 7; ip address add 198.51.100.{host}/24 dev v7")
 
     assert [pings(access, "198.51.100.1"), pings(trunk, "198.51.100.2"), pings(trunk, "192.0.2.1")] == [True] * 3
     assert [is_silent(access, "192.0.2.1"), is_silent(outsider, "198.51.100.1")] == [True] * 2
+    assert [pings(tagged, "198.51.100.1"), is_silent(tagged, "192.0.2.1")] == [True] * 2
     assert {name: vlans()[name] for name in before} == before
 
     (port,) = [name for name, listed in vlans().items() if name not in before and listed[0]["vlan"] == 7]

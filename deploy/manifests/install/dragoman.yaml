@@ -765,8 +765,9 @@ spec:
       message: >-
         parameter portIsolation must be true or false
     - expression: >-
-        variables.parameters.all(p, !("preserveDefaultVlan" in p) || (type(p["preserveDefaultVlan"]) == bool ||
-        (type(p["preserveDefaultVlan"]) == string || type(p["preserveDefaultVlan"]) == int) &&
+        variables.parameters.all(p, !("preserveDefaultVlan" in p) || p["preserveDefaultVlan"] == null ||
+        (type(p["preserveDefaultVlan"]) == bool || (type(p["preserveDefaultVlan"]) == string ||
+        type(p["preserveDefaultVlan"]) == int) &&
         string(p["preserveDefaultVlan"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
       message: >-
         parameter preserveDefaultVlan must be true or false

@@ -98,9 +98,10 @@ class AdmitDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttachLink:
-    """The link to act on. ``link.record.attached`` is set once it is configured in the pod."""
+    """The link to act on."""
 
     link: Attachment
+    """The link. ``link.record.attached`` is set once it is configured in the pod."""
     is_new: bool = True
     """Whether the link enters this sandbox for the first time. If not, it is being repaired, or returns after a loss:
     the pod may be running, so a plugin should do what it can instead of refusing the link."""

@@ -20,6 +20,8 @@ NATIVE = PVID | UNTAGGED
         ({"vlan": 7, "trunk": ("6-8",)}, 1, {6: 0, 7: NATIVE, 8: 0}),
         ({"trunk": (8,)}, 5, {5: NATIVE, 8: 0}),
         ({"trunk": (8,)}, 0, {8: 0}),
+        ({"trunk": (8,), "only_tagged": True}, 5, {8: 0}),
+        ({"trunk": (5, 8), "only_tagged": True}, 5, {5: 0, 8: 0}),
     ],
 )
 def test_a_port_is_only_in_the_vlans_that_its_claim_names(options, default, expected):

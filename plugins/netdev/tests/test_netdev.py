@@ -238,7 +238,7 @@ def test_a_port_is_not_blamed_for_the_mac_that_its_bridge_took(tmp_path):
     assert ([device.link for device in devices], problems) == (["veth0"], [])  # the agent withholds it as a port
 
 
-@pytest.mark.parametrize(("selectors", "expected"), [([False], []), ([None], ["mlx5_0"]), ([False, True], ["mlx5_0"])])
+@pytest.mark.parametrize(("selectors", "expected"), [([False], []), ([None], ["mlx5_0"]), ([False, None], ["mlx5_0"])])
 def test_a_link_comes_without_its_rdma_device_if_all_its_selectors_say_so(tmp_path, azure, selectors, expected):
     (device,), _ = discover(tmp_path, [NamedSelector(if_names=("eth1",), rdma=value) for value in selectors], azure)
     companions = Companions(HostPaths(sys=tmp_path), [RdmaMover(tmp_path)])

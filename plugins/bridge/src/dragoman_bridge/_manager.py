@@ -39,7 +39,9 @@ from dragoman_hookspecs import (
     FreeDevice,
     InvalidConfig,
     Inventory,
+    JsonObject,
     Match,
+    PlanDevice,
     Prepared,
     Problem,
     Record,
@@ -61,6 +63,9 @@ from dragoman_kit.managers import LINKS, NetdevManager, vlan_ids
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 
 _DEFAULT_MTU = 1500
+_ONLY_TAGGED = "onlyTagged"
+"""In a plan: the port is a trunk outside the default VLAN. Plans of releases up to 0.1.7 lack it, whatever their
+parameters say, so their running pods stay in that VLAN."""
 
 
 class Bridge(NetdevManager[BridgeSettings]):
@@ -195,10 +200,18 @@ class Bridge(NetdevManager[BridgeSettings]):
         return InvalidConfig(faults) if faults else None
 
     @hookimpl
+    def plan_device(self, request: PlanDevice) -> JsonObject:
+        """Choose the link's name, and note whether its port carries only tagged frames."""
+        parameters = request.allocation.parameters
+        ours = own(parameters)
+        is_only_tagged = ours.vlan_trunk and not parameters.vlan and ours.preserve_default_vlan is False
+        return super().plan_device(request) | ({_ONLY_TAGGED: True} if is_only_tagged else {})
+
+    @hookimpl
     def setup_device(self, request: SetupDevice) -> Prepared:
         """Create the veth pair and connect its port."""
         prepared = super().setup_device(request)
-        wanted = self._connection(Record(allocation=request.allocation))
+        wanted = self._connection(Record(allocation=request.allocation, plan=request.plan))
         self._in_use[wanted.port.tag] = wanted
         self._bridges.connect(wanted)
         return prepared
@@ -288,7 +301,8 @@ class Bridge(NetdevManager[BridgeSettings]):
                 tag=tag,
                 vlan=allocation.parameters.vlan or 0,
                 trunk=ours.vlan_trunk,
-                keep_default_vlan=ours.preserve_default_vlan,
+                keep_default_vlan=bool(ours.preserve_default_vlan),
+                only_tagged=bool(record.plan.get(_ONLY_TAGGED)),
                 hairpin=ours.hairpin,
                 isolated=ours.port_isolation,
                 only_mac=_mac(allocation, tag) if ours.spoof_check else "",

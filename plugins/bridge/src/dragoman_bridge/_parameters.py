@@ -20,8 +20,8 @@ class BridgeParameters:
     # are among them, because with those a claim could get round its class's rule for the parameter vlan.
     vlan_trunk: tuple[int | str, ...] = field(default=(), metadata={"class_only": ("*",), "binding": True})
     """VLAN ids, or ranges such as "200-299", that the pod sends and receives with a tag."""
-    preserve_default_vlan: bool = field(default=False, metadata={"class_only": (True,)})
-    """With ``vlan``, also receive the bridge's default VLAN."""
+    preserve_default_vlan: bool | None = field(default=None, metadata={"class_only": (True,)})
+    """Whether a port with VLANs is also in the bridge's default VLAN. Unset, it is unless it has ``vlan``."""
     spoof_check: bool = field(default=False, metadata={"class_only": (False,), "binding": True})
     """Drop frames that the pod sends from another MAC."""
     port_isolation: bool = field(default=False, metadata={"class_only": (False,), "binding": True})

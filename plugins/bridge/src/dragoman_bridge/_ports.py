@@ -32,6 +32,8 @@ class PortSpec:
     """The VLANs whose frames keep their 802.1Q header: IDs, or ranges such as "10-20"."""
     keep_default_vlan: bool = False
     """Whether the port stays a member of the bridge's default VLAN although it has a ``vlan``."""
+    only_tagged: bool = False
+    """Whether a port with a ``trunk`` and no ``vlan`` leaves the default VLAN, and so drops untagged frames."""
     hairpin: bool = False
     isolated: bool = False
     only_mac: str = ""
@@ -49,7 +51,7 @@ class PortSpec:
 
     def vlans(self, default: int) -> frozenset[Vlan]:
         """Return the port's VLANs on a bridge with this default VLAN."""
-        native = self.vlan or default
+        native = self.vlan or (0 if self.only_tagged else default)
         also_untagged = default if self.keep_default_vlan else 0
         return _vlans(native, self.trunk, also_untagged)
 

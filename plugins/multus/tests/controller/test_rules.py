@@ -173,7 +173,7 @@ def test_the_class_keeps_the_addresses_of_pods_within_the_subnets(ipam):
     [
         ({"vlanTrunk": [{"id": 100}]}, "unless it also has a vlan"),
         ({"vlanTrunk": [{"id": 100}], "vlan": 0}, "unless it also has a vlan"),
-        ({"vlanTrunk": [{"id": 100}], "preserveDefaultVlan": False}, "set vlan to take it out"),
+        ({"vlanTrunk": [{"id": 100}], "preserveDefaultVlan": False}, "unless it also has a vlan"),
         ({"vlan": 100, "preserveDefaultVlan": True}, "preserveDefaultVlan keeps the pod in"),
     ],
 )

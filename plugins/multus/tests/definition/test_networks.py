@@ -89,6 +89,10 @@ def test_names_are_valid_and_stay_apart_however_they_are_split_or_shortened():
         ([MACVLAN | {"mtu": 0, "ipam": {}}], {}),
         ([BRIDGE | {"preserveDefaultVlan": True, "hairpinMode": False}], {"mtu": 1500}),
         (
+            [BRIDGE | {"vlanTrunk": [{"id": 9}], "preserveDefaultVlan": False}],
+            {"mtu": 1500, "vlanTrunk": [9], "preserveDefaultVlan": False},
+        ),
+        (
             [BRIDGE | {"mtu": 9000, "vlan": 5, "macspoofchk": True, "promiscMode": True, "portIsolation": True}],
             {"mtu": 9000, "vlan": 5, "spoofCheck": True, "promiscuousBridge": True, "portIsolation": True},
         ),

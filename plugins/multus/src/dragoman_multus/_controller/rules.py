@@ -138,7 +138,7 @@ def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[_Violation
     if 0 in refused:
         cause = ""
         if network.parameters.get("vlanTrunk") and not network.parameters.get("vlan"):
-            cause = " and which a trunk is in unless it also has a vlan"
+            cause = " and which a trunk needs unless it also has a vlan"
         elif network.parameters.get("preserveDefaultVlan"):
             cause = " and which preserveDefaultVlan keeps the pod in"
         yield _Violation(f"the untagged network, which is VLAN 0{cause}", "vlans", [0])

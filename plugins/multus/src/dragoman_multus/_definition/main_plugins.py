@@ -135,9 +135,8 @@ def _bridge(plugin: Fields, resource: str) -> Main:
     attributes, settings = offered("bridge", "bridges", entry, f"bridge-{name}")
 
     keeps_default = plugin.flag("preserveDefaultVlan")
-    if trunk and not vlan and keeps_default is False:
-        plugin.warn("preserveDefaultVlan", "the port stays in the bridge's default VLAN; set vlan to take it out")
-    # The pod also reaches the bridge's untagged network, unless ``vlan`` takes the port out of the default VLAN.
+    # The pod also reaches the bridge's untagged network, unless ``vlan`` takes the port out of the default VLAN. A
+    # trunk without ``vlan`` always counts as reaching it, because an agent of 0.1.7 leaves such a port in that VLAN.
     reached = vlans if vlan and not keeps_default else (UNTAGGED, *vlans)
     link = Link(plugin="bridge", attributes=attributes, parent=name, vlans=reached, settings=settings)
 
@@ -151,6 +150,8 @@ def _bridge(plugin: Fields, resource: str) -> Main:
     }
     parameters: JsonObject = {key: True for key, value in switches.items() if value}
     parameters |= {"vlan": vlan or None, "vlanTrunk": _format_vlans(trunk) or None, "mtu": mtu(plugin) or _BRIDGE_MTU}
+    if trunk and not vlan and keeps_default is False:
+        parameters["preserveDefaultVlan"] = False
     parameters["mac"] = plugin.section("args").section("cni").mac("mac")
     # DAD is the duplicate address detection of IPv6.
     if plugin.flag("enabledad"):
