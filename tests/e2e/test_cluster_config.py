@@ -1,5 +1,10 @@
 """The ClusterConfig controller in its host, against the embedded API server with injected failures."""
 
+import json
+import re
+
+import pytest
+
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.e2e.setups.configs import controller, populate
 from tests.e2e.trial import holds
@@ -28,3 +33,29 @@ async def test_a_node_config_that_the_api_refuses_is_reported_and_the_others_are
             await api.until(lambda: api.list("events") and len(api.list("nodeconfigs")) == 3)
         (event,) = api.list("events")
         assert (event["reason"], "422" in event["message"]) == ("Rejected", True)
+
+
+@pytest.mark.variation
+async def test_a_controllers_section_fails_the_check_and_is_reported_but_rejects_nothing(make_trial, tmp_path):
+    trial = await make_trial()
+    sections = {"multus": {"namespaces": ["red"]}, "addressController": {"graceSeconds": "never"}, "endpoints": {}}
+    spec = {"spec": {"deviceManagerConfigs": {"dummy": {"count": 7}}, "pluginConfigs": sections}}
+    config = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ClusterConfig", "metadata": {"name": "all"}, "spec": spec}
+    (tmp_path / "all.json").write_text(json.dumps(config))
+    output = await trial.run("config", "check", str(tmp_path / "all.json"))
+    assert output.code == 1
+    assert re.findall(r"spec\.spec\.pluginConfigs\.(\w+): has no effect", str(output)) == [
+        "addressController",
+        "multus",
+    ]
+
+    def conditions():
+        status = trial.api.get("clusterconfigs", "all").get("status", {})
+        return {condition["type"]: condition for condition in status.get("conditions", ())}
+
+    trial.apply(config)
+    await trial.start()
+    async with controller(trial.api, tmp_path):
+        await trial.until(lambda: "has no effect here" in str(conditions().get("Healthy")), "the config reports it")
+        await trial.until(lambda: len(trial.published()) == 7, "its other settings apply")
+    assert conditions()["Applied"]["status"] == "True"

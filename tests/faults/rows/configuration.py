@@ -82,6 +82,13 @@ async def empty_list_in_a_filter(node):
     node.configure(pools=[everything])
 
 
+@fault("ControllerSettingsIgnored", naming=["pluginConfigs.poolStatus"])
+async def node_config_has_a_controllers_section(node):
+    node.apply(config("NodeConfig", node.node.name, {"pluginConfigs": {"poolStatus": {"graceSeconds": 1}}}))
+    yield
+    edit(node, "nodeconfigs", node.node.name)
+
+
 @fault("RestartRequired", naming=["health"])
 async def key_is_read_only_at_start(node):
     await node.running_pod("app", "dummy")

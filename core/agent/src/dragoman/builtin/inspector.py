@@ -236,6 +236,9 @@ class Inspector:
         for fault in live.loaded.empty_values[:_MAX_LOSSES]:
             message = f"{self._layer_title(fault.layer)}: {fault.path}: {fault.message}"
             yield Problem(reason="EmptyValue", message=message, advice="until then, that part offers nothing")
+        for fault in live.loaded.controller_sections:
+            message = f"{self._layer_title(fault.layer)}: {fault.path}: {fault.message}"
+            yield Problem(reason="ControllerSettingsIgnored", message=message, advice="the other settings apply")
         if live.need_restart:
             message = f"a restart is needed for {', '.join(live.need_restart)}"
             advice = "restart the agent"

@@ -45,6 +45,8 @@ class Loaded:
     """The pools, entries and devices that one layer has taken away from another."""
     empty_values: tuple[LayeredFault, ...] = ()
     """The nulls and empty lists that would lift a restriction. The part that has one is loaded, and allows nothing."""
+    controller_sections: tuple[LayeredFault, ...] = ()
+    """The NodeConfig's sections that were left out, because only the controller reads such settings."""
 
     def origin(self, path: str) -> str:
         """Return the layer that set a path, or else its nearest parent."""

@@ -11,10 +11,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
-from dragoman.config import spelling
+from dragoman.config import controller_sections, spelling
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.host_only import host_only_paths
 from dragoman.config.layers import Layer, Stack
@@ -63,8 +63,12 @@ def evaluate(
     """
     verdict = Verdict()
     faults: list[LayeredFault] = []
+    left_out: list[LayeredFault] = []
     try:
         if node_config is not None:
+            for fault in controller_sections.errors(node_config["spec"], installed):
+                left_out.append(LayeredFault(fault.path, fault.message, layer_name(node_config)))
+            node_config = node_config | {"spec": controller_sections.without(node_config["spec"], installed)}
             for fault in host_only_errors(node_config["spec"], installed):
                 faults.append(LayeredFault(fault.path, fault.message, layer_name(node_config)))
             # The NodeConfig can be deleted at any time, so the files must also be valid without it. This raises if not.
@@ -78,7 +82,7 @@ def evaluate(
         problems = [*misspellings(verdict.raw, installed, in_force), *_section_errors(verdict.raw, installed, in_force)]
         verdict.unchecked = [str(fault) for fault in problems if isinstance(fault, ConfigWarning)]
         faults += stack.located(fault for fault in problems if not isinstance(fault, ConfigWarning))
-        verdict.loaded = check(stack, installed.descriptors)
+        verdict.loaded = replace(check(stack, installed.descriptors), controller_sections=tuple(left_out))
     except SettingsError as error:
         faults += error.faults
 

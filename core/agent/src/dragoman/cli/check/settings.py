@@ -24,7 +24,7 @@ from dragoman.builtin.fragments import fragment
 from dragoman.cli.check import fragments, overlaps, values
 from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
-from dragoman.config import DEFAULT_FILE, LayeredFault, Settings, SettingsError, Source, files
+from dragoman.config import DEFAULT_FILE, LayeredFault, Settings, SettingsError, Source, controller_sections, files
 from dragoman.config.cluster_config import ClusterConfigSpec
 from dragoman.config.documents import Report, check_document, check_files, header_errors
 from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG
@@ -154,6 +154,10 @@ class SettingsInputs:
             self._results.add(patch, faults)
         for patch, path, settings in self._patches:
             self._results.add(patch, check_document(settings, installed).faults, path)
+            self._results.add(patch, controller_sections.errors(settings, installed), path)
+        for place, document in self._objects:
+            path = ("spec", "spec") if document.get("kind") == CLUSTER_CONFIG else ("spec",)
+            self._results.add(place, controller_sections.errors(object_at(document, *path), installed), ".".join(path))
         for place, warning in overlaps.warnings(self._cluster_configs()):
             self._results.add(place, [warning])
 
