@@ -48,6 +48,7 @@ PATTERNS = {
     ],
     "vrf": [r"sysctl net\.ipv4\.(tcp|udp)_l3mdev_accept: 0 \| 1"],
     "MTU of the bridge": [r"(bridge br-node|port of net1) mtu: 1500 \| 9000"],
+    "a tagged trunk": [r"port of net1 vlan 1: .* \| -"],
     "bandwidth": [
         r"link ifb kind: - \| ifb",
         r"qdisc (ifb|net1): - \| (ingress, )?tbf",

@@ -130,6 +130,6 @@ IN_THE_LAB = [
     Case("bridge-vlan-gateway", new_bridge() | {"vlan": 100, "isGateway": True} | local("192.0.2.0/24")),
     Case("bridge-default-vlan", new_bridge() | {"vlan": 100, "preserveDefaultVlan": True}),
     Case("bridge-trunk", new_bridge() | _TRUNK),
-    Case("bridge-tagged-trunk", new_bridge() | _TRUNK | {"preserveDefaultVlan": False}),
+    Case("bridge-tagged-trunk", new_bridge() | _TRUNK | {"preserveDefaultVlan": False}, differs=["a tagged trunk"]),
     Case("bridge-native-trunk", new_bridge() | {"vlan": 100} | _TRUNK),
 ]

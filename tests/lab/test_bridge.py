@@ -57,11 +57,12 @@ def test_pods_on_the_nodes_bridge_reach_only_their_vlans(net, tmp_path):
     assert [pings(tagged, "198.51.100.1"), is_silent(tagged, "192.0.2.1")] == [True] * 2
     assert {name: vlans()[name] for name in before} == before
 
-    (port,) = [name for name, listed in vlans().items() if name not in before and listed[0]["vlan"] == 7]
+    untagged_7 = [{"vlan": 7, "flags": ["PVID", "Egress Untagged"]}]
+    (port,) = [name for name, listed in vlans().items() if name not in before and listed == untagged_7]
     sh(f"bridge vlan add dev {port} vid 1 pvid untagged; bridge vlan add dev {port} vid 100-300")
     assert "other VLANs" in bench.verify(record)[0].drift[0]
     bench.recover(record)
-    assert vlans()[port] == [{"vlan": 7, "flags": ["PVID", "Egress Untagged"]}]
+    assert vlans()[port] == untagged_7
 
 
 @pytest.mark.extended

@@ -10,6 +10,7 @@ from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sysfs import add_symlink
 from tests.e2e import objects
 from tests.e2e.setups import reallocation
+from tests.e2e.setups.configs import fragment
 from tests.e2e.trial import UPLINK
 from tests.faults import card
 from tests.faults.fault import fault
@@ -141,10 +142,20 @@ async def parent_has_no_address_for_node_access(node):
     await node.running("app")
 
 
-@fault("TrafficClassNotSet", naming=["no RDMA device of its own", "default/app"])
+@not_attached("cannot set the RDMA traffic class", naming=["no RDMA device of its own", "default/app"])
 async def link_with_a_traffic_class_has_no_rdma_device(node):
     node.apply(objects.device_class("lossless", objects.manager_is("dummy"), {"linkPlugins": {"rdma": {"tos": 96}}}))
-    await node.running_pod("app", "lossless")
+    node.pod("app", "lossless")
+    yield
+    await node.recreate("app", "dummy")
+
+
+@not_prepared("it belongs to a Multus definition", naming=["DeviceClass any-macvlan"])
+async def class_selects_the_device_of_a_definition(node):
+    node.apply(fragment("private") | {"metadata": {"name": "multus.red.private"}})
+    await node.until(lambda: "private-mv" in node.published(), "the definition's device is published")
+    node.apply(objects.device_class("any-macvlan", objects.manager_is("macvlan")))
+    node.pod("app", "any-macvlan")
     yield
     await node.recreate("app", "dummy")
 
