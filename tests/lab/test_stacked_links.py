@@ -4,6 +4,7 @@ import itertools
 import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 
 import pytest
 
@@ -213,3 +214,38 @@ def test_the_bandwidth_limit_holds_in_both_directions(net):
     rates = throughput(pod, net.switch, "192.0.2.1"), throughput(net.switch, pod, "192.0.2.10")
     # A slow machine can only lower a rate, so the lower bound just catches a confusion of bits and bytes.
     assert all(0.25e6 < rate < 2e6 for rate in rates), rates
+
+
+def _settled_mtu(manager, pod, record):
+    """Verify and repair as the agent does. Return the record, and the MTU of its link."""
+    for _ in range(2):
+        (verified,) = manager.verify(record)
+        record = replace(record, attached=verified.attached or record.attached)
+        if verified.drift:
+            manager.recover(record)
+    assert verified.drift == ()
+    assert f" mtu {record.attached.mtu} " in run(pod, "ip link show net1")
+    return record, record.attached.mtu
+
+
+@pytest.mark.parametrize(("kind", "vlan"), [("macvlan", 100), ("ipvlan", 100), ("ipvlan", None), ("vlan", 100)])
+def test_a_link_gets_its_mtu_back_after_its_parent_had_less(net, kind, vlan):
+    sh("ip link set eth1 mtu 9000")
+    manager = net.manager(kind, vlans=(100,))
+    pod, record = net.start(manager, vlan=vlan, mtu=4000)
+    for mtus, expected in (([1500], 1500), ([9000], 4000), ([1500, 9000], 4000), ([9100], 4000)):
+        sh("; ".join(f"ip link set eth1 mtu {mtu}" for mtu in mtus))
+        record, mtu = _settled_mtu(manager, pod, record)
+        assert mtu == expected
+
+
+def test_only_a_vlan_link_that_dragoman_created_is_raised_for_a_new_claim(net):
+    manager = net.manager("macvlan", vlans=(100, 200), count=4)
+    sh("ip link add theirs up link eth1 type vlan id 200")
+    first, _ = net.start(manager, vlan=100)
+    sh("ip link set eth1 mtu 9000")
+
+    second, _ = net.start(manager, vlan=100, mtu=9000)
+    assert [run(pod, "ip link show net1").split()[4] for pod in (first, second)] == ["1500", "9000"]
+    with pytest.raises(DeviceError, match="cannot have an MTU of 9000: that of its parent theirs is 1500"):
+        net.start(manager, vlan=200, mtu=9000)

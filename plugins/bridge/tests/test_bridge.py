@@ -83,6 +83,27 @@ def test_a_port_leaves_the_nodes_bridge_as_it_is(node_bridge, tmp_path):
     assert host_links() == before
 
 
+@pytest.mark.parametrize(
+    ("commands", "expected"),
+    [
+        ("link set eth1 mtu 9200", 9200),
+        ("link set eth1 mtu 1500; link set eth1 mtu 9000", 9000),
+        ("link set br0 mtu 4000; link set eth1 mtu 9200", 4000),
+        ("link add eth2 mtu 9100 master br0 type veth; link set eth1 mtu 9200", 9100),
+    ],
+)
+def test_ports_do_not_hold_the_nodes_bridge_below_its_uplinks(node_bridge, tmp_path, commands, expected):
+    bench = manager(tmp_path)
+    records = [bench.prepare(claim(bench, number)) for number in (0, 1)]
+    change(commands)
+    for record, verified in zip(records, bench.verify(*records), strict=True):
+        if verified.drift:
+            bench.recover(record)
+    assert [verified.drift for verified in bench.verify(*records)] == [(), ()]
+    assert ip("link show br0")[0]["mtu"] == expected
+    assert [ip(f"link show {record.prepared.target.name}")[0]["mtu"] for record in records] == [9000, 9000]
+
+
 def test_one_claims_mtu_does_not_cripple_a_created_bridge_for_the_next(host, tmp_path):
     bench = manager(tmp_path, create=True)
     bench.prepare(claim(bench, common={"mtu": 68}))

@@ -43,7 +43,13 @@ def test_runs_of_vlans_are_written_and_read_as_the_kernels_ranges():
 )
 def test_a_port_differs_in_another_bridge_or_in_other_vlans_than_its_claim_names(vlan, bridge, present, found):
     port = Port(
-        index=9, bridge=bridge, up=True, hairpin=False, isolated=False, vlans=frozenset({Vlan(present, NATIVE)})
+        mtu=1500,
+        index=9,
+        bridge=bridge,
+        up=True,
+        hairpin=False,
+        isolated=False,
+        vlans=frozenset({Vlan(present, NATIVE)}),
     )
     with Netlink() as netlink:
         listed = list(differences(netlink, PortSpec(tag="claim", vlan=vlan), port, LinkInfo(index=3, name="br0"), 1))

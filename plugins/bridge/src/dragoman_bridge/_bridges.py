@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
-from dragoman_bridge import _cluster_bridge, _gateways, _kernel, _ports
+from dragoman_bridge import _cluster_bridge, _gateways, _kernel, _ports, _uplinks
 from dragoman_bridge._cluster_bridge import ClusterBridge
 from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
 from dragoman_bridge._node_bridges import NodeBridges
@@ -28,6 +28,8 @@ from dragoman_hookspecs import DeviceError, rules
 from dragoman_kit.host import bring_up_facing_pods, created_links, host_links, identity, tags
 from dragoman_kit.host.nat_exemptions import Exemption, NatExemptions, between_ports, through_gateway_port
 from dragoman_kit.netlink import LinkInfo, Netlink, step
+
+_VETH_MAX_MTU = 65535
 
 
 class Stage(enum.Enum):
@@ -78,6 +80,7 @@ class Reading:
         self.netlink = netlink
         self.link = functools.cache(netlink.link)
         self.filtering = functools.cache(functools.partial(_kernel.filtering, netlink))
+        self.uplink_mtu = functools.cache(lambda name: _uplink_mtu(netlink, self.link(name)))
         self.lacks_exemption = functools.cache(exemptions.needs_repair)
 
     @functools.cached_property
@@ -156,8 +159,12 @@ class Bridges:
             specs.append(self._gateway_port(wanted.bridge, wanted.gateway_vlan))
             if not gateway.up:
                 yield f"gateway link {gateway.name} is down"
+        least_mtu = 0 if self.is_ours(bridge) else host.uplink_mtu(wanted.bridge)
         for spec in specs:
-            yield from _ports.differences(host.netlink, spec, host.ports.get(spec.name), bridge, filtering.default_vlan)
+            port = host.ports.get(spec.name)
+            yield from _ports.differences(host.netlink, spec, port, bridge, filtering.default_vlan)
+            if port and port.mtu < least_mtu:
+                yield f"port {spec.name} has the MTU {port.mtu}, below the {least_mtu} of the uplinks of {bridge.name}"
         yield from self._missing_gateways(host.netlink, wanted, bridge, gateway)
 
     def connect(self, wanted: Connection) -> None:
@@ -186,7 +193,7 @@ class Bridges:
                 self._exemptions.ensure(exemption)
             _gateways.add(netlink, self._proc, gateway, self._addable_gateways(netlink, wanted, bridge))
 
-            _ports.connect(netlink, self._proc, wanted.port, port, bridge)
+            _ports.connect(netlink, self._proc, wanted.port, port, bridge, least_mtu=self._least_mtu(netlink, bridge))
 
     def observe_cni0(self, connections: Iterable[Connection]) -> None:
         """Learn whether the cluster network uses ``cni0``, from the connections with a gateway on it."""
@@ -246,8 +253,11 @@ class Bridges:
             link = identity.require(netlink, identity.of_tag(spec.tag), name)
         if self.is_ours(link) and (port := netlink.link(spec.name)):
             bring_up_facing_pods(netlink, self._proc, link)
-            _ports.connect(netlink, self._proc, spec, port, bridge)
+            _ports.connect(netlink, self._proc, spec, port, bridge, least_mtu=self._least_mtu(netlink, bridge))
         return link
+
+    def _least_mtu(self, netlink: Netlink, bridge: LinkInfo) -> int:
+        return 0 if self.is_ours(bridge) else _uplink_mtu(netlink, bridge)
 
     def _missing_gateways(
         self, netlink: Netlink, wanted: Connection, bridge: LinkInfo, gateway: LinkInfo | None
@@ -311,6 +321,15 @@ class Bridges:
         for link in host_links(netlink):
             if link.index == bridge.index or link.name.startswith(f"{name}."):
                 _gateways.remove(netlink, link)
+
+
+def _uplink_mtu(netlink: Netlink, bridge: LinkInfo | None) -> int:
+    """Return the MTU that the ports need so that they do not hold a bridge below its uplinks, or 0.
+
+    The kernel gives a bridge the smallest MTU of its ports, unless an administrator has set one.
+    """
+    mtu = min(_uplinks.mtu(bridge, host_links(netlink)), _VETH_MAX_MTU) if bridge else 0
+    return mtu if bridge and bridge.mtu < mtu else 0
 
 
 def _ports_of(netlink: Netlink, bridge: LinkInfo) -> dict[str, Port]:

@@ -27,7 +27,7 @@ _VLANS_AS_RANGES = 0x4
 _HEADER = struct.Struct("=16x4xiI4x")
 """Of a link message: the link's index and flags, after the netlink header."""
 _IFF_UP = 0x1
-_IFNAME, _MASTER, _PROTINFO, _LINKINFO, _AF_SPEC = 3, 10, 12, 18, 26
+_IFNAME, _MTU, _MASTER, _PROTINFO, _LINKINFO, _AF_SPEC = 3, 4, 10, 12, 18, 26
 """The ``IFLA_*`` attributes of a link. A port's options are in ``_PROTINFO``, and its VLANs in ``_AF_SPEC``."""
 _BRPORT_MODE, _BRPORT_ISOLATED = 4, 33
 """The ``IFLA_BRPORT_*`` options of a port, of one byte each. The "mode" is hairpin mode."""
@@ -48,6 +48,7 @@ class Port:
     bridge: int
     """The index of the bridge."""
     up: bool
+    mtu: int
     hairpin: bool
     """Whether a frame may leave by the port on which it arrived."""
     isolated: bool
@@ -78,6 +79,7 @@ def ports(netlink: Netlink) -> dict[str, Port]:
                 index=index,
                 bridge=struct.unpack("=I", attributes[_MASTER])[0],
                 up=bool(flags & _IFF_UP),
+                mtu=struct.unpack("=I", attributes[_MTU])[0],
                 hairpin=any(options.get(_BRPORT_MODE, b"")),  # true if the option's byte is not zero
                 isolated=any(options.get(_BRPORT_ISOLATED, b"")),
                 vlans=_decode_vlans(attributes.get(_AF_SPEC, b"")),

@@ -111,16 +111,20 @@ def differences(
         yield f"port {spec.name} has no spoof check"
 
 
-def connect(netlink: Netlink, proc: Path, spec: PortSpec, link: LinkInfo, bridge: LinkInfo) -> None:
+def connect(
+    netlink: Netlink, proc: Path, spec: PortSpec, link: LinkInfo, bridge: LinkInfo, *, least_mtu: int = 0
+) -> None:
     """Put a port into the bridge, and configure it before it comes up. Raises ``OSError``.
 
-    Here ``link`` is the port itself, not the other end of its pair.
+    Here ``link`` is the port itself, not the other end of its pair. Only the port is raised to ``least_mtu``.
     """
     if link.master != bridge.index:
         # A smaller MTU would lower the bridge's, and so the node's.
-        netlink.set_link(link.index, up=False, mtu=max(link.mtu, bridge.mtu))
+        netlink.set_link(link.index, up=False, mtu=max(link.mtu, bridge.mtu, least_mtu))
         sysctl.write_existing(proc, "ipv6", link.name, {"disable_ipv6": "1"})
         netlink.set_link(link.index, master=bridge.index)
+    elif link.mtu < least_mtu:
+        netlink.set_link(link.index, mtu=least_mtu)
 
     _kernel.set_port_options(netlink, link.index, hairpin=spec.hairpin, isolated=spec.isolated)
     if spec.has_vlans:

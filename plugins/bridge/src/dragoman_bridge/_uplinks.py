@@ -22,6 +22,11 @@ def of(bridge: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:
     return [link for link in links if link.master == bridge.index and _leads_out(link)]
 
 
+def mtu(bridge: LinkInfo, links: Sequence[LinkInfo]) -> int:
+    """Return the MTU that a bridge takes from its uplinks if no other port has less, or 0 if it has none."""
+    return min((link.mtu for link in of(bridge, links)), default=0)
+
+
 def outage(bridge: LinkInfo, links: Sequence[LinkInfo]) -> Problem | None:
     """Return why none of a bridge's uplinks works, or None if one does or there is none."""
     dead = _dead_below_all(of(bridge, links), links)
