@@ -166,3 +166,15 @@ def test_a_null_capacity_request_takes_nothing(tmp_path):
     shared = slice_(device("d1", allowMultipleAllocations=True, capacity={"bw": {"value": "10G"}}))
     wanted = claim("mine", request(capacity={"requests": {"bw": None}}))
     assert explained(tmp_path, "claim/mine", device_class(), shared, wanted)[0]["nodes"][0]["text"].endswith("(bw 0)")
+
+
+@pytest.mark.parametrize("message", ["0/1 nodes are available: 1 Insufficient cpu.", "exceeded quota: links"])
+@pytest.mark.parametrize(("options", "code"), [((), 4), (("--without", "claim/other"), 0)])
+def test_the_scheduler_is_quoted_for_a_pod_whose_devices_fit(tmp_path, message, options, code):
+    refused = pod("web", {"name": "nic", "resourceClaimName": "mine"})
+    refused["status"] = {"conditions": [{"type": "PodScheduled", "status": "False", "message": message}]}
+    objects = node("node-a"), slice_(device("d1")), device_class(), claim(), claim("other"), refused
+    result = run("pod/web", "-f", save(tmp_path / "world.yaml", *objects), *options)
+    assert result.exit_code == code
+    assert f"the scheduler reports: {message}" in " ".join(result.stdout.split())
+    assert ("would be allocated" in result.stdout.splitlines()[0]) == (code == 0)

@@ -15,7 +15,7 @@ from dataclasses import replace
 from dragoman_allocator.allocation import Check
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.report import NodeReport, State
-from dragoman_explain._model.store import PLURALS, Store
+from dragoman_explain._model.store import PLURALS, Key, Store
 from dragoman_explain._waiting.subjects import Subject
 
 
@@ -51,11 +51,11 @@ def qualified(cluster: ClusterState, subject: Subject, node: NodeReport) -> Node
     return replace(node, reasons=replace(node.reasons, remedies=()))
 
 
-def scheduler_notes(cluster: ClusterState, subject: Subject) -> Iterator[str]:
+def scheduler_notes(cluster: ClusterState, key: Key) -> Iterator[str]:
     """Yield the scheduler's own verdict on a pod. It is brief, but based on everything."""
-    if subject.pod is None:
+    if key.kind != "Pod":
         return
-    for condition in cluster.details(subject.key).status.conditions:
+    for condition in cluster.details(key).status.conditions:
         if (condition.type, condition.status) == ("PodScheduled", "False"):
             yield f"the scheduler reports: {' '.join((condition.message or condition.reason).split())}"
 

@@ -33,7 +33,7 @@ def with_timeouts(cluster: ClusterState, report: Report) -> Report:
     fits = any(node.state is State.FITS for node in report.nodes)
     although = f", although it fits on {headlines.fitting_nodes(report.nodes)}" if fits else ""
 
-    reported = _reported_node(cluster, report.key)
+    reported = reported_node(cluster, report.key)
     if any(node.node == reported for node in slow):
         # Move the node on which the scheduler has timed out to the front: the note and the advice name the first.
         slow.sort(key=lambda node: node.node != reported)
@@ -63,7 +63,7 @@ def _way_out(nodes: Sequence[str]) -> str:
     )
 
 
-def _reported_node(cluster: ClusterState, key: Key) -> str:
+def reported_node(cluster: ClusterState, key: Key) -> str:
     """Return the node on which the scheduler says that it has timed out for this pod, or ""."""
     if key.kind != "Pod":
         return ""
