@@ -71,10 +71,10 @@ def test_a_link_shows_when_it_was_down(explain):
     assert report["links"][0]["outages"][0] == {"began": first, "ended": second, "cause": "cut"}
 
 
-@pytest.mark.parametrize("parameters", [{}, {"dhcp": "false"}])
-def test_a_rail_shows_the_address_from_its_routers_advertisement(explain, parameters):
+@pytest.mark.parametrize("parameters", [{}, {"inherit": ["addresses"]}, {"dhcp": "false"}])
+def test_a_link_shows_the_address_from_its_routers_advertisement(explain, parameters):
     data = {"attachment": {"attached": {"autoconfigured": ["2001:db8::7/64"]}}}
-    lines = explain(world(link(data=data, inherit=["addresses"], **parameters)))
+    lines = explain(world(link(data=data, **parameters)))
     assert lines[0] == "pod default/web: running on node node-a"
     assert "    addresses: 2001:db8::7/64" in lines
 

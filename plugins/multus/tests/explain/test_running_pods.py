@@ -148,13 +148,26 @@ def test_an_ignored_key_is_a_mistake_only_if_it_seems_meant_for_the_link(keys, k
         assert (type(finding), f"{key}: ignored" in finding.text) == (kind, True), finding
 
 
-def findings_on_link(keys, destination=None):
+@pytest.mark.parametrize(("pod_ips", "is_reported"), [(["10.244.0.2"], False), (["10.244.0.2", "fd00::2"], True)])
+def test_an_ipv6_default_route_takes_services_only_in_a_cluster_with_ipv6(pod_ips, is_reported):
+    ipam = {"type": "static", "addresses": [{"address": "2001:db8::7/64"}]}
+    found = findings_on_link({"ipam": ipam}, "::/0", gateway="2001:db8::1", pod_ips=pod_ips)
+    assert ["traffic to Services" in each.text for each in found] == ([True] if is_reported else [])
+
+
+def test_an_address_from_a_router_needs_no_ipam():
+    assert findings_on_link({"ipam": {}}, autoconfigured=["2001:db8::7/64"]) == []
+
+
+def findings_on_link(keys, destination=None, *, gateway="192.0.2.1", pod_ips=(), autoconfigured=()):
     config = json.dumps({"type": "macvlan", "master": "eth1", **keys})
     definition = {"kind": "NetworkAttachmentDefinition", "metadata": {"name": "lan", "namespace": "shop"}}
-    routes = [{"destination": destination, "gateway": "192.0.2.1"}] if destination else []
+    routes = [{"destination": destination, "gateway": gateway}] if destination else []
     device = {"driver": DRIVER, "pool": "n", "device": "mv"}
     entry = {"source": "FromClass", "opaque": {"driver": DRIVER, "parameters": {"routes": routes}}}
     data = {"apiVersion": "status.dragoman.dev/v1", "attachment": {"podUID": "u"}, "target": {"link": "x"}}
+    data["attachment"]["attached"] = {"autoconfigured": list(autoconfigured)}
+    subject = pod() | {"status": {"podIPs": [{"ip": ip} for ip in pod_ips]}}
     claim = {
         "spec": {"devices": {"requests": [{"name": "net1", "exactly": {"deviceClassName": "multus.shop.lan"}}]}},
         "status": {
@@ -162,4 +175,4 @@ def findings_on_link(keys, destination=None):
             "devices": [device | {"data": data, "networkData": {"interfaceName": "net1", "ips": ["192.0.2.7/24"]}}],
         },
     }
-    return explained(explain_routes, pod(), [definition | {"spec": {"config": config}}], claims=[claim])
+    return explained(explain_routes, subject, [definition | {"spec": {"config": config}}], claims=[claim])

@@ -21,3 +21,16 @@ async def test_routes_are_confined_and_a_definition_with_legacy_routes_gets_a_no
     assert world.status().startswith("Ready")
     assert ("legacy-routes: has no effect" in world.status()) == bool(annotations)
     assert "FlowChanged" not in world.events("lan")
+
+
+async def test_only_a_pod_with_ipv6_is_warned_of_an_ipv6_default_route(world):
+    world.define(LAN | {"ipam": {"type": "host-local", "subnet": "2001:db8::/64", "routes": [{"dst": "::/0"}]}})
+    for name, ips in (("ipv4", ["10.244.0.2"]), ("dual", ["10.244.0.3", "fd00::3"])):
+        world.pod(name, '[{"name": "lan", "namespace": "default"}]')
+        status = {"phase": "Running", "podIPs": [{"ip": ip} for ip in ips]}
+        world.api.update_status(world.api.get("pods", name, "a") | {"status": status})
+    async with world.controller():
+        await world.until(lambda: "DefaultRouteMoved" in world.events("dual") and world.status())
+
+    assert "DefaultRouteMoved" not in world.events("ipv4") + world.events("lan")
+    assert "in a cluster with IPv6" in world.status()

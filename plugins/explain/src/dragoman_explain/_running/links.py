@@ -105,9 +105,8 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
     """Add what Dragoman's own status data and parameters show. ``of_claim`` are all devices of the claim."""
     parameters, data = device.applied_parameters, device.status
     bonds = (other for other in of_claim if other.status.has_member(device.request))
-    if not link.addresses and parameters.get("inherit") and not _is_true(parameters.get("dhcp")):
-        # A link that inherits the node's addresses may have only those from router advertisements, which are not in
-        # the network data.
+    if not link.addresses and not _is_true(parameters.get("dhcp")):
+        # A link may have only addresses from router advertisements, which are not in the network data.
         link = replace(link, addresses=data.autoconfigured or ())
 
     return replace(

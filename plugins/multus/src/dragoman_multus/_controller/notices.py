@@ -16,6 +16,7 @@ from dragoman_multus._controller import events
 from dragoman_multus._controller.requests import Request
 from dragoman_multus._controller.watches import Pod, TemplateName
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION, UNAVAILABLE
+from dragoman_multus._definition.network import DefaultRouteMoved
 from dragoman_multus._pod.admission import PARTLY_CONVERTED, WEBHOOK_ADVICE, partly_converted
 from dragoman_multus._pod.annotation import differ
 from dragoman_multus._pod.refusal import Refusal
@@ -55,7 +56,10 @@ def facts(pods: Iterable[Pod], refusal: Refusal | None) -> dict[Notice, Mapping[
 def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:
     """Yield the reason and the message of each warning that is not a refusal."""
     if request:
-        yield from events.by_reason(request.notes).items()
+        notes = (
+            note for note in request.notes if not isinstance(note, DefaultRouteMoved) or note.versions & pod.ip_versions
+        )
+        yield from events.by_reason(notes).items()
         if unused := sorted(set(pod.limits) - request.resources):
             message = f"its limit for {', '.join(unused)} was removed, but none of its networks gives it such a device"
             yield "ResourceLimitRemoved", message

@@ -16,7 +16,7 @@ from dragoman_multus._controller import events
 from dragoman_multus._controller.definitions import Definition
 from dragoman_multus._controller.not_offered import NotOffered
 from dragoman_multus._controller.watches import annotated, annotation
-from dragoman_multus._definition.network import FlowChanged, Network, NetworkName
+from dragoman_multus._definition.network import DefaultRouteMoved, FlowChanged, Network, NetworkName
 
 _API_VERSION: Final = "k8s.cni.cncf.io/v1"
 _MAX_WRITES: Final = 3
@@ -127,6 +127,8 @@ class StatusWriter:
         """Write a warning event for a refusal, or else for each kind of note."""
         # ``FlowChanged`` notes that traffic takes another path than under Multus, which is no mistake of the author.
         notes = [note for note in outcome.notes if not isinstance(note, FlowChanged)]
+        # Only a pod shows whether the cluster has IPv6, so an IPv6 default route is an event of the pods.
+        notes = [note for note in notes if not isinstance(note, DefaultRouteMoved) or 4 in note.versions]
         warnings = {outcome.reason: outcome.text} if outcome.refusal else events.by_reason(notes)
         for reason, message in warnings.items():
             events.warn(self._cluster, self._context, _subject(definition), reason, message)

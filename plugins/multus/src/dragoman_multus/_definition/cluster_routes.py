@@ -17,6 +17,7 @@ from ipaddress import collapse_addresses, ip_network
 from typing import Any
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.json_access import objects_at, text_at
 from dragoman_multus._definition import addressing
 from dragoman_multus._definition.names import KEEP_ROUTES_ANNOTATION
 from dragoman_multus._definition.network import DefaultRouteMoved, Network
@@ -47,18 +48,30 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
 
     if keeps:
         return replace(network, parameters=network.parameters | {PARAMETER: True})
-    return replace(network, notes=(note(path, "this link", "the definition"), *network.notes))
+    moved = note(path, "this link", "the definition", default_versions(network, parameters))
+    return replace(network, notes=(moved, *network.notes))
 
 
 def takes_default(network: Network, parameters: JsonObject) -> bool:
     """Return whether a link with these parameters gets the default route of an IP family, or half of it."""
-    preferred = list(_preferred(network, parameters))
+    return bool(default_versions(network, parameters))
+
+
+def default_versions(network: Network, parameters: JsonObject) -> frozenset[int]:
+    """Return the IP versions for which ``takes_default`` holds."""
+    preferred, versions = list(_preferred(network, parameters)), set()
     for version in (4, 6):
         # Several routes together may cover a half, so merge them first.
         of_family: list[Any] = [subnet for subnet in preferred if subnet.version == version]
         if any(merged.prefixlen <= 1 for merged in collapse_addresses(of_family)):
-            return True
-    return False
+            versions.add(version)
+    return frozenset(versions)
+
+
+def versions_of(pod: JsonObject) -> frozenset[int]:
+    """Return the IP versions of a running pod's eth0, and so of its Services. Without an address, assume IPv4."""
+    ips = [text_at(entry, "ip") for entry in objects_at(pod, "status", "podIPs")] or [text_at(pod, "status", "podIP")]
+    return frozenset(6 if ":" in ip else 4 for ip in ips)
 
 
 def may_have_ipv4_default(network: Network, parameters: JsonObject) -> bool:
@@ -67,12 +80,14 @@ def may_have_ipv4_default(network: Network, parameters: JsonObject) -> bool:
     return is_unknown or addressing.DEFAULT[4] in _preferred(network, parameters)
 
 
-def note(path: str, link: str, definition: str) -> DefaultRouteMoved:
+def note(path: str, link: str, definition: str, versions: frozenset[int]) -> DefaultRouteMoved:
     """Return the note for a link that takes the default route."""
+    condition = "" if 4 in versions else "in a cluster with IPv6, "
     return DefaultRouteMoved(
         path,
-        f"the default route over {link} also takes the pod's traffic to Services and cluster DNS; to keep that on "
-        f'eth0, annotate {definition} with {KEEP_ROUTES_ANNOTATION}: "true"',
+        f"{condition}the default route over {link} also takes the pod's traffic to Services and cluster DNS; to keep "
+        f'that on eth0, annotate {definition} with {KEEP_ROUTES_ANNOTATION}: "true"',
+        versions=versions,
     )
 
 

@@ -37,7 +37,9 @@ def explain_routes(request: ExplainSubject) -> Iterator[Cause | Fact]:
             continue
         if definition := find_definition(request.objects, name):
             needs_address = device.status.is_link and (_is_bond(device) or not is_exempt)
-            yield from _route_warnings(definition, device, needs_address=needs_address)
+            yield from _route_warnings(
+                definition, device, cluster_routes.versions_of(request.subject), needs_address=needs_address
+            )
 
 
 def _is_bond(device: ReportedDevice) -> bool:
@@ -68,7 +70,9 @@ def _refused_gateways(network: Network, device: ReportedDevice) -> Iterator[Caus
             )
 
 
-def _route_warnings(definition: JsonObject, device: ReportedDevice, *, needs_address: bool) -> Iterator[Cause | Fact]:
+def _route_warnings(
+    definition: JsonObject, device: ReportedDevice, cluster_versions: frozenset[int], *, needs_address: bool
+) -> Iterator[Cause | Fact]:
     try:
         network = translate(definition)
     except InvalidConfig as error:
@@ -85,13 +89,13 @@ def _route_warnings(definition: JsonObject, device: ReportedDevice, *, needs_add
             advice = "correct the definition, and recreate the pod"
             yield Cause(text=f"network {network.name} probably has a mistake in {warning}", advice=advice)
 
-    if needs_address and not network.ipam.plugin:
+    if needs_address and not network.ipam.plugin and not device.status.autoconfigured:
         yield Cause(
             text=f"{device.interface} has no IP address, because network {network.name} has no ipam type",
             advice='unless the application sets one, add a section such as "ipam": {"type": "whereabouts", "range": '
             '"192.0.2.0/24"}, and recreate the pod',
         )
-    if cluster_routes.PARAMETER not in device.parameters and _takes_default(network, device):
+    if cluster_routes.PARAMETER not in device.parameters and _default_versions(network, device) & cluster_versions:
         yield Cause(
             text=f"the default route over {device.interface} also takes its traffic to Services and cluster DNS",
             advice=f'to keep that on eth0, annotate network {network.name} with {KEEP_ROUTES_ANNOTATION}: "true", '
@@ -100,11 +104,11 @@ def _route_warnings(definition: JsonObject, device: ReportedDevice, *, needs_add
     yield from _gateways(network, device, definition["spec"]["config"])
 
 
-def _takes_default(network: Network, device: ReportedDevice) -> bool:
-    """Return whether the device takes the default route. The definition may have gained one that the pod lacks."""
+def _default_versions(network: Network, device: ReportedDevice) -> frozenset[int]:
+    """Return the IP versions of the device's default routes. The definition may have gained one that the pod lacks."""
     # A prefix length of 1 is half of a default route, which counts too.
-    has_route = any(route.network.prefixlen <= 1 for route in device.routes)
-    return has_route and cluster_routes.takes_default(network, device.parameters)
+    routed = {route.network.version for route in device.routes if route.network.prefixlen <= 1}
+    return cluster_routes.default_versions(network, device.parameters) & routed
 
 
 def _gateways(network: Network, device: ReportedDevice, config: str) -> Iterator[Cause]:

@@ -84,9 +84,9 @@ def claim_spec(
 
         # A link with the default route also takes traffic to Services and DNS, unless keepClusterRoutes is set.
         keeps_cluster_routes |= cluster_routes.PARAMETER in class_and_claim
-        if cluster_routes.takes_default(network, class_and_claim):
+        if versions := cluster_routes.default_versions(network, class_and_claim):
             path = entry.path("default-route" if attachment.default_route else "")
-            moved_default_notes.append(cluster_routes.note(path, attachment.interface, str(network.name)))
+            moved_default_notes.append(cluster_routes.note(path, attachment.interface, str(network.name), versions))
 
         requests.append({"name": request, "exactly": {"deviceClassName": class_name(network.name)}})
         configs.append({"requests": [request], "opaque": {"driver": driver, "parameters": parameters}})
