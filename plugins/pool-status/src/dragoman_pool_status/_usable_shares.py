@@ -1,6 +1,7 @@
 """Counts what is free on the shared devices that new pods can get, for the column SHARES of ``dragoman pools``.
 
-Kubernetes' own summary also counts the devices that have a ``NoSchedule`` or ``NoExecute`` taint.
+Kubernetes' own summary also counts the devices that have a ``NoSchedule`` or ``NoExecute`` taint. And it subtracts
+the shares of a device that is no longer published from the capacity of the others.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from dragoman_pool_status.objects import Objects
 
 
 def usable_shares(objects: Objects, statuses: Sequence[PoolStatus]) -> dict[PoolKey, ShareableSummary | None]:
-    """Return the summary of the untainted shared devices, for each pool that has both shared and tainted devices.
+    """Return the summary of the untainted shared devices, for each pool in which it differs from Kubernetes'.
 
     A pool's summary is None if all its shared devices are tainted.
     """
@@ -32,9 +33,14 @@ def usable_shares(objects: Objects, statuses: Sequence[PoolStatus]) -> dict[Pool
     selectors = effective_selectors(objects.rules) if objects.features.on("DRADeviceTaintRules") else []
     # The devices that their slice or a DeviceTaintRule taints, as (pool, device name).
     tainted = {(key, name) for key in shared for name in unavailable_names(pools[key], selectors)}
-    affected = {key for key, _ in tainted}
+    withdrawn = {
+        (key, name)
+        for key, of_pool in usage(objects.claims, set(shared)).items()
+        for name in of_pool.devices.difference(device.name for device in pools[key].devices())
+    }
+    affected = {key for key, _ in tainted | withdrawn}
 
-    used = usage(objects.claims, affected, without=tainted)
+    used = usage(objects.claims, affected, without=tainted | withdrawn)
     either_spelling = objects.features.since("1.38")  # a capacity's name may then be with or without its domain
     return {
         key: shareable_summary(_without(pools[key], tainted), used[key], either_spelling=either_spelling)

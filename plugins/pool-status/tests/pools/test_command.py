@@ -37,6 +37,12 @@ class TestTable:
         assert run("-f", path).endswith("unused 1/1, bw 10Gi/10Gi free, 1 tainted not counted\n")
         assert json.loads(run("-f", path, "-o", "json"))[0]["shareableSummary"]["capacity"][0]["available"] == "16Gi"
 
+    def test_shares_of_a_withdrawn_device_take_nothing_from_the_others(self, tmp_path: Path) -> None:
+        held = claim("a", "withdrawn", consumedCapacity={"bw": "10Gi"})
+        path = manifest(tmp_path, slice_() | {"spec": {**slice_()["spec"], "devices": [SHARED]}}, held)
+
+        assert "unused 1/1, bw 10Gi/10Gi free\n" in run("-f", path)
+
     def test_promises_no_room_on_a_full_device(self, tmp_path: Path) -> None:
         held = claim("a", "d1", consumedCapacity={"bw": "10Gi"})
         path = manifest(tmp_path, slice_() | {"spec": {**slice_()["spec"], "devices": [SHARED]}}, held)
