@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import product
 from typing import NamedTuple
 
 import msgspec
@@ -19,6 +20,7 @@ from dragoman.reporting.usage import amount
 from dragoman.reporting.views import AllocationView, DeviceView
 from dragoman_hookspecs import Health, InvalidConfig, JsonObject
 from dragoman_kit.claims import StatusData
+from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.redaction import redact
 
 
@@ -56,6 +58,28 @@ def devices(slices: Iterable[Slice], claims: Sequence[Claim], driver: str) -> di
         newest = by_generation[max(by_generation)]
         published.update({DeviceId(node, name): newest[name] for name in sorted(newest)})
     return published
+
+
+def with_rules(
+    published: Mapping[DeviceId, DeviceView], rules: Iterable[JsonObject], driver: str
+) -> dict[DeviceId, DeviceView]:
+    """Return the devices with the taints of DeviceTaintRules in their notes. A rule without a selector selects none."""
+    # The taints by DRA pool and device, where "" stands for all.
+    taints: dict[tuple[str, str], list[str]] = defaultdict(list)
+    for rule in rules:
+        selector, taint = object_at(rule, "spec").get("deviceSelector"), object_at(rule, "spec", "taint")
+        if selector is not None and selector.get("driver", driver) == driver and taint.get("effect") != "None":
+            text = "=".join(filter(None, (taint.get("key"), taint.get("value"))))
+            taints[text_at(selector, "pool"), text_at(selector, "device")].append(
+                f"{text} (DeviceTaintRule {rule['metadata']['name']})"
+            )
+
+    tainted = {}
+    for key, view in published.items():
+        if added := [text for scope in product(("", key.node), ("", key.name)) for text in taints.get(scope, ())]:
+            opening = f"{view.note}," if view.note else "tainted:"
+            tainted[key] = msgspec.structs.replace(view, note=f"{opening} {', '.join(added)}")
+    return {**published, **tainted}
 
 
 def allocations(

@@ -21,6 +21,7 @@ from dragoman.config import checks
 from dragoman.model.claims.claim import Claim
 from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Cluster, DragomanError
+from dragoman_kit.commands import kinds
 from dragoman_kit.commands import options as kit_options
 from dragoman_kit.commands.reader import CompactReader
 
@@ -116,15 +117,18 @@ class Listing:
         """Whether an option asks for the cluster."""
         return bool(self.scope.cluster or self.scope.kubeconfig or self.scope.context or self.scope.driver)
 
-    def read(self, namespace: str | None = None) -> Listed:
+    def read(self, namespace: str | None = None, *, with_rules: bool = False) -> Listed:
         """Read slices and claims, and print a note if there is no slice. Raises ``DragomanError``.
 
         With a ``namespace``, only its claims are read, and it is not an error if the user may not list the slices.
+        ``with_rules`` adds the taints of DeviceTaintRules.
         """
         driver = self.scope.driver_name()
         try:
             with self.scope.connect() as cluster:
-                objects = cluster_objects.read_devices(CompactReader(cluster), driver, self.node, namespace)
+                reader = CompactReader(cluster)
+                objects = cluster_objects.read_devices(reader, driver, self.node, namespace)
+                rules = reader.list(kinds.TAINT_RULES) if with_rules else ()
         except DragomanError as error:
             if self.names_the_cluster:
                 raise
@@ -138,6 +142,9 @@ class Listing:
         if not objects.slices and not objects.unreadable:
             who = f"node {self.node} publishes no" if self.node else "no node publishes a"
             click.echo(f"Note: {who} device of {driver}; if it should, see dragoman status --cluster", err=True)
+        if rules is None:
+            click.echo("Note: taints may be missing, because you may not list devicetaintrules", err=True)
 
         claims = cluster_objects.decode_claims(objects.claims)
-        return Listed(driver=driver, devices=objects.usage(driver).devices, claims=claims)
+        devices = cluster_devices.with_rules(objects.usage(driver).devices, rules or (), driver)
+        return Listed(driver=driver, devices=devices, claims=claims)

@@ -14,7 +14,8 @@ _NANOS_PER_UNIT = 10**9
 def amount(name: str, total: str, shares: Iterable[Mapping[str, str]], driver: str) -> Amount:
     """Return the total and the free amount of one capacity of a device. ``shares`` are what each claim consumes.
 
-    The API may spell the capacity's name with or without the driver's name before it.
+    The API may spell the capacity's name with or without the driver's name before it. Claims may consume more than
+    the total, if that was lowered while they held their shares.
     """
     spellings = (name, f"{driver}/{name}", name.removeprefix(f"{driver}/"))
     try:
@@ -23,7 +24,7 @@ def amount(name: str, total: str, shares: Iterable[Mapping[str, str]], driver: s
             free -= parse(next((consumed[spelling] for spelling in spellings if spelling in consumed), None))
     except InvalidQuantity:  # such a device is not published, but must not break the listing
         return Amount(total=total, free=total)
-    return Amount(total=total, free=free.text)
+    return Amount(total=total, free="0" if free.nanos < 0 else free.text)
 
 
 def fraction_used(device: DeviceView) -> float:

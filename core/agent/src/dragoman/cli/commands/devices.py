@@ -43,7 +43,7 @@ def devices(options: Options, /, output: str, **where: Any) -> None:
     """Show the devices of this node, published or not, or those of the cluster, and who holds them."""
     listing = Listing.of(options, **where)
     if listing.scope.is_cluster():
-        published = listing.read().devices
+        published = listing.read(with_rules=True).devices
         columns = _columns((), output)
         rows = [[key.node, *_cells(device, columns, output)] for key, device in published.items()]
         show(("node", *columns), rows, output, _MINOR)
