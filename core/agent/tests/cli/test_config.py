@@ -46,6 +46,17 @@ def test_show_prints_every_value_with_its_layer(folder: Path) -> None:
     assert "nri" not in rows
 
 
+def test_show_has_the_defaults_of_plugins(folder: Path) -> None:
+    def rows(**env: str) -> dict[str, tuple[object, str]]:
+        shown = json.loads(show(folder, "-o", "json", **env).stdout)
+        return {row["path"]: (row["value"], row["origin"]) for row in shown}
+
+    assert rows()["deviceManagerConfigs.macvlan.ifaces"] == ([], "defaults")
+    assert "# deviceManagerConfigs.macvlan.ifaces: []  # defaults" in show(folder, "-o", "yaml").stdout.splitlines()
+    variable = "DRAGOMAN_DEVICE_MANAGER_CONFIGS__DUMMY__COUNT"
+    assert rows(**{variable: "3"})["deviceManagerConfigs.dummy.count"][1] == f"environment {variable}"
+
+
 def test_show_has_the_fragments_that_apply_to_any_node(folder: Path) -> None:
     for name, selector in (("all", {}), ("some", {"matchLabels": {"rack": "a"}})):
         sections = {"macvlan": {"ifaces": [{"name": name, "parentIfName": "eth2", "count": 2}]}}

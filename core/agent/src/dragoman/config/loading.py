@@ -12,6 +12,7 @@ import dataclasses
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from enum import Enum
 from pathlib import Path
 from typing import Any
 
@@ -54,7 +55,7 @@ class Loaded:
 
     def effective(self) -> JsonObject:
         """Return all values, defaults included, in the form of a NodeConfig's ``spec``."""
-        return _complete(self.settings)
+        return with_defaults(self.settings)
 
     def keeping(self, old: Loaded, names: Sequence[str]) -> Loaded:
         """Return a copy in which these fields of ``Settings`` have the values and origins of ``old``."""
@@ -246,7 +247,7 @@ def _top_key(path: str) -> str:
     return re.split(r"[.\[]", path)[0]
 
 
-def _complete(instance: Any) -> JsonObject:
+def with_defaults(instance: Any) -> JsonObject:
     """Encode settings with their defaults, which ``schema.encode`` leaves out.
 
     Nested settings classes are completed too, but not the items of lists and mappings.
@@ -254,7 +255,7 @@ def _complete(instance: Any) -> JsonObject:
     non_defaults = schema.encode(instance)
     values = {json_key(field.name): getattr(instance, field.name) for field in dataclasses.fields(instance)}
     return {
-        key: _complete(value) if dataclasses.is_dataclass(value) else non_defaults.get(key, _plain(value))
+        key: with_defaults(value) if dataclasses.is_dataclass(value) else non_defaults.get(key, _plain(value))
         for key, value in values.items()
     }
 
@@ -263,6 +264,12 @@ def _plain(default: Any) -> Any:
     match default:
         case Path():
             return str(default)
-        case tuple():
-            return list(default)
-    return default
+        case Enum():
+            return default.value
+        case Mapping():
+            return {key: _plain(item) for key, item in default.items()}
+        case tuple() | list():
+            return [_plain(item) for item in default]
+        case frozenset() | set():
+            return sorted(map(_plain, default), key=str)
+    return schema.encode(default) if dataclasses.is_dataclass(default) else default

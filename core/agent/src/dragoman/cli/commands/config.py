@@ -6,6 +6,7 @@ layer that set it.
 
 from __future__ import annotations
 
+import contextlib
 import json
 import re
 from collections.abc import Mapping, Sequence
@@ -23,7 +24,10 @@ from dragoman.cli.options import Options
 from dragoman.config import Loaded, SettingsError
 from dragoman.config.environment import LAYER_PREFIX
 from dragoman.config.layers import DEFAULTS, Layer, Path, walk
-from dragoman_hookspecs import DragomanError
+from dragoman.config.loading import with_defaults
+from dragoman.model.installed import section_schemas
+from dragoman.model.sections import decode_section
+from dragoman_hookspecs import DragomanError, InvalidConfig
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.schema import dotted, encode
@@ -59,10 +63,11 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
     """Show every setting on disk and its layer, then those for which the running agent uses another value.
 
     The table has the values that were set first, then the defaults. As YAML, the output is a settings file with the
-    layers as comments.
+    layers and the plugins' defaults as comments.
     """
     if in_force:
-        _print(_leaves(**ask(options, "settings")), output)
+        answer = ask(options, "settings")
+        _print(_leaves(**answer), _plugin_leaves(answer["values"]), output)
         return
 
     try:
@@ -83,7 +88,7 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
     if drop_ins:
         loaded = _with_fragments(loaded, drop_ins)
     on_disk = _leaves(loaded.effective(), loaded.origins)
-    _print(on_disk, output)
+    _print(on_disk, _plugin_leaves(loaded.effective()), output)
 
     if running is not None:
         _print_differences(on_disk, running)
@@ -125,13 +130,29 @@ def _leaves(values: Mapping[str, Any], origins: Mapping[str, str]) -> _Leaves:
     }
 
 
-def _print(leaves: _Leaves, output: str) -> None:
+def _plugin_leaves(values: Mapping[str, Any]) -> _Leaves:
+    """Return the settings of the installed plugins with their defaults, except for sections that are not valid."""
+    sections: dict[str, dict[str, Any]] = {}
+    for part, schemas in section_schemas(descriptors.installed(blocked=values.get("blockedPlugins", ()))).items():
+        for key, schema in sorted(schemas.items()):
+            with contextlib.suppress(InvalidConfig):
+                _, settings = decode_section(schema, values.get(part, {}).get(key), key)
+                if complete := with_defaults(settings):
+                    sections.setdefault(part, {})[key] = complete
+    return _leaves(sections, {})
+
+
+def _print(leaves: _Leaves, of_plugins: _Leaves, output: str) -> None:
+    defaults = {path: setting for path, setting in of_plugins.items() if path not in leaves}
     if output == "table":
-        _print_table(leaves)
+        _print_table({**leaves, **defaults})
     elif output == "yaml":
         _print_settings_file(leaves)
+        # As comments, because a section would turn its plugin on.
+        for path, (origin, value) in defaults.items():
+            click.echo(f"# {printable(dotted(path))}: {_quoted(value)}  # {origin}")
     else:
-        show(_COLUMNS, [(dotted(path), *setting) for path, setting in leaves.items()], output)
+        show(_COLUMNS, [(dotted(path), *setting) for path, setting in {**leaves, **defaults}.items()], output)
 
 
 def _print_table(leaves: _Leaves) -> None:
