@@ -93,7 +93,7 @@ def _keep_running(pods: str, obstacles: Sequence[Obstacle]) -> str:
 
 def _what_changed(link: PodLink, changes: Sequence[Change]) -> str:
     """Name the pool if nothing else has changed. A Multus definition's pool is generated, and unknown to its user."""
-    if link.network.startswith("class ") and all(change.pool for change in changes):
+    if link.network == f"class {link.device_class}" and all(change.pool for change in changes):
         return f"AddressPool {changes[0].pool}"
     return link.network
 
