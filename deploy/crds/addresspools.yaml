@@ -166,6 +166,16 @@ spec:
                   description: Addresses of the pool that are gateways of other pools. Nodes skip them.
                   type: array
                   items: {type: string, maxLength: 45}
+                links:
+                  description: The nodes' links on which its pods were last seen. They show which wire it belongs to.
+                  type: array
+                  maxItems: 256
+                  items:
+                    type: object
+                    required: [parent]
+                    properties:
+                      parent: {type: string}
+                      vlan: {type: integer}
                 conditions:
                   type: array
                   x-kubernetes-list-type: map

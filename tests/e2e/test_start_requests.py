@@ -33,7 +33,7 @@ WHEREABOUTS_RANGE = {("get", "ippools"): 1}  # a list, which this server counts 
 NETWORK_STATUS = {("apply", "pods/status"): 1}
 WAITS_FOR = {
     "no claim": {},
-    "static address": CLAIM,
+    "static address": CLAIM | {("list", "addresspools"): 1},  # unless the class sets or allows the address
     "numbered name beside a named claim": CLAIM,
     "pool": CLAIM | FIRST_ADDRESS_OF_POOL,
     "CNI plugin": CLAIM,
@@ -53,7 +53,7 @@ def manifests(kind):
         case "no claim":
             return [objects.pod("web")]
         case "static address":
-            return with_claim({"addresses": ["192.0.2.9/24"]})
+            return with_claim({"addresses": ["192.0.2.9/24"]}, "uplink")
         case "numbered name beside a named claim":
             return [*neighbour(), *with_claim({"podIfName": "net{n}"})]
         case "pool":
@@ -67,8 +67,8 @@ def manifests(kind):
             return sorted(converted, key=lambda body: body["kind"] == "Pod")
 
 
-def with_claim(parameters):
-    spec = objects.devices([objects.request()], [objects.config(parameters)])
+def with_claim(parameters, device_class="dummy"):
+    spec = objects.devices([objects.request("net", device_class)], [objects.config(parameters)])
     return [objects.template("web", spec), objects.pod("web", templates={"nic": "web"})]
 
 
@@ -78,11 +78,13 @@ def neighbour():
     return [objects.claim("named", spec), objects.pod("neighbour", claims={"nic": "named"})]
 
 
-async def start_node(make_trial, folder, network):
+async def start_node(make_trial, folder, network, *, has_uplink):
     binary = folder / "ipam"
     binary.write_text(IPAM_PLUGIN)
     binary.chmod(0o755)
     trial = await make_trial(pluginConfigs={"cniIpam": {"networks": [{"name": "lan", "binary": str(binary)}]}})
+    if has_uplink:
+        trial.offer_uplink()
     trial.apply(*network)
     await trial.start()
     await trial.running(*(body["metadata"]["name"] for body in network if body["kind"] == "Pod"))
@@ -136,7 +138,7 @@ async def test_a_pod_waits_only_for_the_listed_requests(make_trial, tmp_path, ki
 
     # A missing entry delays the pod every time, which a busy machine does not.
     for _attempt in range(3):
-        trial = await start_node(make_trial, tmp_path, network)
+        trial = await start_node(make_trial, tmp_path, network, has_uplink=kind == "static address")
         before = received(trial)
         answer_only(trial, listed)
         trial.apply(pod)

@@ -6,8 +6,8 @@ passes it to every hook, from the assignment of the addresses until their releas
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from dragoman_hookspecs._cluster import Cluster
 from dragoman_hookspecs.allocations import AddressLease, Allocation, Netns
@@ -50,6 +50,34 @@ class AssignAddresses:
     was_prepared: bool = False
     """Whether the claim was prepared before, and the node has lost its record. A rule that is newer than the claim must
     not keep its pod from starting again."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NetworkLink:
+    """Where a claim's device is connected on its node, and where its addresses come from."""
+
+    parent: str = ""
+    """The node's link that the device's traffic takes. Empty if ``dragoman config check`` cannot tell."""
+    vlan: int = 0
+    """0 if untagged."""
+    device_class: str = ""
+    """The DeviceClass of its request."""
+    address_from: Mapping[str, str] = field(default_factory=dict)
+    """Its parameter ``addressFrom``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckAddresses:
+    """The static addresses that a claim has chosen, and that its class neither sets nor lists under ``allowed``."""
+
+    addresses: Sequence[str]
+    """With their prefix lengths."""
+    link: NetworkLink
+    """Where they would be."""
+    others: Sequence[NetworkLink] = ()
+    """The devices with ``addressFrom`` on this node, or in the checked files. They show where a source's network is."""
+    cluster: Cluster | None = None
+    """The API server, with the agent's rights; None if there is none."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

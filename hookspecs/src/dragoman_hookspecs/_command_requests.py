@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from dragoman_hookspecs._address_requests import CheckAddresses
 from dragoman_hookspecs._cluster import Cluster, Connect, Connection
 from dragoman_hookspecs._explainers import CheckParameters, Explainer
 from dragoman_hookspecs.allocations import AssignedAddresses, JsonObject
@@ -105,6 +106,9 @@ class RegisterChecks:
     ``type``. After the checks, ``assign(source, namespace)`` is called for a claim with ``addressFrom: {type:
     source}``. It returns one ``AssignedAddresses`` for each version of that source in the files, with an address from
     each subnet. It raises ``DragomanError`` if the namespace may not use the source. An unknown namespace is ""."""
+    add_static_addresses: Callable[[Callable[[CheckAddresses], Iterable[Fault]]], None] = lambda _: None
+    """``add_static_addresses(check)`` registers the counterpart of the hook ``check_addresses``. After the checks,
+    ``check(request)`` is called for each claim or template with such addresses, and returns their errors."""
     add_notes: Callable[[Callable[[], Iterable[str]]], None] = lambda _: None
     """``add_notes(notes)`` registers a function that is called after the checks. It returns a line for each thing that
     they could not check. Notes do not fail the command, even with ``--strict``."""

@@ -8,8 +8,10 @@ from __future__ import annotations
 from dragoman_hookspecs._address_requests import (
     AssignAddresses,
     AttachAddresses,
+    CheckAddresses,
     CheckStandby,
     DetachAddresses,
+    NetworkLink,
     RecoverAddresses,
     ReleaseAddresses,
 )
@@ -52,6 +54,7 @@ __all__ = [
     "AssignAddresses",
     "AttachAddresses",
     "AttachDevice",
+    "CheckAddresses",
     "CheckConfig",
     "CheckObjects",
     "CheckParameters",
@@ -65,6 +68,7 @@ __all__ = [
     "FreeDevice",
     "MetadataClaim",
     "MetadataDevice",
+    "NetworkLink",
     "PlanDevice",
     "PodDevice",
     "PruneMetadata",

@@ -155,6 +155,7 @@ def database(cluster, case, nodes):
     cluster.repair()
     case.api.delete("StatefulSet", "db")
     case.delete("db-0", "peer")
+    cluster.api.patch("AddressPool", "stable", {"spec": {"stable": False}})
 
     def reserved():
         blocks = [each for each in cluster.api.list("AddressBlock") if not each["spec"]["nodeName"]]

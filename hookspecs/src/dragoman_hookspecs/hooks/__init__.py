@@ -24,6 +24,7 @@ from dragoman_hookspecs.hooks import (
 from dragoman_hookspecs.hooks._address_provider import (
     assign_addresses,
     attach_addresses,
+    check_addresses,
     check_standby,
     detach_addresses,
     recover_addresses,
@@ -77,6 +78,7 @@ __all__ = [
     "attach_device",
     "before_attach",
     "before_detach",
+    "check_addresses",
     "check_config",
     "check_link",
     "check_standby",

@@ -51,6 +51,19 @@ def release_addresses(request: req.ReleaseAddresses) -> None:
 
 
 @hook_of(AddressProvider)
+def check_addresses(request: req.CheckAddresses) -> None:
+    """Refuse a claim's static addresses if they belong to one of this provider's sources. Optional.
+
+    When: during prepare, before anything is changed, whichever provider the claim uses. Not for a claim that was
+    prepared before.
+    How often: once per attempt, for each device with such addresses.
+    May already be true: ``recover_addresses`` has not run yet.
+    Never: change anything.
+    Raises: any error fails the claim with its message.
+    """
+
+
+@hook_of(AddressProvider)
 def attach_addresses(request: req.AttachAddresses) -> AssignedAddresses:  # type: ignore[empty-body]
     """Obtain addresses over the link in the pod, configure them there and return them. Optional.
 

@@ -1,9 +1,10 @@
 """Checks AddressPools for ``dragoman config check``, by the rules of the nodes and the controller.
 
-That command reads manifests from files. This module gives it three things:
+That command reads manifests from files. This module gives it four things:
 
 - the errors and warnings of each pool;
 - a *preview* of the addresses that a pool assigns, against which the command checks the routes of classes and claims;
+- a check of the claims' static addresses against the pools;
 - the *references* from classes and claims to pools, and from pools to namespaces, in which it looks for misspelt names.
 """
 
@@ -12,11 +13,12 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from dragoman_addresses import ipset
+from dragoman_addresses import _static, ipset
 from dragoman_addresses.settings import pool_name_error
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, is_on_link_default, read_pool
 from dragoman_hookspecs import (
     AssignedAddresses,
+    CheckAddresses,
     ConfigWarning,
     Fault,
     InvalidConfig,
@@ -40,6 +42,7 @@ def register(request: RegisterChecks) -> None:
     input_pools = _GivenPools()
     request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, input_pools.check)
     request.add_addresses("pool", input_pools.preview)
+    request.add_static_addresses(input_pools.check_static)
     request.add_references(_pool_references)
     request.add_references(_served_namespaces)
 
@@ -51,6 +54,8 @@ class _GivenPools:
         self._versions: dict[str, list[Pool]] = defaultdict(list)
         self._partly_known: set[str] = set()
         """The names of the pools that also have a patch, or an invalid version."""
+        self._stored: set[str] = set()
+        """The names of the pools that come from a cluster."""
 
     def check(self, objects: Sequence[JsonObject]) -> list[list[Fault]]:
         """Remember the valid pools for ``preview``, and return each pool's errors and warnings."""
@@ -58,9 +63,36 @@ class _GivenPools:
             stored = _as_stored(body)
             if _errors(body, stored):
                 self._partly_known.add(stored["metadata"]["name"])
+            elif body["metadata"].get("uid"):  # The API server has validated its status.
+                self._stored.add(stored["metadata"]["name"])
+                self._versions[stored["metadata"]["name"]].append(read_pool(body))
             else:
                 self._versions[stored["metadata"]["name"]].append(read_pool(stored))
         return check_pools(objects)
+
+    def check_static(self, request: CheckAddresses) -> Iterator[Fault]:
+        """Yield an error for each address that a node refuses, or a warning if its link may lead to another wire."""
+        known = (versions for name, versions in self._versions.items() if name not in self._partly_known)
+        pools = [pool for versions in known for pool in versions]
+        for clash in _static.clashes(request, pools, node_has_link=lambda _: True):
+            if self._is_certain(request, clash.pool):
+                yield Fault("", str(clash))
+            else:
+                yield ConfigWarning("", f"unless the pool's pods are on another link, {clash}")
+
+    def _is_certain(self, request: CheckAddresses, pool: Pool) -> bool:
+        """Return whether the input shows that a node would find the request's link on the pool's wire."""
+        if len(self._versions[pool.name]) > 1:
+            return False
+
+        own, wires = request.link, _static.known_wires(pool, request.others)
+        users = [link for link in request.others if link.address_from.get("pool") == pool.name]
+        if own.parent and wires:
+            return True
+        if any((user.device_class, user.vlan) == (own.device_class, own.vlan) for user in users):
+            return True
+        # A pool that never had a pod counts on every wire.
+        return pool.name in self._stored and not (wires or users)
 
     def preview(self, name: str, namespace: str) -> list[AssignedAddresses]:
         """Return what a claim could get from each version of a pool: the first address of each of its ranges."""

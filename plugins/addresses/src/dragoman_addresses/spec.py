@@ -21,6 +21,7 @@ from dragoman_addresses._overlap import Footprint, overlaps
 from dragoman_addresses.ipset import IpSet
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
+from dragoman_kit.json_access import objects_at
 
 API_VERSION = "dragoman.dev/v1alpha1"
 POOLS = f"/apis/{API_VERSION}/addresspools"
@@ -202,6 +203,8 @@ class Pool:
     """Whether the controller reports that few addresses are outside the nodes' blocks."""
     reserved: tuple[int, ...] = ()
     """The addresses that the controller has found in use although they do not come from a pool on this network."""
+    links: frozenset[tuple[str, int]] = frozenset()
+    """The parents and VLANs on which the controller has last seen its pods."""
     renamed: bool = False
     """Whether ``network`` was edited, and the controller has not yet reserved what was assigned before."""
     origin: str = ""
@@ -333,7 +336,8 @@ def read_pool(body: JsonObject) -> Pool:
 
     annotations = body["metadata"].get("annotations")
     origin = str(annotations.get("dragoman.dev/origin", "")) if isinstance(annotations, dict) else ""
-    return replace(pool, low=low, reserved=reserved, renamed=renamed, origin=origin)
+    links = frozenset((link["parent"], link.get("vlan", 0)) for link in objects_at(status, "links"))
+    return replace(pool, low=low, reserved=reserved, links=links, renamed=renamed, origin=origin)
 
 
 def _numbers(addresses: Iterable[str], network: str) -> tuple[int, ...]:

@@ -25,11 +25,13 @@ from dragoman.plugins import entrypoints, loading
 from dragoman.plugins.importing import Rejected, run_with_timeout
 from dragoman_hookspecs import (
     AssignedAddresses,
+    CheckAddresses,
     CheckObjects,
     Cluster,
     Commands,
     Context,
     Explainer,
+    Fault,
     JsonObject,
     Reference,
     RegisterBundle,
@@ -83,6 +85,14 @@ class AddressPreview:
 
 
 @dataclass(frozen=True, slots=True)
+class StaticAddressCheck:
+    """A plugin's function that returns what its address provider would refuse of a claim's static addresses."""
+
+    owner: str
+    check: Callable[[CheckAddresses], Iterable[Fault]]
+
+
+@dataclass(frozen=True, slots=True)
 class NoteSource:
     """A plugin's function that returns notes on what its checks could not check."""
 
@@ -90,7 +100,7 @@ class NoteSource:
     notes: Callable[[], Iterable[str]]
 
 
-PluginCheck = KindCheck | ReferenceFinder | SettingsReader | AddressPreview | NoteSource
+PluginCheck = KindCheck | ReferenceFinder | SettingsReader | AddressPreview | StaticAddressCheck | NoteSource
 
 
 def commands(
@@ -126,6 +136,8 @@ def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[PluginChec
                 accepted.append(SettingsReader(owner, key, receive))
             case {"addresses": str(type_), "function": assign} if callable(assign):
                 accepted.append(AddressPreview(owner, type_, assign))
+            case {"static addresses": check} if callable(check):
+                accepted.append(StaticAddressCheck(owner, check))
             case {"notes": notes} if callable(notes):
                 accepted.append(NoteSource(owner, notes))
             case str(api_version), str(kind), check if callable(check):
@@ -191,6 +203,7 @@ def _checks_request(collect: Callable[[object], None]) -> RegisterChecks:
         add_references=collect,
         add_settings=lambda key, receive: collect({"settings": key, "function": receive}),
         add_addresses=lambda type_, assign: collect({"addresses": type_, "function": assign}),
+        add_static_addresses=lambda check: collect({"static addresses": check}),
         add_notes=lambda notes: collect({"notes": notes}),
     )
 

@@ -114,6 +114,7 @@ class Limits:
     release_addresses: Seconds = 30
     attach_addresses: Seconds = 30
     detach_addresses: Seconds = 30
+    check_addresses: Seconds = 30
     check_standby: Seconds = 2
     write_metadata: Seconds = 10
     remove_metadata: Seconds = 10

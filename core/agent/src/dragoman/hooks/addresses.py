@@ -26,6 +26,7 @@ from dragoman_hookspecs import (
     AssignedAddresses,
     AttachAddresses,
     Attached,
+    CheckAddresses,
     CheckStandby,
     Cluster,
     DetachAddresses,
@@ -125,6 +126,12 @@ class AddressHooks:
         if missing := ", ".join(host for host in allocation.parameters.requested_addresses if host not in hosts):
             raise DeviceError(f"address provider {lease.provider} did not assign {missing}; remove requestedAddresses")
         return assigned
+
+    async def check(self, allocation: Allocation, request: CheckAddresses) -> None:
+        """Let each provider refuse a device's static addresses. Raises ``DragomanError``."""
+        for calls in self._providers().values():
+            if calls.plugin.enabled and calls.plugin.has("check_addresses"):
+                await calls.call("check_addresses", replace(request, cluster=self._cluster), about=about(allocation))
 
     async def release(self, record: Record) -> None:
         """Release the addresses of a freed device. Raises ``DragomanError``."""

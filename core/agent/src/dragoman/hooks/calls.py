@@ -28,6 +28,7 @@ from dragoman_kit.redaction import described
 _HARMLESS = frozenset(
     {
         "stop",
+        "check_addresses",
         "check_config",
         "check_standby",
         "plan_device",

@@ -21,7 +21,7 @@ from dragoman_addresses.controller._segments import Segments
 from dragoman_addresses.controller._tallies import Tallies, Tally
 from dragoman_addresses.controller._watches import BATCH_SECONDS, PoolRecord, Watches
 from dragoman_addresses.controller._whereabouts import IpPoolCache
-from dragoman_addresses.controller.status import Counts, is_low, pool_status, unlisted
+from dragoman_addresses.controller.status import Counts, is_low, links_status, pool_status, unlisted
 from dragoman_addresses.spec import API_VERSION, POOLS, Pool, RefusedPool, compare_pools
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, api_path
 from dragoman_kit.controllers import RepairLimiter, WorkQueue
@@ -141,7 +141,8 @@ class Accounting:
         refusal = record.stored.pool.refusal if isinstance(record.stored.pool, Pool) else None
         if refusal:
             self._problems[name] = _refusal(name, refusal)
-        return pool_status(record.body, counts.values(), reserved, now, _other_gateways(tally.pool), refusal)
+        status = pool_status(record.body, counts.values(), reserved, now, _other_gateways(tally.pool), refusal)
+        return status | links_status(record.body, tally.links())
 
     def _forget(self, name: str) -> None:
         self._requests.forget(name)

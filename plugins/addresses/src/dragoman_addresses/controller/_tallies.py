@@ -37,6 +37,8 @@ class Part:
     """The names of the nodes' blocks that have a free address."""
     unshared: frozenset[str]
     """The names of the nodes' blocks that have a used address of which whereabouts does not know."""
+    links: frozenset[tuple[str, int]]
+    """The parents and VLANs of the devices that have addresses from the pool."""
 
 
 @dataclass(slots=True)
@@ -60,6 +62,10 @@ class Tally:
                 unclaimed=untouched + sum(counts.unclaimed for counts in counted),
             )
         return sums
+
+    def links(self) -> set[tuple[str, int]]:
+        """Return the parents and VLANs on which the pool is used."""
+        return {link for part in self.parts.values() for link in part.links}
 
     def reserved(self) -> list[int]:
         """Return the reserved addresses in ascending order."""
@@ -170,6 +176,9 @@ def _recount(tally: Tally, key: int, segment: Segment, occupancy: Occupancy, ip_
         reserved=reserved,
         spare=_blocks_with(usable - occupancy.used, blocks),
         unshared=_blocks_with(unrecorded, blocks),
+        links=frozenset(
+            (use.link.parent, use.link.vlan) for use in segment.usages if use.pool == pool.name and use.link
+        ),
     )
 
 

@@ -14,6 +14,7 @@ from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool, RefusedPool
 from dragoman_hookspecs import JsonObject, Problem
+from dragoman_kit.json_access import objects_at
 
 LARGEST_COUNT = 2**53 - 1
 """Counts are capped at the largest integer that every JSON reader keeps exactly; an IPv6 /64 has more addresses."""
@@ -22,6 +23,8 @@ _LOW = 8
 """A pool is low when less than one address in this many is outside all blocks."""
 MAX_RESERVED = 4096
 """The CRD's limit for ``status.reserved``."""
+_MAX_LINKS = 256
+"""The CRD's limit for ``status.links``."""
 
 
 class _Condition(NamedTuple):
@@ -127,6 +130,13 @@ def pool_status(
         status["otherGateways"] = [str(ipset.ip(address)) for address in other_gateways]
     status["conditions"] = _with_transition_times(conditions, body, now)
     return status
+
+
+def links_status(body: JsonObject, links: Collection[tuple[str, int]]) -> JsonObject:
+    """Return the field ``links`` of a pool's status. A pool without pods keeps it, because its wire has not moved."""
+    listed = [{"parent": parent, "vlan": vlan} for parent, vlan in sorted(links)] or objects_at(body, "status", "links")
+    # A part of the list would suggest that the other links lead elsewhere.
+    return {"links": listed} if 0 < len(listed) <= _MAX_LINKS else {}
 
 
 def _readiness(refusal: RefusedPool | None) -> list[_Condition]:

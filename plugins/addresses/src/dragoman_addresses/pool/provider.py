@@ -29,6 +29,7 @@ from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._requested import requested
 from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, STATE_KEY
 from dragoman_addresses.pool._stable import Choices, CrdOutdated, StableAddresses
+from dragoman_addresses.pool._static_check import StaticCheck
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
 from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_addresses.pool._whereabouts import Whereabouts
@@ -42,6 +43,7 @@ from dragoman_hookspecs import (
     ApplySettings,
     AssignAddresses,
     AssignedAddresses,
+    CheckAddresses,
     CheckStandby,
     Cluster,
     Context,
@@ -77,6 +79,7 @@ class PoolProvider:
         self._context = context
         self._settings = settings
         self._session: _Session | None = None
+        self._static_check = StaticCheck()
 
     @hookimpl
     def recover_addresses(self, request: RecoverAddresses) -> None:
@@ -105,6 +108,12 @@ class PoolProvider:
         if self._session is None:
             raise DeviceError(f"AddressPool {request.lease.source} cannot be read without an API server")
         return self._session.assign(request, self._settings.wait_seconds)
+
+    @hookimpl
+    def check_addresses(self, request: CheckAddresses) -> None:
+        """Refuse a static address that a pool on the device's network can assign, or has as a gateway."""
+        if request.cluster is not None:
+            self._static_check.check(request, request.cluster)
 
     @hookimpl
     def release_addresses(self, request: ReleaseAddresses) -> None:

@@ -103,6 +103,7 @@ def check_files(
     # Then run the checks that plugins add, and look up the names by which objects refer to each other.
     checker.plugin_kinds.check(valid_settings.settings)
     checker.plugin_kinds.check_addresses(checker.objects.address_uses)
+    checker.plugin_kinds.check_static_addresses(checker.objects.static_addresses)
     checker.plugin_kinds.find_references(checker.references)
     checker.plugin_kinds.collect_notes()
     checker.references.follow()

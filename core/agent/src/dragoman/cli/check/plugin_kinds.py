@@ -15,6 +15,7 @@ from typing import Final
 from dragoman.cli.check import addresses
 from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
+from dragoman.cli.check.static_addresses import StaticAddresses
 from dragoman.cli.command_plugins import (
     AddressPreview,
     KindCheck,
@@ -22,6 +23,7 @@ from dragoman.cli.command_plugins import (
     PluginCheck,
     ReferenceFinder,
     SettingsReader,
+    StaticAddressCheck,
 )
 from dragoman.model.installed import PLUGIN_PART
 from dragoman.model.sections import is_disabled
@@ -47,6 +49,7 @@ class PluginKinds:
         self._finders = [check for check in checks if isinstance(check, ReferenceFinder)]
         self._readers = [check for check in checks if isinstance(check, SettingsReader)]
         self._previews = [check for check in checks if isinstance(check, AddressPreview)]
+        self._static_checks = [check for check in checks if isinstance(check, StaticAddressCheck)]
         self._note_sources = [check for check in checks if isinstance(check, NoteSource)]
         self.kinds = {check.kind for check in self._checks}
         self._headers = {(check.api_version, check.kind) for check in self._checks} - {_WORKLOADS}
@@ -124,6 +127,13 @@ class PluginKinds:
             with self._reporting_crash(preview.owner, "preview of addresses"):
                 for use in uses:
                     self._results.add(use.place, addresses.warnings(use, preview))
+
+    def check_static_addresses(self, static_addresses: StaticAddresses) -> None:
+        """Check the claims' static addresses against the address sources that the checks have seen."""
+        for static_check in self._static_checks:
+            with self._reporting_crash(static_check.owner, "check of static addresses"):
+                for place, faults, path in static_addresses.faults(static_check.check):
+                    self._results.add(place, faults, path)
 
     def find_references(self, references: References) -> None:
         """Add the references that plugins find in the given objects."""

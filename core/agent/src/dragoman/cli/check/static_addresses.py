@@ -1,0 +1,66 @@
+"""Collects the static addresses of claims and templates, so that address providers can check them as on a node.
+
+A node knows where each device is connected. Here that is known only from a claim's status, or from its selectors.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from typing import NamedTuple
+
+from dragoman.cli.check.requests import Request
+from dragoman.model.claims.static_addresses import WIRE_ATTRIBUTES, link_of, status_of, unapproved
+from dragoman_hookspecs import CheckAddresses, Fault, NetworkLink
+from dragoman_kit.claims import reported_devices
+from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.schema import below
+
+
+class _Use(NamedTuple):
+    place: Manifest
+    path: str
+    request: CheckAddresses
+
+
+class StaticAddresses:
+    """The static addresses of the checked files, and the devices that take addresses from a provider."""
+
+    def __init__(self) -> None:
+        self._uses: list[_Use] = []
+        self._others: dict[str, NetworkLink] = {}
+        """By their text, because the many claims of a dump are mostly alike."""
+
+    def add(self, place: Manifest, path: str, request: Request, driver: str) -> None:
+        """Add a request. ``path`` leads to the claim's parameters that have its ``addresses``."""
+        # A class that is not in the input may allow them.
+        addresses = unapproved(request.values, request.configs, driver, request.name) if request.class_known else []
+        if not (addresses or "addressFrom" in request.values):
+            return
+
+        for link in _links(place, request, driver):
+            if link.address_from:
+                self._others[repr(link)] = link
+            if addresses:
+                self._uses.append(_Use(place, below(path, "addresses"), CheckAddresses(addresses=addresses, link=link)))
+
+    def faults(self, check: Callable[[CheckAddresses], Iterable[Fault]]) -> Iterator[tuple[Manifest, list[Fault], str]]:
+        """Yield the findings of one provider's check, each with its object and its path."""
+        others = list(self._others.values())
+        for use in self._uses:
+            yield use.place, list(check(replace(use.request, others=others))), use.path
+
+
+def _links(place: Manifest, request: Request, driver: str) -> list[NetworkLink]:
+    """Return where the request's devices are connected, without those that are known to lead nowhere."""
+    statuses = [device.status for device in reported_devices(place.body, driver) if device.request == request.name]
+    if statuses:
+        return [link_of(status, request.values, request.device_class) for status in statuses if status.uplink]
+
+    managers = request.selection.required("deviceManager")
+    if managers == ["dummy"]:
+        return []
+    required = {name: request.selection.required(name) for name in WIRE_ATTRIBUTES}
+    attributes = {name: values[0] for name, values in required.items() if len(values) == 1}
+    status = status_of(managers[0] if len(managers) == 1 else "", attributes)
+    return [link_of(status, request.values, request.device_class)]
