@@ -41,8 +41,6 @@ class Faults:
         """``wake`` makes the running watches check the faults again."""
         self.off: set[str] = set()
         """The feature gates that are off. Fields behind them are dropped on write."""
-        self.undeclared: set[str] = set()
-        """Keys of ``spec`` that server-side apply refuses, as it does for a CRD that lacks them."""
         self.loose_parameters = False
         """Whether to act as if the opaque parameters of all claims had been sent with whitespace.
 
@@ -112,7 +110,6 @@ class Faults:
         """Disarm all faults, and answer hanging requests with 503."""
         self._rules.clear()
         self.off.clear()
-        self.undeclared.clear()
         self.spellings.clear()
         self.frozen = False
         self.loose_parameters = False
