@@ -201,25 +201,3 @@ async def test_dropped_packets_are_counted_for_each_pod_and_direction_across_upd
     await counts(db, {"ingress": 6, "egress": 3})
     await site.delete(db)
     await counts(db, {})
-
-
-@pytest.mark.variation
-async def test_with_refuse_a_selected_pod_that_could_remove_its_rules_does_not_start(site):
-    site.put(on_ports(5432))
-    admin = {"securityContext": {"capabilities": {"add": ["NET_ADMIN"]}}}
-    await site.start(pod("reported", DB, "db"), **admin)
-    settings = site.trial.settings()["pluginConfigs"]
-    await site.trial.agent.terminate()
-    site.trial.configure(pluginConfigs={"policy": settings["policy"] | {"unenforceable": "refuse"}})
-    await site.trial.start()
-
-    site.create(refused := pod("refused", OTHER, "db"), **admin)
-    await site.start(pod("unselected", WEB), **admin)
-    await site.start(pod("ordinary", 40, "db"))
-    await site.held_back("refused", "has NET_ADMIN")
-    await site.expect(allowed=flows(OUTSIDE, DB, 5432), forbidden=flows(OUTSIDE, DB, 80), now=True)
-
-    site.label(refused, {"app": "other"})
-    await site.running(refused)
-    await site.expect(allowed=flows(OUTSIDE, OTHER, 80))
-    site.trial.reload(pluginConfigs=settings)

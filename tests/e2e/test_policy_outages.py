@@ -37,7 +37,7 @@ async def restarted_without_api(site):
 @pytest.mark.variation
 @pytest.mark.parametrize("kinds", [KINDS, ()], ids=["no policy", "no CRD"])
 async def test_without_policies_pods_start_without_nft_the_controller_or_the_api_server(kinds):
-    async with make_site(kinds=kinds, blocked=NEEDS_API, required=True) as site:
+    async with make_site(kinds=kinds, blocked=NEEDS_API) as site:
         site.program.unlink()
         await site.trial.start()
         await site.start(pod("web", WEB))

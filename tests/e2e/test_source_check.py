@@ -1,9 +1,12 @@
 """The source check with the whole agent, and with network policy turned off: who demands it, and who has to wait."""
 
+import array
 import contextlib
+import fcntl
 import json
 import re
 import socket
+import struct
 
 import pytest
 import pytest_asyncio
@@ -22,7 +25,7 @@ from tests.policy.frames import arrivals, xdp_socket
 
 pytestmark = pytest.mark.nftables
 
-NET_ADMIN = {"capabilities": {"add": ["NET_ADMIN"]}}
+NET_ADMIN = {"capabilities": {"add": ["NET_ADMIN"], "drop": ["NET_RAW"]}}
 
 
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
@@ -158,6 +161,8 @@ async def test_leased_link_local_autoconfigured_and_temporary_addresses_are_the_
 async def test_a_pod_waits_if_it_could_get_past_the_check(node):
     setup = [{"name": "setup", "image": "any", "securityContext": {"privileged": True}}]
     dropped = {"capabilities": {"drop": ["ALL"]}}
+    raw_admin = {"capabilities": {"add": ["NET_ADMIN"]}}
+    offload = STATIC | {"ethtool": {"features": {"tx": True}}}
     cases = {
         "dropping": ({"parameters": {"linkPlugins": None}}, "is demanded by the device class"),
         "widening": ({"parameters": {"linkPlugins": {"sourceCheck": {"router": True}}}}, "router: is locked"),
@@ -165,15 +170,53 @@ async def test_a_pod_waits_if_it_could_get_past_the_check(node):
         "port-admin": ({"device_class": "port", "security": NET_ADMIN}, "its container app has NET_ADMIN"),
         "system": ({"security": {"capabilities": {"add": ["CAP_SYS_ADMIN"]}}}, "its container app has SYS_ADMIN"),
         "init": ({"initContainers": setup}, "its container setup is privileged"),
-        "machine": ({"runtimeClassName": "kata-qemu"}, "is a virtual machine"),
-        "raw": ({"device_class": "strict"}, "its container app may have NET_RAW"),
+        "machine": ({"runtimeClassName": "kata-qemu"}, "runs under Kata"),
+        "raw": ({"device_class": "strict", "security": {}}, "its container app may have NET_RAW"),
+        "raw-by-default": ({"security": {}}, "its container app may have NET_RAW"),
+        "port-offload": ({"device_class": "port", "security": {}, "parameters": offload}, "may have NET_RAW"),
+        "port-raw-admin": ({"device_class": "port", "security": raw_admin, "hostUsers": False}, "may have NET_RAW"),
     }
     for name, (options, _) in cases.items():
         create(node, name, **options)
     create(node, "tame", "strict", security=dropped)
-    await node.running("tame")
+    create(node, "trusted", "lenient", {"podIfName": "net1"}, security={})
+    await node.running("tame", "trusted")
     for name, (_, reason) in cases.items():
         await waits(node, name, reason)
+
+
+@pytest.mark.variation
+async def test_a_pod_with_net_raw_starts_on_a_bridge_port_whose_checksum_offload_is_then_off(node):
+    def has_offload(name):
+        """Ask the kernel as ``ethtool -k`` does, with SIOCETHTOOL and ETHTOOL_GTXCSUM."""
+        value = array.array("I", [0x16, 0])
+        with packets.inside(node.node.pods.netns(name)), socket.socket() as handle:
+            fcntl.ioctl(handle, 0x8946, struct.pack("16sP16x", b"net1", value.buffer_info()[0]))
+        return bool(value[1])
+
+    create(node, "raw-port", "port", security={})
+    create(node, "tame-port", "port", {"podIfName": "net1"})
+    await node.running("raw-port", "tame-port")
+
+    assert (has_offload("raw-port"), has_offload("tame-port")) == (False, True)
+    assert not misjudged(node, "raw-port", "addresses", "macs", wire="port")
+
+
+@pytest.mark.variation
+async def test_a_running_pod_with_net_raw_keeps_its_link_also_through_a_loss(node):
+    """As one that an agent of 0.1.7 has started."""
+    create(node, "earlier")
+    await node.running("earlier")
+    await node.agent.kill()
+    pod = node.api.get("pods", "earlier", "default")
+    pod["spec"]["containers"][0]["securityContext"] = {}
+    node.api.update(pod)
+    await node.agent.start()
+
+    packets.run(node.node.pods.netns("earlier"), "ip", "link", "delete", "net1")
+
+    await eventually(lambda: "net1" in node.pod_links("earlier"), "the link returns")
+    assert "NET_RAW" not in str(node.events("earlier"))
 
 
 @pytest.mark.variation
@@ -219,6 +262,12 @@ async def test_a_rule_for_multus_tenants_demands_the_check(node):
     await node.running("tenant")
     assert not misjudged(node, "tenant", "routed")
     await waits(node, "mimic", "mac: is locked")
+
+    # The classes of the other tests would select the definition's device, which refuses them.
+    await node.node.drain()
+    fragment = next(each for each in generated if each["kind"] == "ConfigFragment")
+    node.api.delete("configfragments", fragment["metadata"]["name"])
+    await node.until(lambda: "macvlan-uplink0" not in str(node.api.list("resourceslices")), "its device is withdrawn")
 
 
 @pytest.mark.variation

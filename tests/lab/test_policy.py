@@ -145,11 +145,17 @@ async def test_a_bond(lab):
     await assert_filtered(lab)
 
 
-async def test_a_vf_under_vfio_is_refused_if_the_settings_say_so(lab):
+async def test_a_bond_is_refused_if_the_policy_selects_only_its_members(lab):
+    await bonded.offer_vfs(lab)
+    lab.apply(objects.device_class("bonds", objects.manager_is("bond")))
+    bonded.start(lab, bond_class="bonds")
+    await lab.until(lambda: "is a member of bond0" in str(lab.events("app")), "the pod says why")
+    assert lab.phase("app") != "Running"
+
+
+async def test_a_vf_under_vfio_is_refused(lab):
     await asyncio.to_thread(vfs.create, 1)
-    await lab.agent.kill()
-    lab.configure(deviceManagerConfigs=vfs.section(), pluginConfigs={"policy": {"unenforceable": "refuse"}})
-    await lab.agent.start()
+    await lab.offer(vfs.FIRST, deviceManagerConfigs=vfs.section())
     lab.start_pod("app", {"driver": "vfio-pci"})
     await lab.until(lambda: "as under vfio" in str(lab.events("app")), "the pod says why")
     assert lab.phase("app") != "Running"

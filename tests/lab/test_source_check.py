@@ -18,7 +18,7 @@ pytestmark = needs(EGRESS_HOOK)
 WIRE = "/run/netns/peer", "virt0"
 OWN4, OWN6 = bonded.ADDRESS, "2001:db8::9"
 ADDRESSES = [f"{OWN4}/24", f"{OWN6}/64"]
-DEMAND = {"linkPlugins": {"sourceCheck": {}}}
+DEMAND = {"linkPlugins": {"sourceCheck": {"netRaw": "allow"}}}
 SLOW_PROTOCOLS = b"\x88\x09"
 
 
@@ -96,6 +96,17 @@ async def test_a_vlan_link_is_also_checked_at_its_parent_whose_other_traffic_pas
 
     await lab.end("app")
     assert "dragoman_source" not in await lab.sh("nft list tables")
+
+
+@pytest.mark.extended
+async def test_a_pod_with_net_raw_waits_on_a_vlan_link_by_default(lab):
+    lab.apply(objects.device_class("strict", "", {"linkPlugins": {"sourceCheck": {}}}))
+    await lab.offer(
+        deviceManagerConfigs={"vlan": {"ifaces": [{"parentIfName": "virt1", "shared": True, "vlans": [7]}]}}
+    )
+    lab.start_pod("app", {"vlan": 7}, objects.request("net", "strict"))
+    await lab.until(lambda: "may have NET_RAW" in str(lab.events("app")), "the pod says why")
+    assert lab.phase("app") != "Running"
 
 
 @pytest.mark.extended

@@ -20,10 +20,13 @@ POLICY = {
 }
 
 
-class OnePolicy:
-    """A cluster with only a policy that selects the suite's pods."""
+class OnePolicy(TwoPods):
+    """A cluster with the suite's pods, and a policy that selects them."""
 
     def watch(self, path, on_event, stopped):
+        if path.startswith("/api/v1/pods"):
+            super().watch(path, on_event, stopped)
+            return
         if path == POLICIES:
             on_event("ADDED", POLICY)
         on_event("SYNCED", {})
@@ -53,6 +56,9 @@ class NftablesContract(LinkPluginContract):
 
 class TestPolicy(NftablesContract):
     descriptor = link_plugin
+
+    def describe_link(self, link):
+        return known(link)
 
     def context(self, folder):
         return replace(super().context(folder), cluster=OnePolicy())

@@ -1,4 +1,4 @@
-"""The pods that the source check's tests attach links to, and the rules that it leaves."""
+"""The pods that the link plugins' tests attach links to, and the rules that they leave."""
 
 import subprocess
 from dataclasses import replace
@@ -9,7 +9,8 @@ class TwoPods:
 
     def watch(self, path, on_event, stopped):
         for name in ("pod-1", "pod-2"):
-            on_event("ADDED", {"metadata": {"namespace": "default", "name": name, "uid": name}})
+            metadata = {"namespace": "default", "name": name, "uid": name}
+            on_event("ADDED", {"metadata": metadata, "spec": {"resourceClaims": [{"resourceClaimName": name}]}})
         on_event("SYNCED", {})
         stopped.wait()
 

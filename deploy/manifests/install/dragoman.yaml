@@ -653,8 +653,8 @@ spec:
         == bool || (type(p["linkPlugins"]["sourceCheck"]["dhcpServer"]) == string ||
         type(p["linkPlugins"]["sourceCheck"]["dhcpServer"]) == int) &&
         string(p["linkPlugins"]["sourceCheck"]["dhcpServer"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
-        && (!("netRaw" in p["linkPlugins"]["sourceCheck"]) || type(p["linkPlugins"]["sourceCheck"]["netRaw"]) ==
-        string && ["allow", "refuse"].exists(c, c.lowerAscii() ==
+        && (!("netRaw" in p["linkPlugins"]["sourceCheck"]) || p["linkPlugins"]["sourceCheck"]["netRaw"] == null ||
+        type(p["linkPlugins"]["sourceCheck"]["netRaw"]) == string && ["allow", "refuse"].exists(c, c.lowerAscii() ==
         p["linkPlugins"]["sourceCheck"]["netRaw"].lowerAscii())))) && (type(p["linkPlugins"]) != map || !("rdma" in
         p["linkPlugins"]) || p["linkPlugins"]["rdma"] == null || type(p["linkPlugins"]["rdma"]) == map &&
         p["linkPlugins"]["rdma"].all(k, k in ["deviceLists", "tos", "trafficClass"]) && (!("deviceLists" in

@@ -19,7 +19,7 @@ SERVED = {"shop/lan", "class:multus.shop.lan", "default/storage", "class:fast"}
 @pytest.mark.parametrize(
     ("network", "reason", "words"),
     [
-        ("", "PolicyNetworkUnknown", "no effect without the annotation"),
+        (" , ", "PolicyInvalid", "names no network"),
         (
             "lann",
             "PolicyNetworkUnknown",
@@ -46,9 +46,10 @@ BAD = {"ports": [{"port": "80-90"}]}
 @pytest.mark.parametrize(
     ("body", "is_open", "effect"),
     [
-        (policy(network="lan@net1"), True, "names no network, so it leaves its pods open"),
-        (policy(network="wan,lan@net1"), True, "does not cover that network, so it leaves its pods open there"),
-        (policy(network="", ingress=[BAD]), True, "no network|no effect"),
+        (policy(network="lan@net1"), False, "isolates its pods for ingress on every other extra"),
+        (policy(network="wan,lan@net1", ingress=[{}]), False, "on every other extra network"),
+        (policy(network="lan,wan@net1", ingress=[{}]), True, "on every other extra network"),
+        (policy(ingress=[BAD]) | {"metadata": {"namespace": "shop", "name": "db"}}, True, "no network|no effect"),
         (
             policy(policyTypes=["Egress"], ingress=[BAD]),
             True,

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import ApiRefused
+from dragoman_hookspecs import ApiRefused, DragomanError
 from dragoman_policy._grants import peer_grants
 from dragoman_policy._node.policies import Policies
 from dragoman_testkit.bench import context
@@ -41,7 +41,7 @@ def test_only_a_new_version_is_compiled_again(tmp_path):
     cluster = OneList(kept, body("edited", "192.0.2.0/25"), other)
     own = replace(context(tmp_path), cluster=cluster)
     (own.state_dir / "policies.json").write_text(json.dumps([kept, body("edited", "192.0.2.0/24"), other]))
-    policies = Policies(own, lambda _: None, required=False)
+    policies = Policies(own, lambda _: None)
     assert not policies.is_compiled("shop")
     stored = sets(policies.of("shop"))
     assert (policies.is_compiled("shop"), policies.is_compiled("infra")) == (True, False)
@@ -69,7 +69,7 @@ class Starting:
 def test_a_denied_watch_discards_no_policy_whatever_discovery_says(tmp_path, names):
     own, refused = replace(context(tmp_path), cluster=Starting()), threading.Event()
     (own.state_dir / "policies.json").write_text(json.dumps([body(each, "10.0.0.0/8") for each in names]))
-    policies = Policies(own, lambda _: refused.set(), required=True)
+    policies = Policies(own, lambda _: refused.set())
 
     policies.start()
     refused.wait()
@@ -77,3 +77,31 @@ def test_a_denied_watch_discards_no_policy_whatever_discovery_says(tmp_path, nam
 
     assert [each.name for each in policies.of("shop")] == names
     assert bool(policies.problem()) == bool(names)
+
+
+class Denying(Starting):
+    """An API server that denies the policies, and whose discovery gives ``answer``."""
+
+    answer = ApiRefused("not found", status=404)
+
+    def get(self, path):
+        if self.answer:
+            raise self.answer
+        return {}
+
+
+def test_a_denied_watch_counts_once_the_crd_appears_but_not_in_an_outage(tmp_path):
+    cluster, refused = Denying(), threading.Event()
+    policies = Policies(replace(context(tmp_path), cluster=cluster), lambda _: refused.set())
+    policies.start()
+    refused.wait()
+    policies.stop()
+    policies.save()
+
+    seen = [policies.is_forbidden]
+    for answer in (DragomanError("no connection"), None):
+        cluster.answer = answer
+        policies.look_for_crd()
+        seen.append(policies.is_forbidden)
+
+    assert seen == [False, False, True]

@@ -257,7 +257,7 @@ def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, 
     flows.install_crd(case.node)
     case.create(flows.policy("all", {flows.FOR_CLASS: "shared"}, {}, []))
     case.agent.restart()
-    checked = objects.config({"linkPlugins": {"sourceCheck": {}}})
+    checked = objects.config({"linkPlugins": {"sourceCheck": {"netRaw": "allow"}}})
     case.create(objects.claim("nic", objects.request("net", "shared"), config=[checked]))
     case.create(objects.pod("red", objects.of_claim("nic")))
     configs.install(case.node)

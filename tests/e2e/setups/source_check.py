@@ -12,9 +12,11 @@ from tests.policy.frames import arrivals, passing
 
 OWN4, OWN6, ROUTER = "192.0.2.5", "2001:db8::5", "192.0.2.1"
 STATIC = {"podIfName": "net1", "addresses": [f"{OWN4}/24", f"{OWN6}/64"]}
+NO_NET_RAW = {"capabilities": {"drop": ["NET_RAW"]}}
 CLASSES = {
     "checked": ("macvlan", {}),
     "strict": ("macvlan", {"netRaw": "refuse"}),
+    "lenient": ("macvlan", {"netRaw": "allow"}),
     "port": ("bridge", {"addresses": frames.ALLOWANCES["addresses"], "macs": [frames.OTHER_MAC]}),
 }
 
@@ -43,7 +45,7 @@ class Wire:
 def create(node, name, device_class="checked", parameters=STATIC, security=None, **spec):
     devices = objects.devices([objects.request("net", device_class)], [objects.config(parameters)])
     pod = objects.pod(name, templates={"nic": name})
-    pod["spec"]["containers"][0]["securityContext"] = security or {}
+    pod["spec"]["containers"][0]["securityContext"] = NO_NET_RAW if security is None else security
     pod["spec"] |= spec
     node.apply(objects.template(name, devices), pod)
 

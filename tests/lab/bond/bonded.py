@@ -33,7 +33,7 @@ async def offer_vfs(lab, count=1):
     await lab.offer(vfs.FIRST, "0000-02-10-0", "bond", deviceManagerConfigs=section | BONDS)
 
 
-def start(lab, name="app", *, by="pfName", on=PFS, device_class=objects.CLASS, **bond):
+def start(lab, name="app", *, by="pfName", on=PFS, device_class=objects.CLASS, bond_class=None, **bond):
     """Create a pod whose members are the devices with these values of an attribute."""
     requests, configs = [], []
     for member, value in on.items():
@@ -41,7 +41,7 @@ def start(lab, name="app", *, by="pfName", on=PFS, device_class=objects.CLASS, *
         requests.append(objects.request(member, device_class, selectors=[{"cel": {"expression": selector}}]))
         configs.append(objects.config({"podIfName": member}, member))
     selectors = [{"cel": {"expression": objects.manager_is("bond")}}]
-    requests.append(objects.request("bond", device_class, selectors=selectors))
+    requests.append(objects.request("bond", bond_class or device_class, selectors=selectors))
     parameters = {"podIfName": "bond0", "members": list(on), "addresses": [f"{ADDRESS}/24"]} | bond
     spec = objects.devices(requests, [*configs, objects.config(parameters, "bond")])
     lab.apply(objects.template(name, spec), objects.pod(name, templates={"nic": name}))

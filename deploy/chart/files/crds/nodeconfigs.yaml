@@ -1283,8 +1283,7 @@ spec:
                         minimum: 0
                         maximum: 1
                         x-kubernetes-preserve-unknown-fields: true
-                        description: Hold pods back while the agent has no list of policies and may not read them. Otherwise
-                          they start open then.
+                        description: Has no effect. New pods always wait while the agent may not read policies.
                         nullable: true
                       allowIcmp:
                         pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$

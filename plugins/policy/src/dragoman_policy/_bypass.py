@@ -1,12 +1,11 @@
 """Detects pods and devices that can bypass the nftables rules in a pod's network namespace.
 
-Each public function returns the reason as a clause for a message, such as "its container app is privileged, ...", or ""
-if there is none.
+A reason is a clause for a message, such as "its container app is privileged, ...", or "" if there is none.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Set
+from collections.abc import Iterable, Iterator, Mapping, Set
 
 from dragoman_hookspecs import JsonObject, Link, Record
 
@@ -15,9 +14,28 @@ _CAPABILITIES = frozenset({"ALL", "NET_ADMIN"})
 
 def of_pod(body: JsonObject, capabilities: Set[str] = _CAPABILITIES) -> str:
     """Return how a pod can bypass its rules: as a virtual machine, by privilege, or by one of the ``capabilities``."""
-    spec = body.get("spec") or {}
-    if (body["metadata"].get("labels") or {}).get("kubevirt.io") == "virt-launcher":
+    if _is_launcher(body["metadata"].get("labels") or {}):
         return "it runs a virtual machine, whose bridged traffic is not filtered"
+    return _of_spec(body, capabilities)
+
+
+def of_new_pod(body: JsonObject) -> str:
+    """Return why policy refuses a pod. It is ``of_pod``, except that a guest which already runs may migrate."""
+    is_target = is_migration_target(body["metadata"].get("labels") or {})
+    return _of_spec(body, _CAPABILITIES) if is_target else of_pod(body)
+
+
+def is_migration_target(labels: Mapping[str, str]) -> bool:
+    """Return whether a pod is the one into which KubeVirt migrates a running guest."""
+    return _is_launcher(labels) and "kubevirt.io/migrationJobUID" in labels
+
+
+def _is_launcher(labels: Mapping[str, str]) -> bool:
+    return labels.get("kubevirt.io") == "virt-launcher"
+
+
+def _of_spec(body: JsonObject, capabilities: Set[str]) -> str:
+    spec = body.get("spec") or {}
     runtime = spec.get("runtimeClassName") or ""
     if "kata" in runtime:
         return f"its runtime {runtime} is a virtual machine, whose traffic is not filtered"
@@ -65,6 +83,11 @@ def of_device(name: str, *, has_link: bool, companions: Iterable[str], parent_rd
     if parent_rdma or "rdma" in companions:
         return f"its device {name} has RDMA, whose traffic is not filtered"
     return ""
+
+
+def of_member(interface: str, bond: str) -> str:
+    """Return how traffic bypasses the rules of a bond's member, if the bond has none."""
+    return f"its link {interface} is a member of {bond}, which has the traffic; name the bond's network"
 
 
 def _containers(body: JsonObject) -> Iterator[tuple[str, JsonObject]]:

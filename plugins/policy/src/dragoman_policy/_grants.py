@@ -63,11 +63,14 @@ Grants = Mapping[Direction, Sequence[Grant]]
 
 
 def selecting(policies: Iterable[Policy], pod: PodInfo, networks: frozenset[str]) -> list[Policy]:
-    """Return the policies that select a pod's link on these networks, sorted by name."""
-    candidates = (policy for policy in policies if policy.namespace == pod.namespace and policy.networks & networks)
-    return sorted(
-        (policy for policy in candidates if policy.selector.matches(pod.labels)), key=lambda policy: policy.name
-    )
+    """Return the policies that select a pod's link on these networks, as they apply to it, sorted by name."""
+    selected = [
+        applied
+        for policy in policies
+        if policy.namespace == pod.namespace and (applied := policy.on(networks))
+        if policy.selector.matches(pod.labels)
+    ]
+    return sorted(selected, key=lambda policy: policy.name)
 
 
 def grants_of(policies: Iterable[Policy], pod: PodInfo) -> Grants:

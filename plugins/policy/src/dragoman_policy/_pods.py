@@ -53,6 +53,8 @@ class PodInfo:
     multus_links: tuple[MultusLink, ...] = ()
     bypass: str = ""
     """How the pod can bypass its rules, or ""."""
+    obstacle: str = ""
+    """The bypass for which a selected pod is refused, or ""."""
 
     @property
     def key(self) -> str:
@@ -89,6 +91,7 @@ def read_pod(body: JsonObject) -> PodInfo | None:
         claims=claims,
         multus_links=links,
         bypass=_bypass.of_pod(body),
+        obstacle=_bypass.of_new_pod(body),
     )
 
 

@@ -11,8 +11,8 @@ from __future__ import annotations
 
 import contextlib
 import enum
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Set
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
@@ -68,6 +68,8 @@ class Policy:
     uid: str
     networks: frozenset[str]
     """The networks that its annotations name."""
+    has_malformed_network: bool = False
+    """Whether an annotation has a mistake, so that the policy may be meant for any other network too."""
     selector: LabelSelector
     """Its ``podSelector``."""
     rules: Mapping[Direction, tuple[Rule, ...]]
@@ -89,6 +91,17 @@ class Policy:
         """The pods that it selects."""
         return PodQuery(networks=self.networks, namespace=self.namespace, pods=self.selector)
 
+    def on(self, networks: Set[str]) -> Policy | None:
+        """Return the policy as it applies to a link of these networks, or None if it does not apply.
+
+        With ``policy-for: "lan, wan backup"``, a link of ``lan`` gets the rules. Every other link is isolated.
+        """
+        if not self.networks.isdisjoint(networks):
+            return self
+        if self.has_malformed_network:
+            return replace(self, networks=frozenset(), rules=dict.fromkeys(self.rules, ()))
+        return None
+
 
 def trimmed(body: JsonObject) -> JsonObject:
     """Return the parts of an object that ``read_policy`` reads."""
@@ -104,7 +117,11 @@ def read_policy(body: JsonObject) -> Policy:
     metadata = object_at(body, "metadata")
     faults: list[Fault] = []
     namespace = str(metadata.get("namespace") or "default")
-    networks = frozenset(_networks(object_at(metadata, "annotations"), namespace, faults))
+    annotations = object_at(metadata, "annotations")
+    networks = frozenset(_networks(annotations, namespace, faults))
+    if not (networks or faults):
+        faults += [Fault(_path(key), "names no network") for key in _ANNOTATIONS if key in annotations]
+    has_malformed_network = bool(faults)
 
     data = _without_nulls({} if body.get("spec") is None else body["spec"])
     try:
@@ -125,6 +142,7 @@ def read_policy(body: JsonObject) -> Policy:
         name=str(metadata.get("name", "")),
         uid=str(metadata.get("uid", "")),
         networks=networks,
+        has_malformed_network=has_malformed_network,
         selector=spec.pod_selector,
         rules={direction: valid_rules[direction] for direction in Direction if direction in isolated},
         faults=tuple(faults),
@@ -170,7 +188,7 @@ def _rules(direction: Direction, spec: _spec.Spec, faults: list[Fault]) -> Itera
 def _networks(annotations: JsonObject, namespace: str, faults: list[Fault]) -> Iterator[str]:
     """Yield the networks that a policy's annotations name, and add invalid entries to ``faults``."""
     for key in _ANNOTATIONS:
-        path = schema.dotted(("metadata", "annotations", key))
+        path = _path(key)
         text = annotations.get(key) or ""
         if not isinstance(text, str):
             faults.append(Fault(path, 'must be text, with commas between the names, such as "storage,backup"'))
@@ -185,6 +203,10 @@ def _networks(annotations: JsonObject, namespace: str, faults: list[Fault]) -> I
             else:
                 form = "a DeviceClass's name" if key == FOR_CLASSES else "a definition's name or namespace/name"
                 faults.append(Fault(path, f"{entry[:64]!r} is not {form}"))
+
+
+def _path(annotation: str) -> str:
+    return schema.dotted(("metadata", "annotations", annotation))
 
 
 def _definition(entry: str, own_namespace: str) -> str:

@@ -17,10 +17,10 @@ KernelOption = Literal[
 class PolicySettings:
     """Enforcement of MultiNetworkPolicy on the node."""
 
-    unenforceable: Literal["report", "refuse"] = field(default="report", metadata={"warn_of": (None,)})
+    unenforceable: Literal["report", "refuse"] = "refuse"
     """What happens to a selected pod that can bypass its rules, such as one with vfio, RDMA or `NET_ADMIN`."""
-    required: bool = field(default=False, metadata={"warn_of": (None,)})
-    """Hold pods back while the agent has no list of policies and may not read them. Otherwise they start open then."""
+    required: bool = True
+    """Has no effect. New pods always wait while the agent may not read policies."""
     allow_icmp: bool = False
     """Let all ICMP and ICMPv6 pass on filtered links, such as ping. No policy can allow these by themselves."""
     accept_missing: tuple[KernelOption, ...] = ()

@@ -4,6 +4,7 @@ Each kind of hardware has a module: ``pci``, ``pci_drivers`` and ``vfio`` for PC
 ``rdma`` and ``rdma_only`` for RDMA devices, and ``queues`` for RX queues.
 """
 
+from dragoman_kit.hardware._ethtool import set_features
 from dragoman_kit.hardware._sriov_kernel import LinuxKernel, SriovKernel
 from dragoman_kit.hardware._sysfs import (
     device_of,
@@ -30,5 +31,6 @@ __all__ = [
     "list_folder",
     "name_of",
     "read_attribute",
+    "set_features",
     "with_lower_links",
 ]

@@ -61,6 +61,11 @@ class _Features(NamedTuple):
     active: list[int]
 
 
+def set_features(netlink: Rtnl, name: str, features: Mapping[str, bool]) -> None:
+    """Turn features of the link ``name`` on or off, by the names of ``ethtool -K``. Raises ``DeviceError``."""
+    Driver(netlink, name).apply(Ethtool(features=features))
+
+
 class Driver:
     """The driver settings of the link ``name`` in the network namespace of ``netlink``."""
 

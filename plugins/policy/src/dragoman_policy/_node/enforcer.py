@@ -20,8 +20,8 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
-from dragoman_hookspecs import Attachment, Context, DeviceError, Netns, Problem, api_path
-from dragoman_kit.controllers import Informer, WorkQueue
+from dragoman_hookspecs import Attachment, Context, DeviceError, Netns, Problem
+from dragoman_kit.controllers import WorkQueue
 from dragoman_policy._nftables import Nftables
 from dragoman_policy._node import problems
 from dragoman_policy._node.decide import LinkState, ListState, PodState
@@ -29,8 +29,9 @@ from dragoman_policy._node.kernel import KernelSupport
 from dragoman_policy._node.link import Facts, Link, Node, lacks_class, networks_of_record
 from dragoman_policy._node.notes import Note, Notes
 from dragoman_policy._node.peers import Peers
-from dragoman_policy._node.policies import REFUSALS, Policies
-from dragoman_policy._pods import PodInfo, read_pod
+from dragoman_policy._node.pods import NodePods
+from dragoman_policy._node.policies import Policies
+from dragoman_policy._pods import PodInfo
 from dragoman_policy._settings import PolicySettings
 
 _BATCH_SECONDS: Final = 0.02
@@ -44,12 +45,11 @@ _COMPILE_SECONDS: Final = 1.0
 class Enforcer:
     """The registry of the node's links, with the watches and workers that update their rules. Thread-safe.
 
-    Nothing is watched before ``activate``, and no pod before a link's namespace has a policy.
+    No pod is watched before a device's namespace has a policy.
     """
 
     def __init__(self, context: Context, settings: PolicySettings, kernel: KernelSupport) -> None:
         self._context = context
-        self._required = settings.required
         self._notes = Notes(context)
         self._stopped = threading.Event()
         self._lock = threading.Lock()
@@ -58,9 +58,9 @@ class Enforcer:
         self._detached: dict[str, PodInfo | None] = {}
         """The pod of each link that has left since the last sweep, by link id. A lost link returns under its id."""
         self._started: set[object] = set()
-        """A key for each one-time step that has been taken, such as the start of a watch. See ``_is_first``."""
+        """A key for each one-time step that has been taken, such as the probe of the kernel. See ``_is_first``."""
 
-        self.policies = Policies(context, self._policies_changed, required=settings.required)
+        self.policies = Policies(context, self._policies_changed)
         self._peers = Peers(context, lambda query: self._enqueue(lambda link: query in link.queries))
         self._node = Node(
             nftables=Nftables(settings.nft),
@@ -69,35 +69,27 @@ class Enforcer:
             peers=self._peers,
             logger=context.logger,
             allow_icmp=settings.allow_icmp,
-            interfaces=lambda link: [other.attachment.interface for other in self._all() if _share_a_pod(other, link)],
+            interfaces=lambda link: [other.interface for other in self.links_in_pod(link)],
         )
-        self._pods = Informer(
-            context.cluster,
-            api_path("/api/v1/pods", fields={"spec.nodeName": context.node_name}),
-            transform=read_pod,
-            on_change=self._pod_changed,
-            tolerate=REFUSALS,
-            on_refusal=lambda _: self._policies_changed(None),
-        )
+        self.pods = NodePods(context, self._pod_changed, on_refusal=lambda _: self._policies_changed(None))
 
         self._updates = WorkQueue(self._update, context.logger, workers=2, max_backoff=5)
         self._compiler = WorkQueue(self._compile, context.logger, workers=2)
         self._compiled = threading.Condition()
         self._chores = WorkQueue[Callable[[], None]](lambda chore: chore(), context.logger, workers=2, max_backoff=5)
 
-    def activate(self) -> None:
-        """Start to watch policies, unless that is done."""
-        if self._is_first(self.policies):
-            self.policies.start()
-            self._updates.start(self._stopped)
-            self._compiler.start(self._stopped)
-            self._chores.start(self._stopped)
-            self._chores.add(self._keep_house)
+    def start(self) -> None:
+        """Start to watch policies."""
+        self.policies.start()
+        self._updates.start(self._stopped)
+        self._compiler.start(self._stopped)
+        self._chores.start(self._stopped)
+        self._chores.add(self._keep_house)
 
     def stop(self) -> None:
         """Return once no table is being changed, because another agent may take over. The rules stay."""
         self._stopped.set()
-        for component in (self.policies, self._peers, self._pods, self._updates, self._compiler, self._chores):
+        for component in (self.policies, self._peers, self.pods.informer, self._updates, self._compiler, self._chores):
             component.stop()
 
         for link in self._all():
@@ -163,6 +155,10 @@ class Enforcer:
             self._detached = {id_: pod for id_, pod in self._detached.items() if id_ in keep}
         self._notes.prune(keep)
 
+    def links_in_pod(self, attachment: Attachment) -> list[Attachment]:
+        """Return the links that are in the same pod as this one."""
+        return [link.attachment for link in self._all() if _share_a_pod(link, attachment)]
+
     def dropped(self) -> Iterator[tuple[Attachment, dict[str, int]]]:
         """Yield each link's dropped packets by direction."""
         for link in self._all():
@@ -174,7 +170,6 @@ class Enforcer:
 
         ``entering`` is True if the link is being attached, and False if it is only being verified.
         """
-        self.activate()
         with self._lock:
             if attachment.id in self._detached and not entering:
                 return None  # a verification that began before the link left
@@ -244,16 +239,12 @@ class Enforcer:
 
     def _pod(self, link: Link) -> tuple[PodInfo | None, PodState]:
         """Return a link's pod from the watch, or else from its stored note, and how current that is."""
-        if self._is_first(self._pods):
-            self._pods.start()
-
-        is_synced = self._pods.synced
-        known = link.attachment.pod
-        watched = self._pods.get(f"{known.namespace}/{known.name}")
-        pod = watched if watched and watched.uid == known.uid else link.note.pod
+        self.pods.start()
+        is_synced = self.pods.informer.synced
+        pod = self.pods.get(link.attachment.pod) or link.note.pod
         if is_synced and pod:
             return pod, PodState.LIVE
-        if is_synced or self._pods.refusal:
+        if is_synced or self.pods.informer.refusal:
             return pod, PodState.UNAVAILABLE
         return pod, PodState.STORED
 
@@ -279,6 +270,7 @@ class Enforcer:
 
     def _pod_changed(self, _key: str, _old: PodInfo | None, new: PodInfo | None) -> None:
         self._enqueue(lambda link: new is not None and new.uid == link.attachment.pod.uid)
+        self._chores.add(self.pods.save)
 
     def _follow_peers(self) -> None:
         """Watch the PeerSets of exactly the queries that some link needs."""
@@ -296,8 +288,9 @@ class Enforcer:
         if self.policies.is_current and self._is_first(("list", self.policies.is_live)):
             self._policies_changed(None)
 
-        if (self._required or self.policies.has_any) and self._is_first(self._node.kernel):
+        if self.policies.has_any and self._is_first(self._node.kernel):
             self._chores.add(self._probe_kernel)
+        self._chores.add(self.policies.look_for_crd)
         self._context.report_problems(list(filter(None, (self.policies.problem(), *self._problems()))))
 
     def _probe_kernel(self) -> None:
@@ -311,7 +304,7 @@ class Enforcer:
         if self.policies.has_any:  # a cluster without policies loses nothing
             yield from self._node.kernel.problems()
         yield from problems.of_links(self._all())
-        for error in filter(None, (self._updates.error, self._compiler.error, self._pods.error)):
+        for error in filter(None, (self._updates.error, self._compiler.error, self.pods.informer.error)):
             message = f"changes of policies are no longer applied: {error!r}"
             yield Problem(
                 reason="PolicyUpdatesStopped", message=message, advice="restart the agent, and report this bug"

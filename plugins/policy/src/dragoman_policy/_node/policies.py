@@ -60,10 +60,9 @@ class Policies:
     Calls ``changed(namespace)`` after each change, with None if it may concern any namespace.
     """
 
-    def __init__(self, context: Context, changed: Callable[[str | None], object], *, required: bool) -> None:
+    def __init__(self, context: Context, changed: Callable[[str | None], object]) -> None:
         self._context = context
         self._changed = changed
-        self._required = required
         self._path = context.state_dir / "policies.json"
         self._stored = self._read()
         """The list on disk, by ``namespace/name``. None if there is none."""
@@ -82,11 +81,6 @@ class Policies:
         )
 
     @property
-    def has_stored(self) -> bool:
-        """Whether the list on disk has a policy."""
-        return bool(self._stored)
-
-    @property
     def has_any(self) -> bool:
         """Whether the cluster has a policy, as far as the node knows."""
         return bool(self._entries())
@@ -100,6 +94,16 @@ class Policies:
     def is_live(self) -> bool:
         """Whether the list is from the API server, and not from disk."""
         return self._informer.synced or not self._is_served
+
+    @property
+    def is_forbidden(self) -> bool:
+        """Whether the cluster may have policies that the agent has no right to read."""
+        return self._is_denied and self._is_served
+
+    @property
+    def _is_denied(self) -> bool:
+        refusal = self._informer.refusal
+        return refusal is not None and refusal.status == HTTPStatus.FORBIDDEN
 
     def start(self) -> None:
         """Watch in the background."""
@@ -121,15 +125,15 @@ class Policies:
     def of(self, namespace: str) -> list[Policy] | None:
         """Return a namespace's policies, or None if the node has never had a list.
 
-        A node that may not read policies counts as having none, unless the setting ``required`` is on. This compiles
-        the policies if need be, which can be slow: see ``is_compiled``.
+        This compiles the policies if need be, which can be slow: see ``is_compiled``.
         """
-        entries = self._entries()
-        if entries is None:
-            refusal = self._informer.refusal
-            is_forbidden = refusal is not None and refusal.status == HTTPStatus.FORBIDDEN
-            return [] if is_forbidden and not self._required else None
+        if (entries := self._entries()) is None:
+            return None
         return [entry.policy() for entry in entries.values() if entry.namespace == namespace]
+
+    def has_any_in(self, namespace: str) -> bool:
+        """Return whether a namespace has a policy, as far as the node knows. This compiles nothing."""
+        return any(entry.namespace == namespace for entry in (self._entries() or {}).values())
 
     def is_compiled(self, namespace: str) -> bool:
         """Return whether ``of`` has no work left. Hundreds of large policies take longer than a hook may."""
@@ -145,6 +149,20 @@ class Policies:
                 raise DragomanError(f"cannot store the list of policies: {error}") from error
             self._stored = entries
 
+    def look_for_crd(self) -> None:
+        """While the watch is denied, ask the API's discovery whether the CRD exists. A 403 is the answer either way."""
+        # Only if no policy is known: an API server that has just started may not list a CRD yet, and that must not
+        # discard known policies.
+        if not self._is_denied or self._entries():
+            return
+        try:
+            self._context.cluster.get(f"/apis/{API_VERSION}")
+        except DragomanError as error:
+            if isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND:
+                self._is_served = False
+        else:
+            self._is_served = True
+
     def problem(self) -> Problem | None:
         """Return why the list is not kept up to date, unless that is an outage of the API server."""
         # A refusal is no problem if the cluster simply lacks the CRD.
@@ -153,17 +171,12 @@ class Policies:
         if not error:
             return None
 
-        # No namespace has the empty name, so this only asks whether ``of`` has a list to answer from.
-        if self.of("") is None:
-            result = "pods with extra links wait"
-        elif self._entries() is not None:
-            result = "it keeps its last list"
-        else:
-            result = "it enforces none"
+        has_usable_list = self._entries() is not None and not self.is_forbidden
+        result = "it keeps its last list" if has_usable_list else "new pods with extra links wait"
         return Problem(
             reason="PoliciesUnreadable",
             message=f"the agent cannot watch {KIND} objects, so {result}: {error}",
-            advice="grant it the rights of agent-access.yaml, or set pluginConfigs.policy.enabled to false",
+            advice="grant it the rights of agent-access.yaml",
         )
 
     def _entries(self) -> Mapping[str, _Entry] | None:
@@ -180,15 +193,8 @@ class Policies:
         return known if known and known == entry else entry
 
     def _refused(self, refusal: ApiRefused) -> None:
-        """Find out whether the watch was refused because the CRD is absent."""
         self._is_served = refusal.status != HTTPStatus.NOT_FOUND
-        # A 403 is also the answer for a kind that does not exist, so ask the API's discovery. But only if no policy is
-        # known: an API server that has just started may not list a CRD yet, and that must not discard known policies.
-        if refusal.status == HTTPStatus.FORBIDDEN and not self._entries():
-            try:
-                self._context.cluster.get(f"/apis/{API_VERSION}")
-            except DragomanError as error:
-                self._is_served = not (isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND)
+        self.look_for_crd()
         self._changed(None)
 
     def _read(self) -> Mapping[str, _Entry] | None:

@@ -29,8 +29,8 @@ class SourceCheckParameters:
     """The pod may send router advertisements and redirects."""
     dhcp_server: bool = False
     """The pod may send the messages of a DHCP server or relay."""
-    net_raw: Literal["allow", "refuse"] = "allow"
-    """Whether a pod starts that has not dropped the capability `NET_RAW`."""
+    net_raw: Literal["allow", "refuse"] | None = None
+    """Whether a pod starts that has not dropped the capability `NET_RAW`. By default, only on a bridge port."""
 
     def __post_init__(self) -> None:
         if faults := tuple(self._faults()):

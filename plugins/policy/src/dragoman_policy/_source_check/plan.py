@@ -1,22 +1,26 @@
 """Chooses where the source check filters a link's frames, and finds pods whose privileges would defeat it.
 
 The *source check* drops the frames that a pod sends with another MAC or address than its own. Frames are checked inside
-the pod, and also on the node if a link there sees all of them. Only ``plan_of`` asks the kernel.
+the pod, and also on the node if a link there sees all of them.
 """
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
+from typing import Final
 
 import msgspec
 
 from dragoman_hookspecs import Attachment, DeviceError, JsonObject
+from dragoman_kit.hardware import set_features
 from dragoman_kit.netlink import step
 from dragoman_kit.pod import open_link
 from dragoman_policy import _bypass
 
 _CAPABILITIES = frozenset({"ALL", "SYS_ADMIN"})
 """The capabilities besides NET_ADMIN that defeat the check. With SYS_ADMIN, BPF can rewrite a frame after it."""
+DROP_NET_RAW: Final = "recreate the pod with NET_RAW under securityContext.capabilities.drop"
 
 
 class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True, rename="camel"):
@@ -29,6 +33,17 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True, rename
     vlan: int | None = None
     outside_only: bool = False
     """Whether the pod controls its own network namespace, so that nothing in there is believed."""
+    no_offload: bool = False
+    """Whether the link's checksum offload is turned off, because a raw socket can use it to change a checked frame."""
+
+    def can_bind_raw_sockets(self, features: Mapping[str, object]) -> bool:
+        """Return whether the check holds against ``NET_RAW`` once the link's checksum offload is off.
+
+        That needs a veth link, whose peer sees the frames of every kind of socket. Neither the pod nor the parameter
+        ``ethtool.features`` may be able to turn the offload on again.
+        """
+        is_veth = bool(self.outside) and not self.vlan
+        return is_veth and not self.outside_only and not any(features.values())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,7 +87,25 @@ def plan_of(link: Attachment, privileges: PodPrivileges) -> Plan:
     is_confined = bool(outside) and info.kind == "veth" and privileges.has_user_namespace
     # A check on the node alone reads nothing in the pod, so it could not learn an address from DHCP.
     outside_only = bool(privileges.net_admin) and is_confined and not link.record.allocation.parameters.dhcp
-    return Plan(mac=info.mac, outside=outside, vlan=info.vlan_id, outside_only=outside_only)
+    plan = Plan(mac=info.mac, outside=outside, vlan=info.vlan_id, outside_only=outside_only)
+
+    ethtool = link.record.allocation.parameters.ethtool
+    features = ethtool.features if ethtool else {}
+    if has_unbound_raw_sockets(link, plan, privileges) and plan.can_bind_raw_sockets(features):
+        return msgspec.structs.replace(plan, no_offload=True)
+    return plan
+
+
+def has_unbound_raw_sockets(link: Attachment, plan: Plan, privileges: PodPrivileges) -> bool:
+    """Return whether a pod can evade the check with ``NET_RAW``, and the parameters do not say what to do then."""
+    return bool(privileges.net_raw) and link.parameters.net_raw is None and not plan.no_offload
+
+
+def turn_offload_off(link: Attachment) -> None:
+    """Turn a link's checksum offload off, wherever the link is. Raises ``DeviceError``."""
+    with step(f"find link {link.interface}"), open_link(link) as (netlink, info):
+        if info:
+            set_features(netlink, info.name, {"tx": False})
 
 
 def obstacle(link: Attachment, plan: Plan, privileges: PodPrivileges) -> str:
@@ -84,8 +117,5 @@ def obstacle(link: Attachment, plan: Plan, privileges: PodPrivileges) -> str:
         on_bridge = "a bridge port without dhcp also accepts it with hostUsers: false"
         return f"the source check cannot be enforced: {privileges.net_admin}; {advice}; {on_bridge}"
     if link.parameters.net_raw == "refuse" and privileges.net_raw:
-        return (
-            f"the source check refuses the pod: {privileges.net_raw}; recreate the pod with NET_RAW under "
-            "securityContext.capabilities.drop"
-        )
+        return f"the source check refuses the pod: {privileges.net_raw}; {DROP_NET_RAW}"
     return ""

@@ -42,10 +42,20 @@ from dragoman_kit.netlink import step
 from dragoman_policy import _bypass
 from dragoman_policy._expressions import digest
 from dragoman_policy._nftables import Nftables
+from dragoman_policy._returning import ReturningLinks
 from dragoman_policy._source_check.kernel import KernelSupport
 from dragoman_policy._source_check.link_check import LinkCheck
-from dragoman_policy._source_check.parameters import SourceCheckSettings
-from dragoman_policy._source_check.plan import Plan, PodPrivileges, obstacle, plan_of, read_privileges
+from dragoman_policy._source_check.parameters import TYPE, SourceCheckSettings
+from dragoman_policy._source_check.plan import (
+    DROP_NET_RAW,
+    Plan,
+    PodPrivileges,
+    has_unbound_raw_sockets,
+    obstacle,
+    plan_of,
+    read_privileges,
+    turn_offload_off,
+)
 from dragoman_policy._source_check.table import EGRESS, INGRESS, Table
 from dragoman_policy._source_check.watcher import Watcher
 
@@ -67,6 +77,8 @@ class SourceCheck:
 
         Without it, the sweep does not list the node's tables, because listing would make the kernel load nftables.
         """
+
+        self._returning = ReturningLinks(context, TYPE)
 
         self._stopped = threading.Event()
         self._lock = threading.Lock()
@@ -127,6 +139,11 @@ class SourceCheck:
         plan = plan_of(link, privileges)
         if reason := obstacle(link, plan, privileges):
             raise DeviceError(reason)
+        is_new_sandbox = link.record.attached is None and link not in self._returning
+        if is_new_sandbox and has_unbound_raw_sockets(link, plan, privileges):
+            raise DeviceError(
+                f"the source check cannot be enforced on link {link.interface}: {privileges.net_raw}; {DROP_NET_RAW}"
+            )
 
         self._kernel.require(INGRESS if plan.outside_only else EGRESS)
         stored: JsonObject = msgspec.to_builtins(plan)
@@ -141,6 +158,8 @@ class SourceCheck:
             check = self._register(request.link)
             assert check is not None
             with check.lock:
+                if check.plan.no_offload:
+                    turn_offload_off(request.link)
                 self._write(check, repair=True)
         except FileNotFoundError as error:
             raise DeviceError("the pod's network namespace has ended") from error
@@ -151,6 +170,10 @@ class SourceCheck:
     def after_detach(self, request: DetachLink) -> None:
         """Remove the rules."""
         link = request.link
+        privileges = self._privileges(link)
+        if privileges is None or has_unbound_raw_sockets(link, msgspec.convert(link.plan, Plan), privileges):
+            self._returning.add(request)
+
         with self._lock:
             self._detached.add(link.id)
             check = self._checks.pop(link.id, None)
@@ -169,6 +192,7 @@ class SourceCheck:
     @hookimpl
     def sweep_links(self, request: SweepLinks) -> None:
         """Forget the links that have ended without being detached, and remove their tables from the node."""
+        self._returning.prune()
         keep = {link.id for link in request.links}
         with self._lock:
             gone = [self._checks.pop(id_) for id_ in self._checks.keys() - keep]

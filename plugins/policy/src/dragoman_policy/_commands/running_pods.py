@@ -1,0 +1,141 @@
+"""Finds in a dump of a cluster the running pods that would not start again, for ``dragoman config check``.
+
+A refusal applies from a pod's next sandbox, so such a pod runs until its node reboots or it is recreated. The module
+also finds the policies that are not enforced, and would cut their pods' connections once they are.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+import msgspec
+
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, RegisterChecks, values
+from dragoman_kit.claims import ReportedDevice, StatusData
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.wording import some
+from dragoman_policy import _bypass, _findings
+from dragoman_policy._commands.objects import Objects
+from dragoman_policy._grants import selecting
+from dragoman_policy._names import API_VERSION, KIND
+from dragoman_policy._policy import Policy, read_policy
+from dragoman_policy._source_check.parameters import TYPE
+from dragoman_policy._source_check.plan import DROP_NET_RAW, Plan
+from dragoman_policy._topology import Endpoint
+
+_MALFORMED: Final = (KeyError, TypeError, AttributeError, ValueError)
+"""What reading a malformed object raises. Other checks report such an object."""
+_CLAIM: Final = r"""\bkind["']?\s*:\s*["']?ResourceClaim\b"""
+"""Selects the claims of every API version, in YAML or JSON."""
+_REFUSED: Final = "would not start again"
+
+
+class RunningPods:
+    """The checks, with the objects that earlier ones keep for later ones."""
+
+    def __init__(self) -> None:
+        self._objects = Objects(driver="", source="the dump")
+        self._policies: defaultdict[str, list[Policy]] = defaultdict(list)
+        """The policies by namespace."""
+        self._unfiltered: defaultdict[str, set[str]] = defaultdict(set)
+        """The names of the selected pods that have an unfiltered link, by the policy's key."""
+        self._refuses = True
+        self._has_claims = False
+        self._has_pods_with_claims = False
+
+    def register(self, request: RegisterChecks) -> None:
+        """Add the checks in the order in which they need each other."""
+        request.add_settings("policy", self._keep_settings)
+        request.add_matching(_CLAIM, self._keep_claims)
+        request.add(API_VERSION, KIND, self._keep_policies)
+        request.add("*", "*", lambda bodies: [self._check_pod(body) for body in bodies])
+        request.add(API_VERSION, KIND, lambda bodies: [list(self._check_policy(body)) for body in bodies])
+        request.add_notes(self._notes)
+
+    def _keep_settings(self, sections: Sequence[JsonObject]) -> None:
+        self._refuses = {section.get("unenforceable") for section in sections} != {"report"}
+
+    def _keep_claims(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
+        for body in bodies:
+            if body.get("kind") == "ResourceClaim":
+                self._has_claims = True
+                # The driver may have any name, so it is known by the form of its status.
+                entries = objects_at(body, "status", "devices")
+                if own := next((entry for entry in entries if StatusData.decode(entry.get("data"))), None):
+                    self._objects.driver = text_at(own, "driver")
+                    with contextlib.suppress(*_MALFORMED):
+                        self._objects.add(body)
+        return [[] for _ in bodies]
+
+    def _keep_policies(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
+        for policy in map(read_policy, bodies):
+            self._policies[policy.namespace].append(policy)
+        return [[] for _ in bodies]
+
+    def _check_pod(self, body: JsonObject) -> list[Fault]:
+        if body.get("kind") != "Pod" or not text_at(body, "status", "phase"):
+            return []
+        self._has_pods_with_claims |= bool(object_at(body, "spec").get("resourceClaims"))
+        try:
+            self._objects.add(body)
+            links = self._objects.topology.of_pod("{namespace}/{name}".format(**body["metadata"]))
+        except _MALFORMED:
+            return []
+        messages = [*self._refusals_by_policies(links), *self._refusals_by_source_check(body, links)]
+        return [Fault("", message) for message in dict.fromkeys(messages)]
+
+    def _refusals_by_policies(self, links: Sequence[Endpoint]) -> Iterator[str]:
+        """Yield why policy would refuse the pod of these links, and record the policies that it ignores."""
+        selected, names = [], set()
+        for link in links:
+            if policies := selecting(self._policies.get(link.pod.namespace, ()), link.pod, link.networks):
+                selected.append(link)
+                names.update(policy.name for policy in policies)
+            is_unfiltered = link.device and not (link.device.filtered or link.device.bypass)
+            for policy in policies if is_unfiltered else ():
+                self._unfiltered[policy.key].add(link.pod.name)
+
+        for finding in _findings.of_pods(selected):
+            if self._refuses and finding.reason == _findings.BYPASSED:
+                yield (
+                    f"{_REFUSED}: it is selected by {KIND} {some(sorted(names))}, but {finding.message}; "
+                    f"{finding.advice}, or set the chart value plugins.policy.unenforceable to report"
+                )
+
+    def _refusals_by_source_check(self, body: JsonObject, links: Sequence[Endpoint]) -> Iterator[str]:
+        for link in links:
+            device = self._objects.links.get((link.pod.uid, link.interface))
+            if device and _refuses_net_raw(device) and (net_raw := _bypass.raw_sockets(body)):
+                yield f"{_REFUSED}: its link {link.interface} has the source check, but {net_raw}; {DROP_NET_RAW}"
+
+    def _check_policy(self, body: JsonObject) -> Iterator[Fault]:
+        if pods := self._unfiltered.get(read_policy(body).key):
+            yield ConfigWarning(
+                "",
+                f"is not enforced on pod {some(sorted(pods))}; once it is, it cuts the connections that it forbids, "
+                "which 'dragoman policy check' shows",
+            )
+
+    def _notes(self) -> Iterator[str]:
+        if self._has_pods_with_claims and self._policies and not self._has_claims:
+            yield "what the policies mean for running pods is not checked, because the files lack their ResourceClaims"
+
+
+def _refuses_net_raw(device: ReportedDevice) -> bool:
+    """Return whether a link has the source check, and takes no new pod that has ``NET_RAW``."""
+    parameters = device.parameters
+    check = object_at(parameters, "linkPlugins").get(TYPE)
+    if not isinstance(check, dict) or check.get("netRaw") is not None:
+        return False  # with "refuse", the pod would never have started
+
+    plans = objects_at(device.data, "attachment", "linkPlugins")
+    stored = next((object_at(entry, "plan") for entry in plans if entry.get("type") == TYPE), {})
+    features = object_at(parameters, "ethtool", "features")
+    try:
+        plan = msgspec.convert(stored, Plan)
+    except msgspec.ValidationError:
+        return True
+    return not plan.can_bind_raw_sockets({name: values.BOOLEAN.normalise(on) for name, on in features.items()})

@@ -1,0 +1,77 @@
+"""What ``dragoman config check`` finds in a dump of running pods."""
+
+import json
+
+import pytest
+from click.testing import CliRunner
+
+from dragoman.cli.main import main
+from plugins.policy.tests.cluster import attached, claim, pod, policy
+
+ADMIN = {"capabilities": {"add": ["NET_ADMIN"]}}
+DROPPED = {"capabilities": {"drop": ["ALL"]}}
+RDMA = {"link": "ens1f0v0", "companions": [{"kind": "rdma", "name": "mlx5_2"}]}
+
+
+def check(*items):
+    dump = json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
+    return CliRunner().invoke(main, ["config", "check", "-"], dump)
+
+
+def running(app="db", security=None, **device):
+    body = pod("db", app, image="any", securityContext=security or {})
+    return body, claim(body, "192.0.2.1/24", **device)
+
+
+@pytest.mark.parametrize(
+    ("objects", "words"),
+    [
+        (running(security=ADMIN), "its container app has NET_ADMIN"),
+        (running(security=ADMIN, filtered=False), "its container app has NET_ADMIN"),
+        (running(target=RDMA), "has RDMA"),
+        (running(target=None, attachment=None), "as under vfio"),
+    ],
+)
+def test_a_selected_pod_that_can_bypass_its_rules_is_an_error(objects, words):
+    result = check(policy(), *objects)
+
+    assert (result.exit_code, "would not start again" in result.output, words in result.output) == (1, True, True)
+
+
+@pytest.mark.parametrize("objects", [running(), running("web", ADMIN), running(security=ADMIN, network="shop/wan")])
+def test_other_pods_pass(objects):
+    result = check(policy(), *objects)
+
+    assert (result.exit_code, "start again" in result.output, "not enforced" in result.output) == (0, False, False)
+
+
+def test_a_policy_that_is_ignored_gets_a_warning():
+    result = check(policy(), *running(filtered=False))
+
+    assert (result.exit_code, "is not enforced on pod db" in result.output) == (0, True), result.output
+
+
+def test_pods_without_their_claims_are_said_to_be_unchecked():
+    assert "the files lack their ResourceClaims" in check(policy(), running(security=ADMIN)[0]).output
+
+
+@pytest.mark.parametrize(
+    ("parameters", "plan", "security", "is_refused"),
+    [
+        ({}, {}, None, True),
+        ({}, {"outside": 2, "vlan": 100}, None, True),
+        ({}, {"outside": 2, "outsideOnly": True}, None, True),
+        ({}, {"outside": 2}, None, False),
+        ({}, {}, DROPPED, False),
+        ({"netRaw": "allow"}, {}, None, False),
+    ],
+)
+def test_net_raw_is_an_error_where_it_evades_the_source_check(parameters, plan, security, is_refused):
+    plugins = {"linkPlugins": [{"type": "sourceCheck", "plan": plan}]}
+    body, held = running(security=security, attachment=attached(pod("db", "db")) | plugins)
+    (config,) = held["status"]["allocation"]["devices"]["config"]
+    config["opaque"]["parameters"]["linkPlugins"] = {"sourceCheck": parameters}
+
+    result = check(body, held)
+
+    assert (result.exit_code, "may have NET_RAW" in result.output) == (int(is_refused), is_refused), result.output
