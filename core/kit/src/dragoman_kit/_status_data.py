@@ -50,6 +50,7 @@ class _Addresses(_Part, frozen=True):
 class _Attached(_Part, frozen=True):
     ips: tuple[str, ...] = ()
     autoconfigured: tuple[str, ...] | None = None
+    """The agent writes it even if it is empty, because readers of 0.1.7 take a missing key for an old agent."""
     mtu: int | None = None
 
 
@@ -93,7 +94,7 @@ class StatusData(_Part, frozen=True, kw_only=True):
     unrepaired_link_plugins: tuple[str, ...] | None = None
     """The link plugins whose work has changed in the pod (*drift*) and is not repaired.
 
-    None without drift, and from an agent before 0.1.3.
+    None without drift, and in a status that a release before 0.1.3 stored.
     """
     warnings: tuple[_Warning, ...] = ()
     """What the manager finds wrong now, each with ``reason``, ``message`` and ``advice``."""
@@ -122,7 +123,7 @@ class StatusData(_Part, frozen=True, kw_only=True):
 
     @property
     def autoconfigured(self) -> tuple[str, ...] | None:
-        """Its addresses from router advertisements. None if it is in a pod and its agent, before 0.1.3, omits them."""
+        """Its addresses from router advertisements. None for an attachment that a release before 0.1.3 stored."""
         if self.attachment and self.attachment.attached:
             return self.attachment.attached.autoconfigured
         return ()

@@ -15,7 +15,7 @@ A device has up to two specs:
 There are three special cases:
 
 - By default (``singleCdiSpec``), a plain link has only its guard, which then has the device's edits too. The guard is
-  the spec to keep, because every release writes and removes it at the right time, also after a rollback. The choice is
+  the spec to keep, because it exists only while the link is in its pod. The choice is
   stored in the claim's rows and status, so the claim's ids never change. The two specs cannot share a file instead,
   because a file has one CDI kind, and the kind is part of the ids that the kubelet has stored.
 - A device with nothing to attach has no guard. Its device spec serves as one: it is removed while the device is lost.

@@ -276,7 +276,7 @@ class InPodManager(Generic[S]):
             except DeviceError as error:  # The link still works, and the next verification reports the port.
                 self.context.logger.warning("%s", error)
 
-        # An agent of release 0.1.1 drops the fields of ``__complete`` when it rewrites a record, so add them again.
+        # A record that release 0.1.1 has rewritten lacks the fields of ``__complete``, so add them again.
         complete = self.__complete(link, record.allocation)
         if complete == link:
             return Recovered(outcome=Recovery.INTACT)

@@ -112,7 +112,7 @@ def device_status(
     if not row.admin_access:
         conditions.append(_network_ready(row, attachment, findings))
     # After a failed repair, the key is written even if its list is empty. So a reader can tell that no link plugin is
-    # affected, whereas a missing key means an agent of release 0.1.2, which does not write it.
+    # affected, whereas the commands and the policy controller of 0.1.7 take a missing key for an old agent.
     unrepaired = {"unrepairedLinkPlugins": list(findings.link_plugins)} if findings.drifted else {}
     return DeviceStatus(
         driver=row.key.driver,
@@ -128,8 +128,7 @@ def device_status(
 def _warnings(findings: Findings) -> JsonObject:
     """Return the warnings as a part of the entry's ``data``.
 
-    They are not written as conditions, because Dragoman's commands, also those of earlier releases, would show such
-    conditions as failures.
+    They are not written as conditions, because Dragoman's commands would show such conditions as failures.
     """
     listed = [
         {"reason": warning.reason, "message": warning.message[:_MAX_TEXT], "advice": warning.advice[:_MAX_TEXT]}
