@@ -38,7 +38,6 @@ FOREIGN_TEXT = {
     "dragoman_multus/_json/syntax_faults.py": "Python's JSON parser",
     "dragoman_multus/_pod/mentions.py": "the user, in a template",
     "dragoman_multus/_status/annotation.py": "the API server",
-    "dragoman_policy/_controller/peer_sets.py": "the API server",
     "dragoman_policy/_nftables.py": "nft",
     "dragoman_rdma/_gids.py": "the kernel",
     "dragoman_testkit/sandbox/demo/_crash.py": "the runtime",
