@@ -23,9 +23,9 @@ from typing import Any, get_args, get_origin
 
 import yaml
 
-from dragoman.model.claims import link_plugins
+from dragoman.model.claims import binding, link_plugins
 from dragoman.model.claims.policy import Policy
-from dragoman_hookspecs import Descriptor, DeviceManager, LinkPlugin, Parameters, json_key, rules, values
+from dragoman_hookspecs import Descriptor, DeviceManager, JsonObject, LinkPlugin, Parameters, json_key, rules, values
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES, MAX_RATE, MIN_RATE
 from dragoman_hookspecs.sysctl_rules import POD_SYSCTL
 from dragoman_kit.schema import annotations_at, field_types, format_of, types_at
@@ -109,7 +109,9 @@ def render() -> str:
 
     checks = {key: _check(key_hints, path=key, value=f'p["{key}"]') for key, key_hints in hints.items()}
     checks[link_plugins.KEY] = link_plugins_check(plugin for plugin in plugins if isinstance(plugin, LinkPlugin))
-    content = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
+    content: dict[str, JsonObject] = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
+    for key in binding.names(*own):  # A class must not leave these empty.
+        content[key]["binding"] = True
     return "# Written by tools/admission.py. Do not edit.\n" + yaml.safe_dump(content, width=110)
 
 

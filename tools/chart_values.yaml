@@ -160,6 +160,7 @@ properties:
       actions: {type: array, items: {enum: [Deny, Warn, Audit]}, minItems: 1}
       unknownParameters: &action {enum: [Ignore, Warn, Deny]}
       extraParameters: *parameters
+      # No effect, but releases up to 0.1.7 have it among their stored values.
       misspeltDriver: *action
       protectPools: *flag
   monitoring:

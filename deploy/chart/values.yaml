@@ -168,8 +168,6 @@ admission:
   unknownParameters: Warn
   # Keys of third-party managers. They are neither unknown nor checked.
   extraParameters: []
-  # Parameters for a driver whose name nearly matches driverName: Ignore, Warn or Deny.
-  misspeltDriver: Warn
   # Refuse to delete an AddressPool that Argo CD or Flux manages while claims hold its addresses.
   protectPools: true
 

@@ -171,7 +171,8 @@ def _two_releases(session_node):
         return helm.objects(text).values()
 
     session_node.repair()
-    first = render("first", {"driverName": OURS, "admission.misspeltDriver": "Deny", "thirdPartyNames": [LISTED]})
+    # The value misspeltDriver, which release 0.1.7 has stored, has no effect.
+    first = render("first", {"driverName": OURS, "admission.misspeltDriver": "Ignore", "thirdPartyNames": [LISTED]})
     second = render("second", {"driverName": SECOND, "admission.enabled": False})
     with applied(session_node, [*second, *first]):
         until(lambda: admit(session_node.api, "ResourceClaim", MISSPELT[0]), "the policy is in force")
@@ -205,19 +206,8 @@ def test_a_misspelt_driver_is_named_and_other_drivers_pass(node, kind):
 @pytest.mark.usefixtures("_two_releases")
 def test_the_selectors_of_a_class_show_which_driver_is_meant(node):
     name = MISSPELT[0]
-    node.api.patch(
-        "ValidatingAdmissionPolicyBinding", "first-dragoman-driver-name", {"spec": {"validationActions": ["Warn"]}}
-    )
-    try:
-        until(lambda: not admit(node.api, "ResourceClaim", name), "claims only get a warning, as by default")
-        assert "this class selects devices" in admit(
-            node.api, "DeviceClass", name, selector=f"device.driver == '{OURS}'"
-        )
-        assert admit(node.api, "DeviceClass", name, selector=f'device.driver in ["{name}", "{OURS}"]') == ""
-    finally:
-        deny = {"spec": {"validationActions": ["Deny"]}}
-        node.api.patch("ValidatingAdmissionPolicyBinding", "first-dragoman-driver-name", deny)
-        until(lambda: admit(node.api, "ResourceClaim", name), "claims are refused again")
+    assert "misspelling" in admit(node.api, "DeviceClass", name, selector=f"device.driver == '{OURS}'")
+    assert admit(node.api, "DeviceClass", name, selector=f'device.driver in ["{name}", "{OURS}"]') == ""
 
 
 def test_a_pool_of_argo_cd_or_flux_cannot_be_deleted_while_it_is_in_use(node):

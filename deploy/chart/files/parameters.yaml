@@ -1,9 +1,11 @@
 # Written by tools/admission.py. Do not edit.
 addressFrom:
+  binding: true
   condition: (type(p["addressFrom"]) == map && p["addressFrom"].all(v0, type(p["addressFrom"][v0]) == string)) &&
     size(p["addressFrom"]) <= 1
   expected: 'a map with one entry, such as {pool: storage}'
 addresses:
+  binding: true
   condition: (type(p["addresses"]) == list && p["addresses"].all(v0, type(v0) == string && isCIDR(v0))) && size(p["addresses"])
     <= 16
   expected: a list of at most 16 addresses such as 192.0.2.1/24
@@ -52,6 +54,7 @@ detectConflicts:
     == int) && string(p["detectConflicts"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
 dhcp:
+  binding: true
   condition: (type(p["dhcp"]) == bool || (type(p["dhcp"]) == string || type(p["dhcp"]) == int) && string(p["dhcp"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
 dhcpDefaultRoute:
@@ -109,6 +112,7 @@ failOverMac:
     c.lowerAscii() == p["failOverMac"].lowerAscii())
   expected: none or active or follow
 forwarding:
+  binding: true
   condition: p["forwarding"] == null || (type(p["forwarding"]) == bool || (type(p["forwarding"]) == string || type(p["forwarding"])
     == int) && string(p["forwarding"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
@@ -136,6 +140,7 @@ gsoMaxSize:
     int(p["gsoMaxSize"]) <= 524280
   expected: an integer from 1 to 524280
 guid:
+  binding: true
   condition: p["guid"] == null || (type(p["guid"]) == string) && string(p["guid"]).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){7}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){3}|(0x)?[0-9a-fA-F]{16})$")
   expected: a GUID of eight bytes such as 02:00:00:00:00:00:00:01
 hairpin:
@@ -156,6 +161,7 @@ interfaceSysctlIPv6:
     && p["interfaceSysctlIPv6"].all(k, k.matches("^[a-z0-9_]+$") && p["interfaceSysctlIPv6"][k] != "")
   expected: a map from names such as arp_filter to numbers
 ipamClaim:
+  binding: true
   condition: p["ipamClaim"] == null || type(p["ipamClaim"]) == map && p["ipamClaim"].all(k, k in ["name", "network"])
     && (!("name" in p["ipamClaim"]) || p["ipamClaim"]["name"] == null || type(p["ipamClaim"]["name"]) == string)
     && (!("network" in p["ipamClaim"]) || p["ipamClaim"]["network"] == null || type(p["ipamClaim"]["network"]) ==
@@ -222,10 +228,12 @@ locked:
   condition: type(p["locked"]) == list && p["locked"].all(v0, type(v0) == string)
   expected: a list, each item a string
 mac:
+  binding: true
   condition: p["mac"] == null || ((type(p["mac"]) == string) && string(p["mac"]).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$"))
     && p["mac"].findAll("[0-9a-fA-F]{2}").join(":").matches("(?i)^[0-9a-f][02468ace](:[0-9a-f]{2}){5}$") && !p["mac"].findAll("[0-9a-fA-F]{2}").join(":").matches("^[0:]+$")
   expected: a unicast MAC address such as 02:00:00:00:00:01
 maxTxRate:
+  binding: true
   condition: p["maxTxRate"] == null || (type(p["maxTxRate"]) == int || (type(p["maxTxRate"]) == string || type(p["maxTxRate"])
     == double) && string(p["maxTxRate"]).matches("^(-?(0|[1-9][0-9]{0,17})|[0-9]{1,20}([.][0-9]{1,20})? ?([kKMgGtT](([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?|m?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)))$"))
   expected: whole Mbit/s such as 500 or 10Gbit
@@ -236,6 +244,7 @@ miimon:
   condition: (type(p["miimon"]) == int || (type(p["miimon"]) == string || type(p["miimon"]) == double) && string(p["miimon"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
   expected: a whole number
 minTxRate:
+  binding: true
   condition: p["minTxRate"] == null || (type(p["minTxRate"]) == int || (type(p["minTxRate"]) == string || type(p["minTxRate"])
     == double) && string(p["minTxRate"]).matches("^(-?(0|[1-9][0-9]{0,17})|[0-9]{1,20}([.][0-9]{1,20})? ?([kKMgGtT](([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?|m?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)))$"))
   expected: whole Mbit/s such as 500 or 10Gbit
@@ -270,6 +279,7 @@ podSysctls:
     k.matches("^net([.][A-Za-z0-9_-]{1,64}){2,5}$") && p["podSysctls"][k] != "")
   expected: a map with keys such as net.core.somaxconn
 portIsolation:
+  binding: true
   condition: (type(p["portIsolation"]) == bool || (type(p["portIsolation"]) == string || type(p["portIsolation"])
     == int) && string(p["portIsolation"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
@@ -286,6 +296,7 @@ promiscuousBridge:
     == int) && string(p["promiscuousBridge"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
 rateLimit:
+  binding: true
   condition: p["rateLimit"] == null || type(p["rateLimit"]) == map && p["rateLimit"].all(k, k in ["ingress", "egress",
     "ingressBurst", "egressBurst"]) && (!("ingress" in p["rateLimit"]) || p["rateLimit"]["ingress"] == null || ((type(p["rateLimit"]["ingress"])
     == int || (type(p["rateLimit"]["ingress"]) == string || type(p["rateLimit"]["ingress"]) == double || type(p["rateLimit"]["ingress"])
@@ -322,6 +333,7 @@ reportAs:
   expected: '{name: a string; dns: {nameservers: a list, each item a string; domain: a string; search: a list, each
     item a string; options: a list, each item a string}}'
 requestedAddresses:
+  binding: true
   condition: type(p["requestedAddresses"]) == list && p["requestedAddresses"].all(v0, type(v0) == string && (isIP(v0)
     || isCIDR(v0)))
   expected: a list, each item an IP address
@@ -368,6 +380,7 @@ sourceRouting:
     == int) && string(p["sourceRouting"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
 spoofCheck:
+  binding: true
   condition: p["spoofCheck"] == null || (type(p["spoofCheck"]) == bool || (type(p["spoofCheck"]) == string || type(p["spoofCheck"])
     == int) && string(p["spoofCheck"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
@@ -388,18 +401,22 @@ upDelay:
   condition: (type(p["upDelay"]) == int || (type(p["upDelay"]) == string || type(p["upDelay"]) == double) && string(p["upDelay"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
   expected: a whole number
 vlan:
+  binding: true
   condition: p["vlan"] == null || ((type(p["vlan"]) == int || (type(p["vlan"]) == string || type(p["vlan"]) == double)
     && string(p["vlan"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && int(p["vlan"]) >= 0 && int(p["vlan"]) <= 4094
   expected: an integer from 0 to 4094
 vlanProtocol:
+  binding: true
   condition: p["vlanProtocol"] == null || type(p["vlanProtocol"]) == string && ["802.1Q", "802.1ad"].exists(c, c.lowerAscii()
     == p["vlanProtocol"].lowerAscii())
   expected: 802.1Q or 802.1ad
 vlanQos:
+  binding: true
   condition: p["vlanQos"] == null || (type(p["vlanQos"]) == int || (type(p["vlanQos"]) == string || type(p["vlanQos"])
     == double) && string(p["vlanQos"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
   expected: a whole number
 vlanTrunk:
+  binding: true
   condition: type(p["vlanTrunk"]) == list && p["vlanTrunk"].all(v0, (type(v0) == int || (type(v0) == string || type(v0)
     == double) && string(v0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) || type(v0) == string)
   expected: a list, each item a whole number or a string

@@ -82,22 +82,41 @@ spec:
 {{- $extraParameters = append $extraParameters . }}
 {{- end }}
 {{- end }}
-{{- $misspeltDriver := $admission.misspeltDriver | default "Warn" }}
 {{- $checks := .Files.Get "files/parameters.yaml" | fromYaml }}
+{{- $restrictions := list "locked" "linkPlugins" }}
+{{- range $key, $check := $checks }}
+{{- if and $check.binding (not (has $key $extraParameters)) }}
+{{- $restrictions = append $restrictions $key }}
+{{- end }}
+{{- end }}
 {{- if $admission.enabled }}
 {{- include "dragoman.parameterPolicy" (list . "parameters" $admission.actions) }}
-  {{- if ne $misspeltDriver "Ignore" }}
-    {{- include "dragoman.misspeltDrivers" . | nindent 4 }}
-  {{- end }}
+    - name: ofClass
+      expression: 'request.kind.kind == "DeviceClass" ? variables.parameters : []'
+    # A required parameter needs no value, and neither does one source of addresses beside another.
+    - name: empty
+      expression: >-
+        variables.ofClass.map(p, {{ toJson $restrictions | replace "," ", " }}
+        .filter(k, k in p && (p[k] == null || p[k] == []) && !p.?allowed[?k].?required.hasValue() &&
+        !(k in ["addresses", "addressFrom", "dhcp"] &&
+        ["addresses", "addressFrom", "dhcp"].exists(s, s in p && p[s] != null && p[s] != []))) +
+        {{- if not (has "namespaces" $extraParameters) }}
+        ["namespaces"].filter(k, k in p && p[k] == null) +
+        {{- end }}
+        [["rateLimit", "ingress"], ["rateLimit", "egress"], ["linkPlugins", "sourceCheck"]]
+        .filter(k, k[0] in p && type(p[k[0]]) == map && k[1] in p[k[0]] && p[k[0]][k[1]] == null &&
+        !p.?allowed[?k[0]].?required.hasValue()).map(k, k.join("."))
+        ).filter(keys, size(keys) > 0)
   validations:
-    {{- if ne $misspeltDriver "Ignore" }}
-    # Here the mistake is certain, and would drop the rules for tenants.
-    - expression: >-
-        !variables.selectors.exists(s, s.contains('{{ quote .Values.driverName }}')) || !variables.misspelt
+    - expression: size(variables.empty) == 0
       messageExpression: >-
-        "this class selects devices of {{ .Values.driverName }}, which would ignore the parameters for opaque.driver " +
-        variables.suspects.join(" or ") + ": correct the name"
-    {{- end }}
+        "parameter " + variables.empty[0][0] + " is empty, which would lift a restriction: give it a value, or remove it"
+    - expression: >-
+        variables.ofClass.all(p, p.?allowed.orValue({}).all(n, [p.allowed[n]].all(rule,
+        (["values", "min", "max", "within"].all(k, !(k in rule)) ||
+        ["values", "min", "max", "within"].exists(k, k in rule && rule[k] != null)) &&
+        !("min" in rule && "max" in rule && (rule.min == null) != (rule.max == null)))))
+      message: a rule under allowed has a key without a value (null), which would widen it
     - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "locked" in p || "allowed" in p)
       message: locked and allowed belong to the parameters of a device class
     {{- range $key := list "namespaces" "reportAs" }}
@@ -131,16 +150,14 @@ spec:
         "parameter " + variables.unknown[0][0] + " is unknown: correct it, or, if a third-party manager takes it, " +
         "add it to the chart's admission.extraParameters"
 {{- end }}
-{{- if ne $misspeltDriver "Ignore" }}
 ---
-{{ include "dragoman.parameterPolicy" (list . "driver-name" (list $misspeltDriver)) }}
+{{ include "dragoman.parameterPolicy" (list . "driver-name" $admission.actions) }}
     {{- include "dragoman.misspeltDrivers" . | nindent 4 }}
   validations:
     - expression: "!variables.misspelt"
       messageExpression: >-
-        "opaque.driver " + variables.suspects.join(" or ") + " looks like a misspelling of {{ .Values.driverName }}, which would " +
-        "ignore these parameters: correct it, or, if it is another driver, add it to the chart's thirdPartyNames"
-{{- end }}
+        "opaque.driver " + variables.suspects.join(" or ") + " looks like a misspelling of {{ .Values.driverName }}" +
+        ": correct it, or, if it is another driver, add it to the chart's thirdPartyNames"
 {{- end }}
 ---
 # Tells the policies of other releases that this driver exists. Neither the resource nor the account does.

@@ -335,38 +335,30 @@ spec:
       expression: >-
         variables.config.filter(c, has(c.opaque) && c.opaque.driver == "net.dragoman.dev")
         .map(c, c.opaque.parameters)
-    - name: selectors
-      expression: dyn(object).?spec.?selectors.orValue([]).map(s, s.?cel.?expression.orValue("").replace("'", '"'))
-    # A class that selects a driver's devices spells that driver as it means to.
-    - name: others
+    - name: ofClass
+      expression: 'request.kind.kind == "DeviceClass" ? variables.parameters : []'
+    # A required parameter needs no value, and neither does one source of addresses beside another.
+    - name: empty
       expression: >-
-        variables.config.filter(c, has(c.opaque)).map(c, c.opaque.driver)
-        .filter(d, !(d in ["net.dragoman.dev"]))
-        .filter(d, !variables.selectors.exists(s, s.contains('"' + d + '"')))
-    - name: similar
-      expression: >-
-        variables.others.filter(d,
-        d.lowerAscii() == "dragoman.dev" ||
-        d.lowerAscii().matches("^net[.]dragoman([.][^.]*)?$") ||
-        d.lowerAscii().replace("-", "").replace(".", "").matches(
-        "^(netdrago(mand(ev.?.?|(e.?|.?e|.?)v.?|(e.?.?|.?e.?|.?.?e|.?.?|.?.?)v|e.?.?|(e.?|.?e|.?).?|ve.?|.?ve)|(ma(n.?|.?n|.?)|(m.?|.?m|.?)an|m.?n|amn|mna)d(ev.?|(e.?|.?e|.?)v|e.?|ve)|(ma(n.?.?|.?n.?|.?.?n|.?.?|.?.?)|(m.?|.?m|.?)a(n.?|.?n|.?)|(m.?.?|.?m.?|.?.?m|.?.?|.?.?)an|m.?(n.?|.?n|.?)|(m.?|.?m|.?).?n|am(n.?|.?n|.?)|.?amn|mna.?|(m.?|.?m|.?)na)dev|man.?(ev.?|(e.?|.?e|.?)v|e.?|ve)|(ma(n.?|.?n|.?)|(m.?|.?m|.?)an|m.?n|amn|mna).?ev|madn(ev.?|(e.?|.?e|.?)v|e.?|ve)|(ma.?|(m.?|.?m|.?)a|m.?|am)dnev|maned(v.?|.?v|.?)|(ma(n.?|.?n|.?)|(m.?|.?m|.?)an|m.?n|amn|mna)edv)|(netd(ra(g.?|.?g|.?)|(r.?|.?r|.?)ag|r.?g|arg|rga)|(ne(t.?|.?t|.?)|(n.?|.?n|.?)et|n.?t|ent|nte)drag|net.?rag|nedtrag|netrdag)o(mand(ev.?|(e.?|.?e|.?)v|e.?|ve)|(ma(n.?|.?n|.?)|(m.?|.?m|.?)an|m.?n|amn|mna)dev|man.?ev|madnev|manedv)|(netd(ra(g.?.?|.?g.?|.?.?g|.?.?|.?.?)|(r.?|.?r|.?)a(g.?|.?g|.?)|(r.?.?|.?r.?|.?.?r|.?.?|.?.?)ag|r.?(g.?|.?g|.?)|(r.?|.?r|.?).?g|ar(g.?|.?g|.?)|.?arg|rga.?|(r.?|.?r|.?)ga)|(ne(t.?|.?t|.?)|(n.?|.?n|.?)et|n.?t|ent|nte)d(ra(g.?|.?g|.?)|(r.?|.?r|.?)ag|r.?g|arg|rga)|(ne(t.?.?|.?t.?|.?.?t|.?.?|.?.?)|(n.?|.?n|.?)e(t.?|.?t|.?)|(n.?.?|.?n.?|.?.?n|.?.?|.?.?)et|n.?(t.?|.?t|.?)|(n.?|.?n|.?).?t|en(t.?|.?t|.?)|.?ent|nte.?|(n.?|.?n|.?)te)drag|net.?(ra(g.?|.?g|.?)|(r.?|.?r|.?)ag|r.?g|arg|rga)|(ne(t.?|.?t|.?)|(n.?|.?n|.?)et|n.?t|ent|nte).?rag|nedt(ra(g.?|.?g|.?)|(r.?|.?r|.?)ag|r.?g|arg|rga)|(ne.?|(n.?|.?n|.?)e|n.?|en)dtrag|netrd(ag.?|(a.?|.?a|.?)g|a.?|ga)|(ne(t.?|.?t|.?)|(n.?|.?n|.?)et|n.?t|ent|nte)rdag)omandev|netdrag.?(mand(ev.?|(e.?|.?e|.?)v|e.?|ve)|(ma(n.?|.?n|.?)|(m.?|.?m|.?)an|m.?n|amn|mna)dev|man.?ev|madnev|manedv)|(netd(ra(g.?|.?g|.?)|(r.?|.?r|.?)ag|r.?g|arg|rga)|(ne(t.?|.?t|.?)|(n.?|.?n|.?)et|n.?t|ent|nte)drag|net.?rag|nedtrag|netrdag).?mandev|netdraog(mand(ev.?|(e.?|.?e|.?)v|e.?|ve)|(ma(n.?|.?n|.?)|(m.?|.?m|.?)an|m.?n|amn|mna)dev|man.?ev|madnev|manedv)|(netd(ra.?|(r.?|.?r|.?)a|r.?|ar)|(ne(t.?|.?t|.?)|(n.?|.?n|.?)et|n.?t|ent|nte)dra|net.?ra|nedtra|netrda)ogmandev|netdragmo(and(ev.?|(e.?|.?e|.?)v|e.?|ve)|(an.?|(a.?|.?a|.?)n|a.?|na)dev|an.?ev|adnev|anedv)|(netd(ra(g.?|.?g|.?)|(r.?|.?r|.?)ag|r.?g|arg|rga)|(ne(t.?|.?t|.?)|(n.?|.?n|.?)et|n.?t|ent|nte)drag|net.?rag|nedtrag|netrdag)moandev)$"))
-    # The cost limit of an expression allows two lookups, and that of a message none.
-    - name: suspects
-      expression: >-
-        variables.similar.all(d, d == variables.similar[0]) ? variables.similar[?0].optMap(d, [d]).orValue([]) :
-        [variables.similar[0], variables.similar.filter(d, d != variables.similar[0])[0]]
-    # Every release registers its driver's name with RBAC, the only other objects that a policy can search.
-    - name: misspelt
-      expression: >-
-        variables.suspects.exists(d, !authorizer.serviceAccount("kube-system", "dragoman-releases")
-        .group("dragoman.dev").resource("drivers").name(d).check("use").allowed())
+        variables.ofClass.map(p, ["locked", "linkPlugins", "addressFrom", "addresses", "dhcp", "forwarding", "guid", "ipamClaim", "mac", "maxTxRate", "minTxRate", "portIsolation", "rateLimit", "requestedAddresses", "spoofCheck", "vlan", "vlanProtocol", "vlanQos", "vlanTrunk"]
+        .filter(k, k in p && (p[k] == null || p[k] == []) && !p.?allowed[?k].?required.hasValue() &&
+        !(k in ["addresses", "addressFrom", "dhcp"] &&
+        ["addresses", "addressFrom", "dhcp"].exists(s, s in p && p[s] != null && p[s] != []))) +
+        ["namespaces"].filter(k, k in p && p[k] == null) +
+        [["rateLimit", "ingress"], ["rateLimit", "egress"], ["linkPlugins", "sourceCheck"]]
+        .filter(k, k[0] in p && type(p[k[0]]) == map && k[1] in p[k[0]] && p[k[0]][k[1]] == null &&
+        !p.?allowed[?k[0]].?required.hasValue()).map(k, k.join("."))
+        ).filter(keys, size(keys) > 0)
   validations:
-    # Here the mistake is certain, and would drop the rules for tenants.
-    - expression: >-
-        !variables.selectors.exists(s, s.contains('"net.dragoman.dev"')) || !variables.misspelt
+    - expression: size(variables.empty) == 0
       messageExpression: >-
-        "this class selects devices of net.dragoman.dev, which would ignore the parameters for opaque.driver " +
-        variables.suspects.join(" or ") + ": correct the name"
+        "parameter " + variables.empty[0][0] + " is empty, which would lift a restriction: give it a value, or remove it"
+    - expression: >-
+        variables.ofClass.all(p, p.?allowed.orValue({}).all(n, [p.allowed[n]].all(rule,
+        (["values", "min", "max", "within"].all(k, !(k in rule)) ||
+        ["values", "min", "max", "within"].exists(k, k in rule && rule[k] != null)) &&
+        !("min" in rule && "max" in rule && (rule.min == null) != (rule.max == null)))))
+      message: a rule under allowed has a key without a value (null), which would widen it
     - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "locked" in p || "allowed" in p)
       message: locked and allowed belong to the parameters of a device class
     - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "namespaces" in p)
@@ -1090,8 +1082,8 @@ spec:
   validations:
     - expression: "!variables.misspelt"
       messageExpression: >-
-        "opaque.driver " + variables.suspects.join(" or ") + " looks like a misspelling of net.dragoman.dev, which would " +
-        "ignore these parameters: correct it, or, if it is another driver, add it to the chart's thirdPartyNames"
+        "opaque.driver " + variables.suspects.join(" or ") + " looks like a misspelling of net.dragoman.dev" +
+        ": correct it, or, if it is another driver, add it to the chart's thirdPartyNames"
 ---
 # Source: dragoman/templates/admission.yaml
 apiVersion: admissionregistration.k8s.io/v1
@@ -1130,7 +1122,7 @@ metadata:
     app.kubernetes.io/component: driver-name
 spec:
   policyName: dragoman-driver-name
-  validationActions: ["Warn"]
+  validationActions: ["Deny"]
 ---
 # Source: dragoman/templates/pool-protection.yaml
 # Argo CD and Flux delete the AddressPools that leave their source. Argo CD would delete this policy together with the

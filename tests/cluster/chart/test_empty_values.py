@@ -53,7 +53,7 @@ def test_the_values_that_restrict_tenants(seed, tmp_path):
     admission = {"enabled": True, "actions": ["Deny"], "protectPools": True}
     keys = {
         "deviceClasses": {"red": {"pool": pool, "selectors": [selector], "parameters": {"locked": ["*"]}}},
-        "admission": admission | {"unknownParameters": "Deny", "misspeltDriver": "Deny"},
+        "admission": admission | {"unknownParameters": "Deny"},
         "multus": {"namespaces": ["default"], "rules": {"default": rule}},
         "plugins": {"policy": {"enabled": True, "enforce": True, "unenforceable": "refuse"}},
     }

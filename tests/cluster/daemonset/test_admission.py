@@ -20,7 +20,7 @@ GOOD = {
     "mtu": [68, 65536, "1500", 1500.0],
     "vlan": [0, 4094],
     "mac": ["02:00:00:00:00:01", "0A:BB:CC:DD:EE:FF", "02-00-00-00-00-01", "0200.0000.0001", "020000000001"],
-    "addresses": [[], ["2001:DB8::1/64"], SIXTEEN],
+    "addresses": [["2001:DB8::1/64"], SIXTEEN],
     "routes": [
         [{"destination": "default", "gateway": "192.0.2.1"}],
         [{"destination": "10.0.0.0/8", "metric": 5, "mtu": "1400", "advmss": 1360}],
@@ -71,16 +71,33 @@ BAD = {
     "trust": ["maybe", 2],
     "vlanProtocol": ["802.1", 802.1],
     "maxTxRate": ["10GB", "100m"],
-    "locked": ["mtu", ["address"]],
-    "allowed": [{"vlan": {"maximum": 1}}, {"addresses": {"within": ["10.0.0.1/8"]}}, {"vlans": {}}],
-    "namespaces": ["red", ["Red"]],
+    "locked": ["mtu", ["address"], []],
+    "allowed": [
+        {"vlan": {"maximum": 1}},
+        {"addresses": {"within": ["10.0.0.1/8"]}},
+        {"vlans": {}},
+        {"mtu": {"max": None}},
+        {"mtu": {"min": 1280, "max": None}},
+    ],
+    "namespaces": ["red", ["Red"], None],
     "podIfname": ["net1"],
 }
 ONLY_IN_CLASSES = {
     "namespaces": [["red", "blue"]],
     "reportAs": [{"name": "red/storage", "dns": {"search": ["example.com"]}}],
     "locked": [["*", "interfaceSysctlIPv4.forwarding"]],
-    "allowed": [{"vlan": {"min": 1, "max": "9"}}, {"maxTxRate": {"max": "1Gbit"}}],
+    "allowed": [
+        {"vlan": {"min": 1, "max": "9"}},
+        {"maxTxRate": {"max": "1Gbit"}},
+        {"mtu": {"values": [1500], "max": None}},
+    ],
+}
+ONLY_IN_CLAIMS = {
+    "vlan": [None],
+    "addresses": [[]],
+    "maxTxRate": [None],
+    "rateLimit": [None, {"egress": None}],
+    "linkPlugins": [None, {"sourceCheck": None}],
 }
 KINDS = {
     "class": lambda values: objects.device_class("any", values),
@@ -104,6 +121,8 @@ def test_parameters_of_third_party_managers_and_of_other_drivers_pass(node, agen
     assert "mtu must be an integer from 68 to 65536" in until(lambda: refusal(node.api, bad), "the policy is in force")
     bad["spec"]["devices"]["config"][0]["opaque"]["driver"] = "gpu.example.com"
     assert not refusal(node.api, bad)
+    assert not refusal(node.api, KINDS["class"]({"vlan": None, "allowed": {"vlan": {"required": True}}}))
+    assert not refusal(node.api, KINDS["class"]({"addresses": [], "dhcp": True, "rateLimit": {}}))
     assert not refusal(node.api, KINDS["class"]({"wavelength": {"nm": 1550}, "locked": ["wavelength.nm"]}))
 
 
@@ -113,7 +132,12 @@ def test_the_policy_and_config_check_agree(node, agent, tmp_path):
     until(lambda: not refusal(node.api, KINDS["claim"]({"wavelength": 1})), "a listed key passes")
     cases = {}
     for kind, make in KINDS.items():
-        for table, valid in ((GOOD, True), (BAD, False), (ONLY_IN_CLASSES, kind == "class")):
+        for table, valid in (
+            (GOOD, True),
+            (BAD, False),
+            (ONLY_IN_CLASSES, kind == "class"),
+            (ONLY_IN_CLAIMS, kind != "class"),
+        ):
             for parameters in ({key: value} for key, values in table.items() for value in values):
                 manifest = make(parameters)
                 manifest["metadata"]["name"] = name = f"case-{len(cases)}"
