@@ -1,6 +1,5 @@
 """Classes and templates that release 0.1.6 accepted, although a rule or a key of theirs was not in force."""
 
-import json
 import re
 import shutil
 import uuid
@@ -86,18 +85,16 @@ async def test_prepared_claims_outlive_an_upgrade_a_reboot_and_a_lost_ledger_and
         assert "with those of DeviceClass open," in trial.events("new-open", "FailedPrepare")[0]
 
 
-async def test_the_command_of_the_manual_finds_them_in_a_cluster(tmp_path):
+async def test_the_command_of_the_manual_finds_them_in_a_cluster():
     page = (Path(__file__).parents[2] / "docs/operate/upgrade.md").read_text()
-    (plurals,) = re.findall(r"\$ kubectl get (\S+) -A -o json \| dragoman config check -\n", page)
+    (command,) = re.findall(r"\$ dragoman (config check .*)\n", page)
     async with workplace() as make:
         trial = await make()
         trial.offer_uplink()
         await trial.start()
         # These classes name no manager, so only the slices show that their devices take no VLAN.
         trial.apply(*manifests(f'device.attributes["{objects.DRIVER}"].ifName == "dummy0"'))
-        items = [body for plural in plurals.split(",") for body in trial.api.list(plural)]
-        (tmp_path / "dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
-        output = await trial.run("config", "check", str(tmp_path / "dump.json"))
+        output = await trial.run(*command.split())
 
     assert output.code == 1
     assert sorted(re.findall(r": (DeviceClass|ResourceClaimTemplate) (?:default/)?(\w+):", output.out)) == [

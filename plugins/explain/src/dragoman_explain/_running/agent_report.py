@@ -32,7 +32,7 @@ _CLAIM_FAILURES: Final = ("PrepareFailed", "ClaimFailing", "AllocationChanged")
 """Reasons of problems that say that a claim's devices cannot be prepared, attached or released."""
 _SHOWN_ON_LINKS: Final = ("PodWaiting", "DeviceUnhealthy")
 """Reasons of problems that are skipped, because the state of the pod's links shows them already."""
-_LASTING_CAUSES: Final = ("NumaMisaligned", "LinkMayBeInvisible")
+_LASTING_CAUSES: Final = ("NumaMisaligned",)
 """Reasons of events that matter as long as their pod exists, and are shown as causes."""
 _LASTING_NOTES: Final = ("StartedWithoutDevice", "DeviceNotRecorded", "VariableOverwritten")
 """Reasons of events that matter as long as their pod exists, and are shown as notes."""

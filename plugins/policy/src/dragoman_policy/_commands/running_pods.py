@@ -15,9 +15,11 @@ import msgspec
 
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, RegisterChecks, values
 from dragoman_kit.claims import ReportedDevice, StatusData
+from dragoman_kit.commands.workloads import pod_templates
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.wording import some
 from dragoman_policy import _bypass, _findings
+from dragoman_policy._commands.new_pods import NewPods
 from dragoman_policy._commands.objects import Objects
 from dragoman_policy._grants import selecting
 from dragoman_policy._names import API_VERSION, KIND
@@ -28,8 +30,8 @@ from dragoman_policy._topology import Endpoint
 
 _MALFORMED: Final = (KeyError, TypeError, AttributeError, ValueError)
 """What reading a malformed object raises. Other checks report such an object."""
-_CLAIM: Final = r"""\bkind["']?\s*:\s*["']?ResourceClaim\b"""
-"""Selects the claims of every API version, in YAML or JSON."""
+_CLAIM: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass)\b"""
+"""Selects the claims, templates and classes of every API version, in YAML or JSON."""
 _REFUSED: Final = "would not start again"
 
 
@@ -42,6 +44,7 @@ class RunningPods:
         """The policies by namespace."""
         self._unfiltered: defaultdict[str, set[str]] = defaultdict(set)
         """The names of the selected pods that have an unfiltered link, by the policy's key."""
+        self._new_pods = NewPods()
         self._refuses = True
         self._has_claims = False
         self._has_pods_with_claims = False
@@ -51,7 +54,7 @@ class RunningPods:
         request.add_settings("policy", self._keep_settings)
         request.add_matching(_CLAIM, self._keep_claims)
         request.add(API_VERSION, KIND, self._keep_policies)
-        request.add("*", "*", lambda bodies: [self._check_pod(body) for body in bodies])
+        request.add("*", "*", lambda bodies: [self._check_workload(body) for body in bodies])
         request.add(API_VERSION, KIND, lambda bodies: [list(self._check_policy(body)) for body in bodies])
         request.add_notes(self._notes)
 
@@ -60,6 +63,7 @@ class RunningPods:
 
     def _keep_claims(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         for body in bodies:
+            self._new_pods.add(body)
             if body.get("kind") == "ResourceClaim":
                 self._has_claims = True
                 # The driver may have any name, so it is known by the form of its status.
@@ -75,9 +79,19 @@ class RunningPods:
             self._policies[policy.namespace].append(policy)
         return [[] for _ in bodies]
 
+    def _check_workload(self, body: JsonObject) -> list[Fault]:
+        if body.get("kind") == "Pod" and text_at(body, "status", "phase"):
+            return self._check_pod(body)
+
+        namespace = text_at(body, "metadata", "namespace") or "default"
+        policies = self._policies.get(namespace, ()) if self._refuses else ()
+        faults: list[Fault] = []
+        for template in pod_templates(body):
+            with contextlib.suppress(*_MALFORMED):
+                faults += self._new_pods.warnings(template, namespace, policies)
+        return faults
+
     def _check_pod(self, body: JsonObject) -> list[Fault]:
-        if body.get("kind") != "Pod" or not text_at(body, "status", "phase"):
-            return []
         self._has_pods_with_claims |= bool(object_at(body, "spec").get("resourceClaims"))
         try:
             self._objects.add(body)

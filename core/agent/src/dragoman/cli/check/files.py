@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Final
 
 from dragoman.builtin.fragments import fragment
-from dragoman.cli.check import patches, unrelated, values
+from dragoman.cli.check import node_reports, patches, unrelated, values
 from dragoman.cli.check.candidates import Plugins
 from dragoman.cli.check.charts import Charts, seems_our_values
 from dragoman.cli.check.objects import Objects
@@ -36,6 +36,7 @@ from dragoman_allocator.validation.manifests import DRA_KINDS
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands import manifests, workloads
+from dragoman_kit.commands.kinds import NODE_REPORTS
 from dragoman_kit.commands.manifests import title
 from dragoman_kit.documents import DocumentError
 from dragoman_kit.schema import json_errors
@@ -52,13 +53,17 @@ _TYPO_SIMILARITY: Final = 0.9
 
 
 def check_paths(
-    paths: Iterable[Path], installed: Installed, driver: str | None, checks: Sequence[PluginCheck] = ()
+    paths: Iterable[Path],
+    installed: Installed,
+    driver: str | None,
+    checks: Sequence[PluginCheck] = (),
+    dumps: Iterable[manifests.File] = (),
 ) -> Results:
-    """Check files and folders. Parameters are checked for ``driver``, or for those that the settings name.
+    """Check files, folders and ``dumps``. Parameters are checked for ``driver``, or those that the settings name.
 
     Raises ``Unreadable`` if a file cannot be opened.
     """
-    return check_files(find_files(paths), installed, driver, checks)
+    return check_files([*find_files(paths), *dumps], installed, driver, checks)
 
 
 def find_files(paths: Iterable[Path]) -> Iterator[manifests.File]:
@@ -107,6 +112,8 @@ def check_files(
     checker.plugin_kinds.find_references(checker.references)
     checker.plugin_kinds.collect_notes()
     checker.references.follow()
+    for report, warning in node_reports.warnings(checker.node_reports):
+        checker.results.add(report, [warning])
 
     if places := list(dict.fromkeys(checker.results.unrendered)):
         advice = "pipe in the output of `flux build kustomization` or `helm template` with -f -"
@@ -130,6 +137,7 @@ class _Checker:
         self.charts = Charts(self.results, self.settings, self.objects, self.references, installed)
         self.plugin_kinds = PluginKinds(self.results, checks)
         """Runs the checks that plugins add, for objects of their kinds and for documents that match their patterns."""
+        self.node_reports: list[manifests.Manifest] = []
         self.skipped = unrelated.Skipped()
         self._patches = patch_files
         self._kinds = _KINDS | self.plugin_kinds.kinds
@@ -282,6 +290,8 @@ class _Checker:
                     self.results.add(manifest, too_deep)
                 else:
                     self.settings.add_object(name, body)
+            elif (body.get("apiVersion"), kind) == (API_VERSION, NODE_REPORTS.kind):
+                self.node_reports.append(manifest)
             else:
                 self._other_object(file, manifest, is_matched=is_matched)
 

@@ -5,14 +5,17 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import asdict
 from pathlib import Path
+from typing import Any
 
 import click
 
 from dragoman.cli import command_plugins, descriptors
-from dragoman.cli.check import findings
+from dragoman.cli.check import cluster, findings
 from dragoman.cli.check.files import check_paths
 from dragoman.cli.check.results import Results
 from dragoman.cli.formats import dump, output_option
+from dragoman.cli.scope import Scope, access_options
+from dragoman_hookspecs import Fault
 from dragoman_kit.commands.terminal import printable
 
 _INPUT = click.Path(exists=True, allow_dash=True, path_type=Path)
@@ -21,26 +24,47 @@ _INPUT = click.Path(exists=True, allow_dash=True, path_type=Path)
 @click.command("check")
 @click.argument("files", nargs=-1, type=_INPUT)
 @click.option("-f", "--filename", "more", multiple=True, type=_INPUT, help="A file or folder, like an argument.")
-@click.option("--driver", metavar="NAME", help="Driver whose parameters are checked. [default: from the settings]")
+@click.option("--cluster", "in_cluster", is_flag=True, help="Check the objects in the cluster too.")
 @click.option("--strict", is_flag=True, help="Exit with 1 for a warning too.")
+@access_options
 @output_option()
 @click.pass_context
 def check(
-    ctx: click.Context, /, files: Sequence[Path], more: Sequence[Path], *, driver: str | None, strict: bool, output: str
+    ctx: click.Context,
+    /,
+    files: Sequence[Path],
+    more: Sequence[Path],
+    *,
+    in_cluster: bool,
+    strict: bool,
+    output: str,
+    **access: Any,
 ) -> None:
-    """Check settings, NodeConfigs, ClusterConfigs, ConfigFragments, claims, templates, classes and pods, offline.
+    """Check settings, NodeConfigs, ClusterConfigs, ConfigFragments, claims, templates, classes and pods.
 
     FILES are files, folders or - for standard input. Claims are checked against the classes and pods among them.
     The chart's settings and classes are checked in a values file, a HelmRelease, an Application and Helm's output.
     Settings files are merged in order, with their conf.d and the environment, and each NodeConfig or ClusterConfig is
     checked on top. Plugins' sections, parameters and kinds, such as AddressPool, are checked if the plugins are
-    installed here. Exit code 1 if there is an error, or with --strict a warning.
+    installed here. Only --cluster reads the API server: the same kinds, the workloads that ask for devices, and the
+    problems that the nodes report. Exit code 1 if there is an error, or with --strict a warning.
     """
-    if not files and not more:
-        raise click.UsageError("specify a file, a folder or - for standard input")
+    if not (files or more or in_cluster):
+        raise click.UsageError("specify a file, a folder or - for standard input, or --cluster")
+    if not in_cluster and (access["kubeconfig"] or access["context"]):
+        raise click.UsageError("--kubeconfig and --context need --cluster")
+
+    dumps = []
+    denied: list[str] = []
+    if in_cluster:
+        with Scope(ctx.obj, cluster=True, **access).connect() as api:
+            objects, denied = cluster.dump(api)
+        dumps.append(objects)
 
     checks, problems = command_plugins.checks()
-    results = check_paths([*files, *more], descriptors.find(), driver, checks)
+    results = check_paths([*files, *more], descriptors.find(), access["driver"], checks, dumps)
+    if denied:
+        results.add("cluster", [Fault("", f"not checked, because you may not list them: {', '.join(denied)}")])
 
     results.warnings = list(dict.fromkeys([*problems, *results.warnings]))
     if output == "table":
