@@ -130,14 +130,17 @@ def test_a_named_network_skips_a_static_address_and_the_command_finds_both_holde
     two = {"cidr": "198.18.1.7/24", "start": "198.18.1.30", "end": "198.18.1.39", "exclude": excluded}
     apply(case, address_pool("blue", two, network="blue", allowOverlap=True))
 
-    def start(pod, parameters):
-        claim = objects.claim(pod, objects.request("net", "shared"), config=[objects.config(parameters)])
+    # Without the consent of its class, a claim cannot have an address that a pool assigns.
+    case.node.api.apply(objects.device_class("shared", {"allowed": {"addresses": {}}}, name="static"))
+
+    def start(pod, device_class, parameters):
+        claim = objects.claim(pod, objects.request("net", device_class), config=[objects.config(parameters)])
         case.create(claim, objects.pod(pod, objects.of_claim(pod)))
         case.running(pod)
 
     try:
-        start("static", {"addresses": ["198.18.1.30/24"]})
-        start("pooled", {"podIfName": "net1", "addressFrom": {"pool": "blue"}})
+        start("static", "static", {"addresses": ["198.18.1.30/24"]})
+        start("pooled", "shared", {"podIfName": "net1", "addressFrom": {"pool": "blue"}})
 
         assert "198.18.1.31/24" in case.exec("pooled", "ip", "address", "show", "net1")
         case.until(lambda: row(case, "blue")[:4] == ["2", "1", "0", "True"], "the pool is full")
@@ -149,7 +152,7 @@ def test_a_named_network_skips_a_static_address_and_the_command_finds_both_holde
             ("pooled", "pool", "blue", files.NODE),
         ]
     finally:
-        case.node.kubectl("delete", "addresspools", "blue")
+        case.node.kubectl("delete", "addresspool/blue", "deviceclass/static")
 
 
 @pytest.mark.extended

@@ -25,7 +25,7 @@ VALUE_SETS = {
         f"monitoring.{name}": {"enabled": True, "labels": {"release": "1"}}
         for name in ("serviceMonitor", "alerts", "dashboard")
     },
-    "microk8s": {"host.preset": "microk8s", "agent.maxSurge": 3, "controller.replicas": 2, "crds.keep": True},
+    "microk8s": {"host.preset": "microk8s", "agent.maxSurge": 3, "controller.replicas": 2},
     "openshift": {"host.preset": "openshift", "agent.securityContext": {"appArmorProfile": {"type": "Unconfined"}}},
     "gke": {"host.preset": "gke", "controller.podSecurityContext": {"runAsUser": 1000680000, "fsGroup": 7}},
     "custom": {

@@ -137,14 +137,15 @@ def database(cluster, case, nodes):
     cluster.kubectl("wait", "--for=condition=Established", "crd/addressreservations.dragoman.dev")
     pool = address_pool("stable", "198.18.1.0/24", "2001:db8:1::/64")
     cluster.api.apply(pool | {"spec": pool["spec"] | {"stable": True}})
-    config = objects.config({"addressFrom": {"pool": "stable"}})
+    parameters = {"podIfName": "net1", "addressFrom": {"pool": "stable"}}
+    cluster.api.apply(objects.device_class("lan", parameters, name="stable"))
     pod = objects.pod("db", objects.of_template("stable"), labels={"app": "db"}, **on(nodes[0]))
     template = {"metadata": {"labels": {"app": "db"}}, "spec": pod["spec"]}
     spec = {"selector": {"matchLabels": {"app": "db"}}, "template": template, "updateStrategy": {"type": "OnDelete"}}
-    service = {"name": "db", "annotations": {"dragoman.dev/network": "lan", "dragoman.dev/selector": "app=db"}}
+    service = {"name": "db", "annotations": {"dragoman.dev/network": "stable", "dragoman.dev/selector": "app=db"}}
     ports = [{"name": "sql", "port": 5432}]
     case.create(
-        objects.template("stable", objects.request("net", "lan"), config=[config]),
+        objects.template("stable", objects.request("net", "stable")),
         {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec},
         {"apiVersion": "v1", "kind": "Service", "metadata": service, "spec": {"clusterIP": "None", "ports": ports}},
         objects.pod("peer", objects.of_template("stable"), **on(nodes[2])),
@@ -155,6 +156,7 @@ def database(cluster, case, nodes):
     cluster.repair()
     case.api.delete("StatefulSet", "db")
     case.delete("db-0", "peer")
+    cluster.api.delete("DeviceClass", "stable")
     cluster.api.patch("AddressPool", "stable", {"spec": {"stable": False}})
 
     def reserved():

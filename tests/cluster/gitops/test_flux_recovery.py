@@ -50,7 +50,7 @@ def test_a_wrong_image_is_corrected_by_a_commit(flux):
 
 def test_a_deleted_release_whose_hook_prints_its_log_has_a_way_out(flux):
     site = flux.site
-    flux.deploy(site.current, {"uninstall": {"printLogs": True}})
+    flux.deploy(site.released, {"uninstall": {"printLogs": True}})
     site.shell("kubectl delete helmrelease dragoman --namespace flux-system --wait=false")
     log = site.node.parts["helm-controller"].log
     until(lambda: "OutputContainerLogsForPodList" in log.read_text(), "helm-controller panics")
