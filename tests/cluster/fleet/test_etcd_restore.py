@@ -75,7 +75,8 @@ def shop(case):
 
 
 def read_kernels(cluster):
-    return [kernel.read(node.name, node.spaces.pid) for node in cluster.nodes]
+    """A read fails if a link comes or goes meanwhile, and is then repeated."""
+    return until(lambda: [kernel.read(node.name, node.spaces.pid) for node in cluster.nodes], "the nodes are read")
 
 
 def holders(cluster):
