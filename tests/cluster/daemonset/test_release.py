@@ -1,6 +1,7 @@
 """The life of a release: configured with one object, upgraded, rolled back and uninstalled, with real Helm."""
 
 import json
+import re
 import sys
 from functools import partial
 
@@ -13,6 +14,7 @@ from tests.cluster.harness.nodes.cluster import run_helm
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.scenarios import witness
 from tests.cluster.harness.tools import Failed
+from tests.objects.addresses import address_pool
 
 
 def runs_only(case, tag):
@@ -104,6 +106,8 @@ def test_helm_3_also_refuses_to_uninstall_while_a_claim_is_prepared(case):
 
     assert "net1" in case.exec("holder", "ip", "link")
     helm_3("rollback", helm.NAME, str(json.loads(helm_3("status", helm.NAME, "-ojson"))["version"]))
+    # The failed Job stays for its log, until the next uninstall that runs hooks.
+    case.node.kubectl("delete", "job/dragoman-uninstall", f"--namespace={helm.NAME}", "--cascade=foreground")
 
 
 @pytest.mark.extended
@@ -125,6 +129,49 @@ def test_after_an_uninstall_without_hooks_a_pod_keeps_its_link_and_terminates_on
 
     case.agent.start()
     case.delete("holder")
+
+
+@pytest.mark.extended
+def test_a_stateful_set_has_its_address_and_mac_again_after_an_uninstall_and_a_new_install(case):
+    def identity():
+        case.until(lambda: case.api.get("Pod", "db-0"), "the pod exists")
+        case.running("db-0")
+        return re.findall(r"(?:ether|inet) (\S+)", case.exec("db-0", "ip", "address", "show", "net1"))
+
+    def stored():
+        return {
+            body["metadata"]["uid"] for kind in ("AddressPool", "AddressReservation") for body in case.api.list(kind)
+        }
+
+    config = objects.config({"podIfName": "net1", "addressFrom": {"pool": "kept"}})
+    pod = objects.pod("db", objects.of_template("net"))
+    labels = {"app": "db"}
+    spec = {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod["spec"]}}
+    case.create(
+        address_pool("kept", "198.18.4.0/22", stable=True),
+        objects.template("net", objects.request("net", "uplink"), config=[config]),
+        {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec},
+    )
+    mac, address = identity()
+    before = stored()
+    assert len(before) >= 2
+
+    case.api.patch("StatefulSet", "db", {"spec": {"replicas": 0}})
+    case.until(lambda: not case.api.list("ResourceClaim"), "the claim is gone")
+    case.agent.installed = None
+    case.agent.helm("uninstall", helm.NAME, "--wait")
+    case.until(lambda: not case.api.within(helm.NAME).list("Pod"), "the release's pods are gone")
+    assert stored() == before
+
+    case.agent.start()
+    case.api.patch("StatefulSet", "db", {"spec": {"replicas": 1}})
+    assert identity() == [mac, address]
+    assert stored() == before
+
+    case.api.delete("StatefulSet", "db")
+    case.delete("db-0")
+    case.node.kubectl("delete", "addressreservations", "--all")
+    case.node.kubectl("delete", "addresspool/kept")
 
 
 def test_uninstall_refuses_while_a_claim_is_prepared_and_then_leaves_only_the_crds(case):
