@@ -14,6 +14,7 @@ import pytest
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.node import DRIVER
 from tests.e2e import objects
+from tests.e2e.setups.numa_tokens import FAST
 from tests.e2e.trial import UPLINK, eventually, holds
 from tests.objects.addresses import address_pool
 
@@ -40,7 +41,8 @@ async def test_a_nic_that_appears_is_published_and_one_that_vanishes_is_withdraw
 
 
 @pytest.mark.variation
-async def test_a_nic_that_was_taken_out_of_the_settings_does_not_go_to_the_next_pod(make_trial):
+@pytest.mark.parametrize("applied_by", ["reload", "restart"])
+async def test_a_nic_that_was_taken_out_of_the_settings_does_not_go_to_the_next_pod(make_trial, applied_by):
     """``inventory.settle``. The next pod is scheduled at the moment at which the claim is released."""
     trial = await make_trial(defaults=True, deviceManagerConfigs=nics(UPLINK))
     await trial.start()
@@ -51,7 +53,12 @@ async def test_a_nic_that_was_taken_out_of_the_settings_does_not_go_to_the_next_
     await trial.running("second")
 
     kernel.create_uplinks(["spare"])
-    trial.reload(deviceManagerConfigs=nics("spare"))
+    if applied_by == "reload":
+        trial.reload(deviceManagerConfigs=nics("spare"))
+    else:
+        await trial.agent.kill()
+        trial.configure(deviceManagerConfigs=nics("spare"))
+        await trial.start()
     await trial.until(lambda: "nic-spare" in trial.published(), "the settings are applied")
 
     trial.apply(objects.device_class("old", f'device.attributes["{DRIVER}"].ifName == "{UPLINK}"'))
@@ -60,6 +67,46 @@ async def test_a_nic_that_was_taken_out_of_the_settings_does_not_go_to_the_next_
     await trial.ended("second")
     await trial.until(lambda: list(trial.published()) == ["nic-spare"], "the NIC is withdrawn")
     await holds(lambda: UPLINK in trial.host_links() and trial.phase("third") == "Pending", "no pod gets the NIC", 1)
+
+
+@pytest.mark.variation
+async def test_a_nic_that_changed_settings_still_select_goes_to_the_next_pod_at_its_first_prepare(make_trial):
+    """``inventory.settle``. No scan has seen the NIC under the new settings, because a pod had it."""
+    trial = await make_trial(defaults=True, deviceManagerConfigs=nics(UPLINK))
+    await trial.start()
+    trial.start_pod("first", NET1)
+    await trial.running("first")
+    trial.apply(objects.device_class("old", f'device.attributes["{DRIVER}"].ifName == "{UPLINK}"'))
+    trial.start_pod("second", NET1, objects.request("net", "old"))
+    kernel.create_uplinks(["spare"])
+    trial.reload(deviceManagerConfigs=nics(UPLINK, "spare"))
+    await trial.until(lambda: "nic-spare" in trial.published(), "the settings are applied")
+
+    trial.delete_pod("first")
+    await trial.running("second")
+    assert trial.events("second", "FailedPrepare") == []
+
+
+@pytest.mark.variation
+async def test_a_pod_waits_within_its_first_prepare_for_the_address_of_one_that_ends(make_trial):
+    """``addressPools.waitSeconds``."""
+    trial = await make_trial(defaults=True)
+    pooled = NET1 | {"addressFrom": {"pool": "storage"}}
+    trial.apply(address_pool("storage", {"cidr": "192.0.2.0/30", "gateway": "192.0.2.1"}))
+    await trial.start()
+    trial.start_pod("first", pooled)
+    await trial.running("first")
+
+    async def is_preparing():
+        return len(await trial.agent.ask("allocations")) == 2
+
+    trial.start_pod("second", pooled)
+    await eventually(is_preparing, "the second claim is being prepared")
+    await holds(lambda: trial.phase("second") == "Pending", "the pool has no second address", 1)
+    trial.delete_pod("first")
+    await trial.running("second")
+    assert list(trial.pod_links("second")["net1"].addresses) == ["192.0.2.2/30"]
+    assert trial.events("second", "FailedPrepare") == []
 
 
 @pytest.mark.variation
@@ -109,6 +156,38 @@ async def test_an_idle_nodes_health_and_report_do_not_expire(make_trial):
     await eventually(is_healthy, "the kubelet has the device's health")
     await holds(is_healthy, "the device stays healthy", 35)
     assert len(renewals) >= 3
+
+
+@pytest.mark.soak
+async def test_a_kubelet_that_takes_no_numa_tokens_is_reported_after_half_a_minute(make_trial):
+    """``numa.checkSeconds``. The sandbox's kubelet refuses device plugins."""
+    trial = await make_trial(defaults=True, pluginConfigs={"numa": {"resources": [FAST]}})
+    started_at = time.monotonic()
+    await trial.start()
+
+    async def is_reported():
+        return "no handler for plugin type" in str((await trial.agent.ask("overview"))["problems"])
+
+    await eventually(is_reported, "the refusal is reported", 120, pause=1)
+    assert time.monotonic() - started_at >= 30
+
+
+@pytest.mark.soak
+async def test_a_node_whose_slices_the_kubelet_has_wiped_serves_pods_again(make_trial):
+    """The 30 s after which a kubelet deletes the slices of a driver that is gone."""
+    trial = await make_trial(defaults=True)
+    await trial.start()
+    trial.start_pod("before", NET1)
+    await trial.running("before")
+    devices = trial.published()
+    await trial.agent.kill()
+    await trial.until(lambda: not trial.slices(), "the kubelet deletes the slices", 120)
+
+    trial.start_pod("after", NET1)
+    await trial.start()
+    await trial.running("after")
+    assert trial.published() == devices
+    assert list(trial.pod_links("before")) == ["net1"]
 
 
 @pytest.mark.soak

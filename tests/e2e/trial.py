@@ -47,7 +47,7 @@ Condition = Callable[[], bool | Awaitable[bool]]
 MakeTrial = Callable[..., Awaitable["Trial"]]
 """Makes a node; ``nri`` and ``api`` are its NRI and API server, other keyword arguments are settings of the agent.
 
-With ``defaults=True``, the agent's times, limits and log level and the runtime's timeout are those that users have.
+With ``defaults=True``, the agent's settings and the kubelet's and the runtime's timeouts are those that users have.
 """
 
 
@@ -323,12 +323,13 @@ def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
         stack.callback(remove_folder, folder)
         dummy = {"count": 4} | ({"linkKind": link_kind} if link_kind != "dummy" else {})
         merged = {"deviceManagerConfigs": {"dummy": dummy}, **settings}
+        timings = Timings() if defaults else _TIMINGS
         if not defaults:
             nri = nri or _NRI
             merged = {"inventory": {"settle": 0.1}, "logging": {"level": "debug"}, **merged}
             merged["limits"] = {**LIMITS, **settings.get("limits", {})}
         node = await stack.enter_async_context(
-            SandboxNode(folder, settings=merged, pauses=_PAUSES, timings=_TIMINGS, nri=nri, api=api)
+            SandboxNode(folder, settings=merged, pauses=_PAUSES, timings=timings, nri=nri, api=api)
         )
         node.agent = ForkedAgent.of(node)
         trial = Trial(node, link_kind)
