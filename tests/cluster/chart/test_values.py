@@ -318,17 +318,25 @@ def test_without_a_cluster_no_hook_is_rendered_unless_a_value_asks_for_them():
 
 
 @pytest.mark.parametrize("value", [None, True, False])
-def test_the_hooks_ask_for_their_logs_only_under_helms_own_program(value):
-    # One that `go install` has built lacks its commit, like a program that links the library.
-    is_own = bool(run([helm.program(), "version", "--template={{.GitCommit}}"]).strip())
-    prints = is_own and value is not False
+def test_the_hooks_ask_for_their_logs_under_helms_own_program(value):
     values = {"uninstall.renderWithoutCluster": True, "multus.namespaces": ["a"]}
     values |= {} if value is None else {"uninstall.printLogs": value}
     rendered = helm.objects(helm.template(values, "--api-versions=helm.toolkit.fluxcd.io/v2"))
 
     jobs = [rendered[f"Job/dragoman-{name}"]["metadata"]["annotations"] for name in ("uninstall", "multus-clean")]
-    expected = "hook-failed,hook-succeeded" if prints else None
+    expected = None if value is False else "hook-failed,hook-succeeded"
     assert [job.get("helm.sh/hook-output-log-policy") for job in jobs] == [expected, expected]
+
+
+def test_the_hooks_do_not_ask_for_their_logs_under_a_program_that_links_helm(tmp_path):
+    """Such a program has Helm's version without its commit. No option of ``helm template`` can remove that."""
+    chart = shutil.copytree(helm.CHART, tmp_path / "chart")
+    helpers = chart / "templates/_uninstall.tpl"
+    helpers.write_text(helpers.read_text().replace(".Capabilities.HelmVersion.GitCommit", '""'))
+
+    rendered = helm.template({"uninstall.renderWithoutCluster": True, "uninstall.printLogs": True}, chart=chart)
+    assert "helm.sh/hook: pre-delete" in rendered
+    assert "hook-output-log-policy" not in rendered
 
 
 @pytest.mark.parametrize("values", [{}, {"crds.keep": False}])

@@ -56,8 +56,10 @@ def program(version: str = VERSION) -> Path:
             (folder / "helm").symlink_to("env/bin/helm")
         else:
             env = toolchain.environment() | {"GOBIN": str(folder)}
-            package = f"helm.sh/helm/v{version.partition('.')[0]}/cmd/helm@v{version}"
-            again(lambda: run([toolchain.go(), "install", package], env=env))
+            module = f"helm.sh/helm/v{version.partition('.')[0]}"
+            # The chart recognises Helm's own program by the commit that its releases are built with.
+            commit = f"-ldflags=-X {module}/internal/version.gitCommit=v{version}"
+            again(lambda: run([toolchain.go(), "install", commit, f"{module}/cmd/helm@v{version}"], env=env))
 
     return cache.kept(f"helm-{version}", install) / "helm"
 
