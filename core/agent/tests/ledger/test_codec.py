@@ -152,7 +152,15 @@ attachment_rows = full(
     netns_cookie=words,
     snapshot=st.none() | json_objects,
     attached=st.none()
-    | full(Attached, interface=words, mac=maybe, ips=some(words), state=json_objects, autoconfigured=some(words)),
+    | full(
+        Attached,
+        interface=words,
+        mac=maybe,
+        ips=some(words),
+        state=json_objects,
+        autoconfigured=some(words),
+        mtu=st.none() | st.integers(68, 65535),
+    ),
     failure=words,
 )
 
