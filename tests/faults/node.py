@@ -145,7 +145,10 @@ class Node(Trial):
         self.odd.play()
         await self.node.drain()
         await self.resources.aclose()
-        for plural in ("resourceclaims", "resourceclaimtemplates", "nodeconfigs", "addresspools", "ippools"):
+        for plural in (
+            *("resourceclaims", "resourceclaimtemplates", "nodeconfigs", "configfragments"),
+            *("ipamclaims", "addressreservations", "addresspools", "ippools"),
+        ):
             self.delete_all(plural)
         self.configure(**dict.fromkeys(self.settings()) | self._initial)
         self.agent.send(signal.SIGHUP)
