@@ -97,6 +97,23 @@ async def parameter_is_locked(node):
     await node.recreate("app", "strict")
 
 
+@not_prepared("is set by the device class", naming=["forwarding"])
+async def claim_changes_what_its_class_binds(node):
+    node.apply(objects.device_class("host", objects.manager_is("dummy"), {"forwarding": False}))
+    node.pod("app", "host", forwarding=True)
+    yield
+    await node.recreate("app", "host")
+
+
+@not_prepared("would lift a restriction", naming=["locked", "DeviceClass unfilled"])
+async def restriction_of_the_class_is_empty(node):
+    node.apply(objects.device_class("unfilled", objects.manager_is("dummy"), {"locked": None}))
+    node.pod("app", "unfilled")
+    yield
+    node.api.update(objects.device_class("unfilled", objects.manager_is("dummy"), {"locked": ["*"]}))
+    await node.recreate("app", "unfilled")
+
+
 @not_prepared("is not among the namespaces of the device class", naming=["namespace default"])
 async def class_is_for_another_namespace(node):
     node.apply(objects.device_class("storage", objects.manager_is("dummy"), {"namespaces": ["storage"]}))
@@ -121,7 +138,7 @@ async def annotation_cannot_be_written(node):
     node.api.faults.clear()
 
 
-@fault("ParametersIgnored", naming=["net.dragoman.io", "default/app"])
+@not_prepared("which publishes no devices", naming=["net.dragoman.io", "default/app"])
 async def driver_of_the_parameters_is_misspelt(node):
     config = {"opaque": {"driver": "net.dragoman.io", "parameters": {"mtu": 1400}}}
     node.apply(objects.template("app", objects.devices([objects.request("net", "dummy")], [config])))
