@@ -284,6 +284,7 @@ portIsolation:
     == int) && string(p["portIsolation"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
 preserveDefaultVlan:
+  binding: true
   condition: p["preserveDefaultVlan"] == null || (type(p["preserveDefaultVlan"]) == bool || (type(p["preserveDefaultVlan"])
     == string || type(p["preserveDefaultVlan"]) == int) && string(p["preserveDefaultVlan"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false

@@ -340,7 +340,7 @@ spec:
     # A required parameter needs no value, and neither does one source of addresses beside another.
     - name: empty
       expression: >-
-        variables.ofClass.map(p, ["locked", "linkPlugins", "addressFrom", "addresses", "dhcp", "forwarding", "guid", "ipamClaim", "mac", "maxTxRate", "minTxRate", "portIsolation", "rateLimit", "requestedAddresses", "spoofCheck", "vlan", "vlanProtocol", "vlanQos", "vlanTrunk"]
+        variables.ofClass.map(p, ["locked", "linkPlugins", "addressFrom", "addresses", "dhcp", "forwarding", "guid", "ipamClaim", "mac", "maxTxRate", "minTxRate", "portIsolation", "preserveDefaultVlan", "rateLimit", "requestedAddresses", "spoofCheck", "vlan", "vlanProtocol", "vlanQos", "vlanTrunk"]
         .filter(k, k in p && (p[k] == null || p[k] == []) && !p.?allowed[?k].?required.hasValue() &&
         !(k in ["addresses", "addressFrom", "dhcp"] &&
         ["addresses", "addressFrom", "dhcp"].exists(s, s in p && p[s] != null && p[s] != []))) +

@@ -20,7 +20,7 @@ class BridgeParameters:
     # are among them, because with those a claim could get round its class's rule for the parameter vlan.
     vlan_trunk: tuple[int | str, ...] = field(default=(), metadata={"class_only": ("*",), "binding": True})
     """VLAN ids, or ranges such as "200-299", that the pod sends and receives with a tag."""
-    preserve_default_vlan: bool | None = field(default=None, metadata={"class_only": (True,)})
+    preserve_default_vlan: bool | None = field(default=None, metadata={"class_only": (True,), "binding": True})
     """Whether a port with VLANs is also in the bridge's default VLAN. Unset, it is unless it has ``vlan``."""
     spoof_check: bool = field(default=False, metadata={"class_only": (False,), "binding": True})
     """Drop frames that the pod sends from another MAC."""

@@ -45,9 +45,7 @@ def _check(body: JsonObject) -> Iterator[Fault]:
         yield Fault("spec.podSelector", "is required; {} selects every pod of the namespace")
     yield from _annotation_warnings(metadata, policy)
     for path in _null_labels(spec, ("spec",)):
-        yield ConfigWarning(
-            dotted(path), "has no value (null), so the API server drops it and the selector matches more"
-        )
+        yield Fault(dotted(path), "has no value (null), so the API server drops it and the selector matches more")
     for direction in Direction:
         if spec.get(direction) and direction not in policy.rules:
             yield ConfigWarning(f"spec.{direction}", f"has no effect, because policyTypes lacks {direction.title()}")

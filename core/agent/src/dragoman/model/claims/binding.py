@@ -109,7 +109,7 @@ def empty_values(entry: Mapping[str, Any], kinds: Iterable[Kind], locked_plugins
 
     for *parents, key in paths:
         parent = object_at(entry, *parents)
-        if key in parent and parent[key] in _EMPTY:
+        if key in parent and parent[key] in (*_EMPTY, ""):
             yield schema.empty_error(schema.dotted([*parents, key]), parent[key])
 
 
