@@ -2,7 +2,6 @@
 
 import re
 import shutil
-import uuid
 from pathlib import Path
 
 import pytest
@@ -10,6 +9,7 @@ import pytest
 from dragoman.kubelet.environment import prepare_environment
 from tests.compat.releases import V0_1_6, each_release
 from tests.e2e import objects
+from tests.e2e.setups.boots import new_boot
 from tests.e2e.workplace import workplace
 from tests.objects.addresses import address_pool
 
@@ -33,14 +33,6 @@ def manifests(dummy):
         requests = [objects.request("net", name), side]
         yield objects.template(name, objects.devices(requests, [objects.config(parameters, "net")]))
     yield objects.template("correct", objects.devices([objects.request("net", "dummy"), side]))
-
-
-def new_boot(trial):
-    proc = trial.node.folder / f"proc-{uuid.uuid4()}"
-    (proc / "sys/kernel/random").mkdir(parents=True)
-    (proc / "sys/kernel/random/boot_id").write_text(str(uuid.uuid4()))
-    (proc / "sys/net").symlink_to("/proc/sys/net")
-    trial.configure(paths=trial.settings()["paths"] | {"proc": str(proc)})
 
 
 async def have_their_links(trial):
