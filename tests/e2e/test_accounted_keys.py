@@ -1,11 +1,13 @@
-"""Generated claims: each key that is written for a device is found in the kernel, or somebody is told.
+"""Generated claims: each key that is written for a device is found in the kernel, or the claim is refused.
 
-What a kind of device takes, and how entries merge, is taken from the manual. ``ip`` reads the kernel.
+What a kind of device takes, and how entries merge, is taken from the manual. ``ip``, ``tc`` and ``/proc`` show
+the kernel's state.
 """
 
 import json
 import os
 import random
+import re
 import subprocess
 from functools import partial
 from typing import NamedTuple
@@ -19,7 +21,7 @@ from tests.iproute import ip
 
 pytestmark = pytest.mark.variation
 
-SEEDS = range(int(os.environ.get("DRAGOMAN_KEY_SEEDS", "1")))
+SEEDS = range(int(os.environ.get("DRAGOMAN_KEY_SEEDS", "3")))
 CLAIMS = 40
 NICS = [f"nic{number}" for number in range(6)]
 MANAGERS = {
@@ -28,13 +30,26 @@ MANAGERS = {
     "macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": 6}]},
     "bridge": {"bridges": [{"name": "br0"}, {"name": "br1"}]},
 }
-COMMON = {"mtu": [1300, 1400], "txQueueLength": [77, 88], "allMulticast": [True], "gsoMaxSize": [30000, 40000]}
+COMMON = {
+    "mtu": [1300, 1400],
+    "txQueueLength": [77, 88],
+    "allMulticast": [True],
+    "gsoMaxSize": [30000, 40000],
+    "groMaxSize": [30000, 40000],
+    "forwarding": [True, False],
+    "rateLimit": [{"egress": 8_000_000}, {"egress": 16_000_000}],
+    "interfaceSysctlIPv4": [{"arp_ignore": "1"}, {"arp_ignore": "2"}],
+    "interfaceSysctlIPv6": [{"hop_limit": "7"}, {"hop_limit": "8"}],
+}
+OF_ONE_LINK = ("mac", "addresses", "routes", "neighbours")
+"""The keys whose values two links of a pod cannot share."""
+BINDING = {"vlan", "portIsolation", "forwarding", "rateLimit"}
 SPECIAL = {"vlan": [0, 100, 100], "hairpin": [True], "portIsolation": [True], "driver": ["kernel"]}
 TAKES = {
-    "dummy": {*COMMON},
-    "netdev": {*COMMON, "driver"},
-    "macvlan": {*COMMON, "vlan"},
-    "bridge": {*COMMON, "vlan", "hairpin", "portIsolation"},
+    "dummy": {*COMMON, *OF_ONE_LINK},
+    "netdev": {*COMMON, *OF_ONE_LINK, "driver"},
+    "macvlan": {*COMMON, *OF_ONE_LINK, "vlan"},
+    "bridge": {*COMMON, *OF_ONE_LINK, "vlan", "hairpin", "portIsolation"},
 }
 
 
@@ -60,6 +75,18 @@ def parameters(rng):
     return written
 
 
+def parameters_of_one_link(rng, number, selector):
+    choices = {
+        "mac": f"02:00:00:00:07:{number:02x}",
+        "addresses": [f"10.{number}.0.9/24"],
+        "routes": [{"destination": f"10.{number}.1.0/24"}],
+        "neighbours": [{"address": f"10.{number}.0.1", "mac": "02:00:00:00:08:01"}],
+    }
+    if objects.manager_is("netdev") in selector:
+        del choices["mac"]  # These NICs are veths, which have no other identity.
+    return {key: choices[key] for key in rng.sample(sorted(choices), rng.randint(1, len(choices)))}
+
+
 def generate(rng, name):
     """Return the classes and the template of one claim, and its entries in the order in which they merge."""
     classes = {}
@@ -72,9 +99,10 @@ def generate(rng, name):
     def part(request):
         class_name = rng.choice(sorted(classes))
         classes[class_name][2].requests.add(request)
-        return {"deviceClassName": class_name, "count": rng.choice([1, 1, 1, 2])}
+        parts[request] = {"deviceClassName": class_name, "count": rng.choice([1, 1, 1, 2])}
+        return parts[request]
 
-    requests, covered_by = [], {}
+    requests, covered_by, parts = [], {}, {}
     for request in ["a", "b", "c"][: rng.choice([1, 2, 2, 3, 3])]:
         if rng.random() < 0.3:
             covered_by |= {f"{request}/{each}": {f"{request}/{each}"} for each in "xy"}
@@ -92,6 +120,11 @@ def generate(rng, name):
         names = rng.sample(sorted(covered_by), min(rng.randint(0, 2), len(covered_by)))
         entries.append(Entry(parameters(rng), set().union(*(covered_by[each] for each in names or covered_by))))
         configs.append(objects.config(entries[-1].parameters, *names))
+    for number, (request, asked) in enumerate(parts.items()):
+        if asked["count"] == 1 and rng.random() < 0.6:
+            selector, _, _ = classes[asked["deviceClassName"]]
+            entries.append(Entry(parameters_of_one_link(rng, number, selector), {request}))
+            configs.append(objects.config(entries[-1].parameters, request))
     manifests = [objects.device_class(each, selector, written) for each, (selector, written, _) in classes.items()]
     return [*manifests, objects.template(name, objects.devices(requests, configs))], entries
 
@@ -112,12 +145,36 @@ def devices_of(trial, pod):
 
 def in_kernel(trial, pod, device):
     """Return the parameters that a link has. Other kinds than a bridge port lack the keys of a port."""
-    command = ["nsenter", f"--net={trial.node.pods.netns(pod)}", "ip", "-j", "-d", "link", "show", device.interface]
-    (link,) = json.loads(subprocess.check_output(command))
+
+    def read(command):
+        return subprocess.check_output(["nsenter", f"--net={trial.node.pods.netns(pod)}", *command.split()], text=True)
+
+    def show(command):
+        return json.loads(read(f"{command} dev {device.interface}"))
+
+    (link,) = show("ip -j -d address show")
     on_host = {each["ifindex"]: each for each in json.loads(ip("link show", options=["-j", "-d"]))}
     lower = on_host.get(link.get("link_index"), {}).get("linkinfo", {})
     found = {"mtu": link["mtu"], "txQueueLength": link.get("txqlen"), "gsoMaxSize": link["gso_max_size"]}
     found |= {"allMulticast": "ALLMULTI" in link["flags"], "vlan": lower.get("info_data", {}).get("id", 0)}
+    found |= {"groMaxSize": link.get("gro_max_size"), "mac": link["address"]}
+
+    names = [("ipv4", "forwarding"), ("ipv4", "arp_ignore"), ("ipv6", "hop_limit")]
+    files = [f"/proc/sys/net/{family}/conf/{device.interface}/{name}" for family, name in names]
+    forwarding, arp_ignore, hop_limit = read(f"cat {' '.join(files)}").split()
+    found["forwarding"] = forwarding == "1"
+    found |= {"interfaceSysctlIPv4": {"arp_ignore": arp_ignore}, "interfaceSysctlIPv6": {"hop_limit": hop_limit}}
+
+    addresses = [each for each in link["addr_info"] if each["family"] == "inet"]
+    found["addresses"] = [f"{each['local']}/{each['prefixlen']}" for each in addresses]
+    routes = [each for each in show("ip -j -4 route show") if each.get("protocol") != "kernel"]
+    found["routes"] = [{"destination": each["dst"]} for each in routes]
+    neighbours = show("ip -j neighbour show nud permanent")
+    found["neighbours"] = [{"address": each["dst"], "mac": each["lladdr"]} for each in neighbours]
+    for qdisc in show("tc -j qdisc show"):
+        if qdisc["kind"] == "tbf":
+            found["rateLimit"] = {"egress": 8 * qdisc["options"]["rate"]}
+
     if lower.get("info_slave_kind") == "bridge":
         port = lower["info_slave_data"]
         found |= {"hairpin": port["hairpin"], "portIsolation": port["isolated"]}
@@ -126,7 +183,7 @@ def in_kernel(trial, pod, device):
 
 def is_for_another_kind(entry, key, devices):
     """The manual's exception: an entry covers several kinds of device, and another one takes the key."""
-    if entry.of_class and key == "vlan" and entry.parameters[key]:
+    if key == "vlan" and entry.parameters[key]:
         return False
     return any(key in TAKES[device.manager] for device in devices if device.request in entry.requests)
 
@@ -143,10 +200,13 @@ def missing_keys(trial, pod, entries):
         last = {key: entry.parameters[key] for entry, key in written}
         for entry, key in written:
             if key in TAKES[device.manager]:
-                is_accounted_for = found.get(key) == last[key]
+                is_bound = entry.of_class and key in BINDING
+                is_accounted_for = found.get(key) == (entry.parameters[key] if is_bound else last[key])
             else:
-                is_accounted_for = found.get(key) == entry.parameters[key] or is_for_another_kind(entry, key, devices)
-            if not is_accounted_for and key not in str(trial.events(pod)):
+                is_overridden = key == "vlan" and not entry.of_class and not last[key]
+                is_skipped = is_overridden or is_for_another_kind(entry, key, devices)
+                is_accounted_for = is_skipped or found.get(key) == entry.parameters[key]
+            if not is_accounted_for:
                 yield f"{key} of {device}"
 
 
@@ -157,9 +217,13 @@ def grounds_for_refusal(devices, entries, manifests):
     }
     grounds = set()
     for device in devices:
-        for entry, key in written_for(device, entries):
+        written = written_for(device, entries)
+        of_class = {key: entry.parameters[key] for entry, key in written if entry.of_class}
+        for entry, key in written:
+            value = entry.parameters[key]
             is_foreign = key not in TAKES[device.manager] and not is_for_another_kind(entry, key, devices)
-            if is_foreign or (key, entry.parameters[key]) == ("vlan", 100) or (key in locked and not entry.of_class):
+            is_changed = key in locked | BINDING and of_class.get(key, value) != value
+            if is_foreign or is_changed or (key, value) == ("vlan", 100):
                 grounds.add(key)
     return grounds
 
@@ -171,7 +235,7 @@ def is_decided(trial, pod):
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_each_key_is_read_back_from_the_kernel_or_named_by_a_refusal_or_warning(make_trial, seed):
+async def test_each_key_is_read_back_from_the_kernel_or_named_by_a_refusal(make_trial, seed):
     trial = await make_trial(deviceManagerConfigs=MANAGERS)
     wires = [f"link add {nic} up type veth peer name wire-{nic}\nlink set wire-{nic} up" for nic in NICS]
     ip(*wires, "link add br0 up type bridge", "link add br1 up type bridge")
@@ -189,6 +253,7 @@ async def test_each_key_is_read_back_from_the_kernel_or_named_by_a_refusal_or_wa
         else:
             refusal = trial.events(pod, "FailedPrepare")[0]
             grounds = grounds_for_refusal(devices_of(trial, pod), entries, manifests)
-            assert any(f"{key}: " in refusal for key in grounds), f"{refusal}\n{yaml.safe_dump_all(manifests)}"
+            named = set(re.findall(r"(\w+)[.\w]*: ", refusal))
+            assert named & grounds, f"{refusal}\n{yaml.safe_dump_all(manifests)}"
         await trial.node.drain()
     assert CLAIMS / 4 < outcomes.count("Running") < CLAIMS, "both outcomes are common"
