@@ -1,4 +1,4 @@
-"""Replaces each key of a document with each empty value, and finds the replacements that widen it in silence."""
+"""Replaces each key of a document with each empty value, and finds those that widen it and are not refused."""
 
 import copy
 import json
@@ -28,26 +28,25 @@ def replaced(document, path, value):
     return changed
 
 
-def is_reported(document, file):
-    """Return whether ``config check`` has an error or a warning."""
+def is_refused(document, file, *options):
+    """Return whether ``config check`` has an error. A warning counts only with ``--strict``."""
     file.write_text(yaml.safe_dump(document))
-    return CliRunner().invoke(main, ["config", "check", "--strict", str(file)], catch_exceptions=False).exit_code != 0
+    return CliRunner().invoke(main, ["config", "check", *options, str(file)], catch_exceptions=False).exit_code != 0
 
 
-def silently_wider(keys, document_of, grants, file):
-    """Return each replacement in ``keys`` that grants more and is not reported, as ``path=value``.
+def wider(keys, document_of, grants, file):
+    """Return each replacement in ``keys`` that grants more, as ``path=value``. No warning excuses one.
 
     ``document_of(keys)`` returns what the administrator writes, and ``grants(keys)`` the set of what tenants get.
     """
     granted = grants(keys)
     assert granted, "the unchanged document grants something"
-    assert not is_reported(document_of(keys), file), "the unchanged document is correct"
+    assert not is_refused(document_of(keys), file, "--strict"), "the unchanged document is correct"
 
     found = set()
     for path in paths(keys):
         for empty in EMPTY:
-            changed = replaced(keys, path, empty)
-            if grants(changed) - granted and not is_reported(document_of(changed), file):
+            if grants(replaced(keys, path, empty)) - granted:
                 name = ".".join(key for key in path if isinstance(key, str))
                 found.add(f"{name}={json.dumps(empty)}")
     return found

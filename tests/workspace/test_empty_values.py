@@ -1,4 +1,4 @@
-"""An empty value in a key that restricts a tenant grants no more, is reported, or has that meaning by the book.
+"""An empty value in a key that restricts a tenant grants no more, is refused, or has that meaning by the book.
 
 Each test draws a restriction and tenants' attempts from its seed, and lists the documented meanings. The chart's
 own values are in ``tests/cluster/chart``, which has Helm.
@@ -13,6 +13,8 @@ import random
 
 import pytest
 
+import dragoman_multus
+import dragoman_netdev
 import dragoman_sriov
 from dragoman.config.layers import Layer, Stack
 from dragoman.config.loading import check
@@ -22,6 +24,7 @@ from dragoman.model.claims.parameters import Kind
 from dragoman.model.devices.pools import assign
 from dragoman_addresses.spec import read_pool
 from dragoman_hookspecs import Device, DragomanError
+from dragoman_kit.netlink import LinkInfo
 from dragoman_kit.schema import decode
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
@@ -29,7 +32,7 @@ from dragoman_policy._plugin import source_check
 from dragoman_policy._policy import Direction, read_policy
 from tests.e2e import objects
 from tests.e2e.objects import DRIVER
-from tests.empty_values import silently_wider
+from tests.empty_values import is_refused, wider
 
 pytestmark = pytest.mark.variation
 
@@ -50,7 +53,7 @@ def source_check_grants(parameters):
     if check is None:
         return {"any source"}
     sources = {f"source {address}" for address in check.get("addresses") or ()}
-    return sources | (set() if check.get("netRaw") == "refuse" else {"NET_RAW"})
+    return sources | ({"NET_RAW"} if check.get("netRaw") == "allow" else set())
 
 
 def prepared(of_class, of_claim, namespace):
@@ -108,11 +111,11 @@ def test_classes_and_their_source_check(rng, locks_all, tmp_path):
     def document(of_class):
         return objects.device_class("vf", objects.manager_is("sr-iov"), of_class)
 
-    assert silently_wider(keys, document, grants, tmp_path / "class.yaml") == {
+    assert wider(keys, document, grants, tmp_path / "class.yaml") == {
         # security.md: the rule {} allows any value.
         *each("{}", "allowed.mtu", "allowed.txQueueLength", "allowed.addresses", "allowed.promiscuous"),
-        # source-check.md: {} turns the check on with the defaults.
-        "linkPlugins.sourceCheck={}",
+        # An object without keys is like an absent one.
+        *each("{}", "allowed", "rateLimit", "linkPlugins"),
     }
 
 
@@ -122,9 +125,11 @@ def test_multus_rules_and_their_source_check(rng, tmp_path):
         "parents": ["eth1"],
         "bridges": ["br0"],
         "devices": ["eth3"],
+        "resources": ["example.com/red"],
+        "nvIpamPools": ["red"],
         "vlans": [vlan],
         "subnets": [f"10.{subnet}.0.0/16"],
-        "privileged": ["promiscuous"],
+        "privileged": ["trust"],
         "usableBy": ["green"],
         "sourceCheck": {"netRaw": "refuse", "addresses": [f"10.{subnet}.1.0/24"], "router": False},
     }
@@ -133,19 +138,30 @@ def test_multus_rules_and_their_source_check(rng, tmp_path):
     links += [{"type": "bridge", "bridge": name, "vlan": vlan, "preserveDefaultVlan": False} for name in ("br0", "br1")]
     links += [{"type": "host-device", "device": name} for name in ("eth3", "eth4")]
     addresses = [{"type": "static", "addresses": [{"address": f"10.{n}.0.9/24"}]} for n in (subnet, subnet + 1)]
-    attempts = list(itertools.product(["red", "blue", "default"], links, addresses))
+    addresses += [{"type": "nv-ipam", "poolName": name} for name in ("red", "blue")]
+    resources = ["example.com/red", "example.com/blue"]
+    links += [{"type": "sriov", "vlan": vlan, "resource": name} for name in resources]
+    links += [{"type": "sriov", "vlan": vlan, "resource": resources[0], "trust": "on"}]
+    links += [{"type": "sriov", "vlan": vlan, "resource": resources[0], "spoofchk": "off"}]
+    networks = [*((link, addresses[0]) for link in links), *((links[2], ipam) for ipam in addresses[1:])]
+    attempts = [(namespace, *network) for namespace in ("red", "blue", "default") for network in networks]
+
+    def definition(namespace, link, ipam):
+        config = link | {"ipam": ipam}
+        annotations = {"k8s.v1.cni.cncf.io/resourceName": config.pop("resource")} if "resource" in link else {}
+        metadata = {"namespace": namespace, "name": "a", "annotations": annotations}
+        return {"metadata": metadata, "spec": {"config": json.dumps(config)}}
 
     def document(keys):
-        return {"pluginConfigs": {"multus": {"namespaces": NAMESPACES, **keys}}}
+        return {"pluginConfigs": {"multus": {"namespaces": NAMESPACES, "resources": resources, **keys}}}
 
     def grants(keys):
         granted = set()
         with contextlib.suppress(DragomanError):
-            loaded = check(Stack([Layer("file", document(keys))]))
+            loaded = check(Stack([Layer("file", document(keys))]), dragoman_multus.plugin)
             settings = decode(MultusSettings, loaded.settings.plugin_configs["multus"])
-            for number, (namespace, link, ipam) in enumerate(attempts):
-                spec = {"config": json.dumps(link | {"ipam": ipam})}
-                verdict = evaluate({"metadata": {"namespace": namespace, "name": "a"}, "spec": spec}, settings, DRIVER)
+            for number, attempt in enumerate(attempts):
+                verdict = evaluate(definition(*attempt), settings, DRIVER)
                 if not verdict.refusal:
                     (of_class,) = (body for body in verdict.objects if body["kind"] == "DeviceClass")
                     parameters = of_class["spec"]["config"][0]["opaque"]["parameters"]
@@ -154,12 +170,10 @@ def test_multus_rules_and_their_source_check(rng, tmp_path):
         return granted
 
     keys = {"rules": {"red": rule, "default": {"parents": ["eth2"]}}}
-    assert silently_wider(keys, document, grants, tmp_path / "settings.yaml") == {
+    assert wider(keys, document, grants, tmp_path / "settings.yaml") == {
         # multus.md: null removes a rule, and without one the namespace default has its built-in rule.
         *each("null {}", "rules"),
         "rules.default=null",
-        # source-check.md: {} turns the check on with the defaults.
-        "rules.red.sourceCheck={}",
     }
 
 
@@ -195,7 +209,30 @@ def test_device_pools(rng, kind, tmp_path):
     keys = {"filter": {"deviceManagers": ["macvlan"], **{key: [value] for key, value in fields.items()}}}
     file = tmp_path / ("settings.yaml" if kind == "settings" else "fragment.yaml")
     # settings.md: an empty filter matches all devices.
-    assert silently_wider(keys, document, grants, file) == {"filter={}"}
+    assert wider(keys, document, grants, file) == {"filter={}"}
+
+
+def test_selectors_of_nics(rng, tmp_path):
+    name, mac = f"eth{rng.randint(1, 9)}", f"02:00:00:00:00:{rng.randint(10, 99)}"
+    links = [LinkInfo(index=2, name=n, mac=m) for n in (name, "eth0") for m in (mac, "02:00:00:00:00:01")]
+    attempts = list(itertools.product(links, ["ice", "igb"]))
+
+    def document(section):
+        return {"deviceManagerConfigs": {"netdev": section}}
+
+    def grants(section):
+        with contextlib.suppress(DragomanError):
+            loaded = check(Stack([Layer("file", document(section))]), [dragoman_netdev.plugin])
+            settings = decode(dragoman_netdev.plugin.settings, loaded.settings.device_manager_configs["netdev"])
+            return {
+                number
+                for number, (link, driver) in enumerate(attempts)
+                if any(each.matches_name(link) and each.matches_hardware(driver, None) for each in settings.selectors)
+            }
+        return set()
+
+    keys = {"selectors": [{"ifNames": [name], "macs": [mac], "drivers": ["ice"]}]}
+    assert wider(keys, document, grants, tmp_path / "settings.yaml") == set()
 
 
 def test_address_pools(rng, tmp_path):
@@ -212,10 +249,11 @@ def test_address_pools(rng, tmp_path):
             with contextlib.suppress(DragomanError):
                 pool = read_pool(document(spec))
                 pool.check_namespace(namespace)
-                granted |= {namespace, *(n for n in pool.subnets[0].network if pool.assigns(n))}
+                if not pool.refusal:
+                    granted |= {namespace, *(n for n in pool.subnets[0].network if pool.assigns(n))}
         return granted
 
-    assert silently_wider(keys, document, grants, tmp_path / "pool.yaml") == set()
+    assert wider(keys, document, grants, tmp_path / "pool.yaml") == set()
 
 
 def allows(rule, labels, address, port):
@@ -255,6 +293,9 @@ def test_policies(rng, tmp_path):
         return head | {"metadata": {"name": "a", "annotations": keys["annotations"]}, "spec": keys["spec"]}
 
     def grants(keys):
+        # The API server drops a null, so only config check can refuse one.
+        if is_refused(document(keys), tmp_path / "policy.yaml"):
+            return set()
         policy = read_policy(document(keys))
         isolated = policy.rules if policy.networks and policy.selector.matches({"app": "db"}) else {}
         return {
@@ -275,4 +316,4 @@ def test_policies(rng, tmp_path):
         documented |= each("null", f"{rule}.ports.port", f"{rule}.ports.protocol")
     # The empty string is a label's value like any other, so this selects other pods.
     documented.add('spec.podSelector.matchLabels.app=""')
-    assert silently_wider(keys, document, grants, tmp_path / "policy.yaml") == documented
+    assert wider(keys, document, grants, tmp_path / "policy.yaml") == documented

@@ -1,4 +1,4 @@
-"""An empty value in the chart's values grants no more, is refused or reported, or has that meaning by the book.
+"""An empty value in the chart's values grants no more, is refused, or has that meaning by the book.
 
 ``tests/workspace/test_empty_values.py`` covers what is inside a class's parameters, a Multus rule and the settings.
 """
@@ -11,7 +11,7 @@ import yaml
 
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.tools import Failed
-from tests.empty_values import is_reported, silently_wider
+from tests.empty_values import is_refused, wider
 
 POLICIES = ("parameters", "known-keys", "driver-name", "pools-in-use", "vf-count")
 
@@ -64,7 +64,7 @@ def test_the_values_that_restrict_tenants(seed, tmp_path):
         return values | {"image": {"repository": "dragoman"}}
 
     def grants(values):
-        if is_reported(document(values), file):  # writes the file, and is much quicker than Helm
+        if is_refused(document(values), file):  # writes the file, and is much quicker than Helm
             return set()
         try:
             rendered = helm.template({}, f"--values={file}", "--kube-version=1.36.0")
@@ -72,7 +72,7 @@ def test_the_values_that_restrict_tenants(seed, tmp_path):
             return set()
         return set(granted_by(helm.objects(rendered), pool))
 
-    assert silently_wider(keys, document, grants, file) == {
+    assert wider(keys, document, grants, file) == {
         # values.yaml: a section without keys has the defaults that are listed there.
         "admission={}",
         "multus={}",
