@@ -72,6 +72,14 @@ def test_get_pods_reports_why_scheduling_prepare_or_attach_fails(node, pool, par
     assert node.phases() == ["Pending"]
 
 
+def test_apply_takes_more_than_fits_into_a_request_on_the_socket(node):
+    templates = [samples.template(f"nic-{number}", "lab", {}) for number in range(6)]
+    for template in templates:
+        template["metadata"]["annotations"] = {"example.com/padding": "x" * 200_000}
+    node.apply(*templates)
+    assert {f"nic-{number}" for number in range(6)} <= {each["metadata"]["name"] for each in node.items("templates")}
+
+
 def test_an_annotated_pod_waits_for_its_definition_and_then_has_the_link(node):
     pod = {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [{"name": "app", "image": "busybox"}]}}
     pod["metadata"] = {"name": "web", "namespace": "team", "annotations": {"k8s.v1.cni.cncf.io/networks": "lan@san0"}}

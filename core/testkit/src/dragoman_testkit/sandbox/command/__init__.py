@@ -7,8 +7,10 @@ This module is imported whenever plugins are loaded, so heavy imports are deferr
 
 from __future__ import annotations
 
+import json
 import os
 import sys
+import tempfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -18,6 +20,9 @@ import click
 from dragoman_hookspecs import Commands, Context, DragomanError, NoSettings, RegisterCommands, hookimpl
 
 _START = "run dragoman sandbox, and set DRAGOMAN_CONFIG as it says"
+_TIMEOUT = 90.0
+_SLOWEST_APPLY = 100_000
+"""Bytes of objects per second. The timeout of ``apply`` grows at this rate."""
 
 
 class NoSandbox(DragomanError):
@@ -66,8 +71,18 @@ def apply(options: Any, files: Sequence[Path]) -> None:
     objects = [manifest.body for manifest in manifests.unique(manifests.read(files, {kind.kind for kind in KINDS}))]
     if not objects:
         raise click.ClickException(f"no object in {', '.join(map(manifests.source_name, files))}")
-    for line in _ask(options, "apply", objects=objects, skip_unknown=any(path.is_dir() for path in files)):
-        click.echo(line)
+    skip_unknown = any(path.is_dir() for path in files)
+
+    # A request on the socket is limited to 1 MiB, so the objects go through a file beside it.
+    folder = _settings_file(options).parent
+    if not (folder / "sandbox.sock").exists():
+        raise _no_sandbox(folder)
+    with tempfile.NamedTemporaryFile("w", dir=folder, prefix="apply-", suffix=".json") as file:
+        file.write(json.dumps(objects))
+        file.flush()
+        seconds = _TIMEOUT + file.tell() / _SLOWEST_APPLY
+        lines = _ask(options, "apply", seconds=seconds, file=str(Path(file.name).absolute()), skip_unknown=skip_unknown)
+    click.echo("\n".join(lines))
 
 
 @sandbox.command("delete")
@@ -191,18 +206,24 @@ def agent(options: Any, what: str) -> None:
     click.echo(_ask(options, "agent", what=what))
 
 
-def _ask(options: Any, method: str, **params: Any) -> Any:
+def _ask(options: Any, method: str, *, seconds: float = _TIMEOUT, **params: Any) -> Any:
     """Call a method of the running sandbox, and return its result. Raises ``DragomanError``."""
-    from dragoman.control import client, sandboxes  # noqa: PLC0415
+    from dragoman.control import client  # noqa: PLC0415
 
     socket = _settings_file(options).parent / "sandbox.sock"
     try:
-        return client.call_now(socket, method, params, seconds=90.0)
+        return client.call_now(socket, method, params, seconds=seconds)
     except client.AgentUnreachable as error:
         if not isinstance(error.__cause__, FileNotFoundError | ConnectionRefusedError):
             raise
-        advice = " or ".join(map(sandboxes.export, sandboxes.running())) or _START
-        raise NoSandbox(f"no sandbox is running in {socket.parent}: {advice}") from error
+        raise _no_sandbox(socket.parent) from error
+
+
+def _no_sandbox(folder: Path) -> NoSandbox:
+    from dragoman.control import sandboxes  # noqa: PLC0415
+
+    advice = " or ".join(map(sandboxes.export, sandboxes.running())) or _START
+    return NoSandbox(f"no sandbox is running in {folder}: {advice}")
 
 
 def _settings_file(options: Any) -> Path:

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
+import json
 import os
 from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
 
 from dragoman.control.server import Call, Handler
 from dragoman_allocator.validation.manifests import header_problem
@@ -40,9 +43,10 @@ class Requests:
         }
 
     async def _apply(self, call: Call) -> list[str]:
-        objects: Sequence[JsonObject] = call.params["objects"]
-        skipped = [obj for obj in objects if call.params.get("skip_unknown") and _is_unrelated(obj)]
-        objects = [obj for obj in objects if obj not in skipped]
+        objects: list[JsonObject] = []
+        skipped: list[JsonObject] = []
+        for obj in json.loads(await asyncio.to_thread(Path(call.params["file"]).read_bytes)):
+            (skipped if call.params.get("skip_unknown") and _is_unrelated(obj) else objects).append(obj)
 
         # Check all objects first, so that a refusal here leaves nothing half applied.
         for obj in objects:
