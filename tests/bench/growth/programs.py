@@ -1,0 +1,105 @@
+"""Runs an installation's commands and its sandbox, and measures them."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from tests.bench import process
+
+_TIMEOUT = 600
+# A child starts with its parent's peak memory, so a small process stands between the benchmark and the command.
+_LAUNCHER = """
+import os, subprocess, sys
+child = subprocess.Popen(sys.argv[2:], stdout=open(sys.argv[1], "w"))
+_, status, usage = os.wait4(child.pid, 0)
+print(usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024 / 1e6, os.waitstatus_to_exitcode(status))
+"""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Cost:
+    """CPU seconds, peak megabytes, and the file with the output if there is one."""
+
+    seconds: float
+    megabytes: float
+    output: Path | None = None
+
+
+def measure(command: Sequence[object], output: Path, *, code: int = 0, env: dict[str, str] | None = None) -> Cost:
+    """Run a command, which must exit with ``code``."""
+    launcher = [sys.executable, "-S", "-c", _LAUNCHER, output, *map(str, command)]
+    done = subprocess.run(launcher, capture_output=True, text=True, check=True, env=env)
+    seconds, megabytes, actual = done.stdout.split()
+    if int(actual) != code:
+        raise RuntimeError(f"exit code {actual}: {(done.stderr or output.read_text())[-300:].strip()}")
+    return Cost(seconds=float(seconds), megabytes=float(megabytes), output=output)
+
+
+def wait_until(condition: Callable[[], object]) -> None:
+    deadline = time.monotonic() + _TIMEOUT
+    while not condition():
+        if time.monotonic() > deadline:
+            raise RuntimeError(f"the sandbox did not get there in {_TIMEOUT} s")
+        time.sleep(0.5)
+
+
+@dataclass(frozen=True, slots=True)
+class Sandbox:
+    """A running ``dragoman sandbox``."""
+
+    dragoman: Path
+    pid: int
+    env: dict[str, str] = field(repr=False)
+
+    def run(self, *arguments: str, given: str | None = None) -> str:
+        command = [self.dragoman, "sandbox", *arguments]
+        return subprocess.run(command, input=given, env=self.env, capture_output=True, text=True, check=True).stdout
+
+    def apply(self, *objects: dict) -> None:
+        self.run("apply", "-f", "-", given="\n".join(map(json.dumps, objects)))
+
+    def get(self, kind: str) -> list[dict]:
+        return json.loads(self.run("get", kind, "-o", "json"))["items"]
+
+    def wait_for_pods(self, count: int) -> None:
+        wait_until(lambda: sum(pod["status"].get("phase") == "Running" for pod in self.get("pods")) == count)
+
+    def idle_agent(self) -> Cost:
+        """Wait until the agent has done its work, and return what it has cost since its start."""
+        pid = self._agent_pid()
+        readings = [-1.0]
+
+        def is_idle() -> bool:
+            time.sleep(1.5)
+            readings.append(process.precise_cpu_seconds(pid))
+            return readings[-1] - readings[-2] < 0.03
+
+        wait_until(is_idle)
+        return Cost(seconds=readings[-1], megabytes=process.peak_memory(pid))
+
+    def _agent_pid(self) -> int:
+        children = " ".join(path.read_text() for path in Path(f"/proc/{self.pid}/task").glob("*/children")).split()
+        return next(int(pid) for pid in children if "agent" in Path(f"/proc/{pid}/cmdline").read_text().split("\0"))
+
+
+@contextlib.contextmanager
+def sandbox(dragoman: Path, log: Path, settings: Path | None = None) -> Iterator[Sandbox]:
+    command = [dragoman, "sandbox", *(["--with", settings] if settings else [])]
+    with log.open("w") as out, subprocess.Popen(command, stdout=out, stderr=out) as node:
+        try:
+            wait_until(lambda: "sandbox delete pod" in log.read_text() or node.poll() is not None)
+            if node.poll() is not None:
+                raise RuntimeError(f"the sandbox has exited: {log.read_text()[-300:]}")
+            config = re.findall(r"export DRAGOMAN_CONFIG=(\S+)", log.read_text())[0]
+            yield Sandbox(dragoman, node.pid, os.environ | {"DRAGOMAN_CONFIG": config})
+        finally:
+            node.terminate()

@@ -1,0 +1,136 @@
+"""What is measured. A row names a program, the shape of its input, and the small and the large size."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+
+from tests.bench import process
+from tests.bench.growth import inputs
+from tests.bench.growth.programs import Cost, measure, sandbox
+
+Program = Callable[[Path, Path, Path], Mapping[str, Cost]]
+"""Takes the program ``dragoman``, the input and a file for the output. Returns its costs, by the name of each part."""
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    name: str
+    program: Program
+    objects: Callable[[inputs.Seed, int], Iterable[dict]]
+    sizes: tuple[int, int]
+    suffix: str = "json"
+
+
+def command(line: str, code: int = 0) -> Program:
+    """Return a program that runs ``dragoman``. ``FILE`` in the arguments stands for the input."""
+
+    def run(dragoman, file, output):
+        return {
+            "": measure([dragoman, *(file if word == "FILE" else word for word in line.split())], output, code=code)
+        }
+
+    return run
+
+
+def library(source: str) -> Program:
+    """Return a program that runs Python code of the installation, with the input's name in ``file``."""
+
+    def run(dragoman, file, output):
+        return {"": measure([dragoman.with_name("python"), "-c", f"file = {str(file)!r}\n{source}"], output)}
+
+    return run
+
+
+def agent(dragoman, settings, output):
+    """Start an agent with these settings, then three pods, and then run the commands of a node."""
+    with sandbox(dragoman, output.with_suffix(".log"), settings) as node:
+        started = node.idle_agent()
+        node.apply(inputs.template("net", "any"))
+        for number in range(3):
+            node.apply(inputs.pod(f"pod-{number}", "net"))
+            node.wait_for_pods(number + 1)
+            total = node.idle_agent()
+        costs = {
+            "start": started,
+            "three pods": Cost(seconds=total.seconds - started.seconds, megabytes=total.megabytes),
+        }
+        for line in ("status", "devices", "allocations", "plugins", "config show"):
+            cost = measure([dragoman, *line.split()], output, env=node.env)
+            costs[line] = Cost(seconds=cost.seconds, megabytes=cost.megabytes)  # The output differs between runs.
+        return costs
+
+
+def apply(dragoman, file, output):
+    with sandbox(dragoman, output.with_suffix(".log")) as node:
+        before = process.precise_cpu_seconds(node.pid)
+        cost = measure([dragoman, "sandbox", "apply", "-f", file], output, env=node.env)
+        seconds = process.precise_cpu_seconds(node.pid) - before
+        return {"command": cost, "node": Cost(seconds=seconds, megabytes=process.peak_memory(node.pid))}
+
+
+_DECODE = """
+from dragoman_allocator.decode import decode, decode_list
+from dragoman_allocator.objects import DeviceClass, Metadata, Node, ResourceClaim, ResourceSlice
+slices = decode_list(ResourceSlice, open(file, "rb").read())
+print(len(slices))
+"""
+_ALLOCATE = f"""{_DECODE}
+from dragoman_allocator.allocation import Allocator
+from dragoman_allocator.features import Features
+allocator = Allocator(slices, [decode(DeviceClass, {inputs.device_class("any")})], [], [], Features())
+claim = decode(ResourceClaim, {inputs.template("", "any", 2)["spec"]})
+nodes = [Node(metadata=Metadata(name=each.spec.node_name)) for each in slices]
+assert all(allocator.allocate([claim], node).results for node in nodes)
+"""
+_METADATA = "from dragoman_metadata import read_file; print(len(list(read_file(file).devices())))"
+
+
+def _plain(objects: Callable[..., Iterable[dict]], **options: object) -> Callable[[inputs.Seed, int], Iterable[dict]]:
+    return lambda _seed, size: objects(size, **options)
+
+
+_NODES = 5, 250
+_STUCK = partial(inputs.waiting, count=5)
+_FITTING = partial(inputs.waiting, count=1)
+_CHECK = command("config check FILE")
+
+ROWS = [
+    Row("pools; nodes", command("pools -f FILE"), inputs.cluster, (5, 500)),
+    Row("pools; nodes, YAML", command("pools -f FILE"), inputs.cluster, (1, 25), "yaml"),
+    Row("addresses; nodes", command("addresses -f FILE"), inputs.cluster, _NODES),
+    Row("policy check; nodes", command("policy check backup-0 other-7 80 -f FILE", 3), inputs.running, _NODES),
+    Row("explain pod; nodes", command("explain pod backup-0 -f FILE"), inputs.cluster, _NODES),
+    Row(
+        "explain deployment; nodes and running replicas",
+        command("explain deployment backup -f FILE"),
+        inputs.running,
+        (5, 50),
+    ),
+    Row(
+        "explain deployment; the same, JSON",
+        command("explain deployment backup -o json -f FILE"),
+        inputs.running,
+        (5, 50),
+    ),
+    Row("explain; nodes and stuck replicas", command("explain -f FILE", 3), _STUCK, (5, 50)),
+    Row("explain; nodes and stuck replicas, JSON", command("explain -o json -f FILE", 3), _STUCK, (5, 25)),
+    Row("explain; nodes and fitting replicas", command("explain -f FILE"), _FITTING, (5, 50)),
+    Row("explain; nodes and fitting replicas, JSON", command("explain -o json -f FILE"), _FITTING, (5, 50)),
+    Row("config check; applications", _CHECK, _plain(inputs.applications), (3, 300), "yaml"),
+    Row("config check; large policies", _CHECK, _plain(inputs.policies), (1, 48)),
+    Row("config check; address pools", _CHECK, _plain(inputs.address_pools), (3, 300)),
+    Row("config check; definitions", _CHECK, _plain(inputs.definitions), (3, 300)),
+    Row("config check; routes of a claim", _CHECK, _plain(inputs.routes), (2, 25)),
+    Row("config check; entries and pools", _CHECK, _plain(inputs.settings), (3, 300), "yaml"),
+    Row("config check; unknown keys", command("config check FILE", 1), _plain(inputs.unknown_keys), (3, 300), "yaml"),
+    Row("multus convert; definitions", command("multus convert -f FILE"), _plain(inputs.definitions), (3, 300), "yaml"),
+    Row("allocator, decode_list; nodes", library(_DECODE), inputs.slices, (5, 500)),
+    Row("allocator, allocate; nodes", library(_ALLOCATE), inputs.slices, (5, 500)),
+    Row("metadata, read_file; devices", library(_METADATA), _plain(inputs.device_metadata), (1, 1000)),
+    Row("sandbox apply; templates", apply, _plain(inputs.templates), (5, 500)),
+    Row("agent; devices in one pool", agent, _plain(inputs.settings, pool_each=False), (10, 100), "yaml"),
+    Row("agent; devices with a pool each", agent, _plain(inputs.settings), (10, 100), "yaml"),
+]
