@@ -9,7 +9,6 @@ A ``request`` is the question to answer. Its ``subject`` is the waiting pod, ``c
 
 from __future__ import annotations
 
-import functools
 from collections.abc import Iterator
 
 from dragoman_addresses import ipset
@@ -23,18 +22,19 @@ from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS
 from dragoman_addresses.spec import Pool, StoredPool
 from dragoman_hookspecs import Cause, ExplainSubject, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, NODES, RESOURCE_CLAIMS
+from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.nodes import NODE_DOWN, NodeState
 
 
 def down_nodes(objects: ObjectReader) -> DownNode:
     """Return a function that looks up a node if it is down. The Nodes are listed when it is first called."""
+    return lambda name: _down_by_name(objects).get(name)
 
-    @functools.cache
-    def by_name() -> dict[str, NodeState]:
-        return {node.name: node for node in map(NodeState.of, objects.list(NODES) or ()) if node.is_down}
 
-    return lambda name: by_name().get(name)
+@once_per_reader
+def _down_by_name(objects: ObjectReader) -> dict[str, NodeState]:
+    return {node.name: node for node in map(NodeState.of, objects.list(NODES) or ()) if node.is_down}
 
 
 def held_by(node: NodeState, what: str) -> Cause:

@@ -87,7 +87,7 @@ def command(
     )
     @click.option("--nodes", type=click.IntRange(min=1), default=3, show_default=True, help="Nodes shown in detail.")
     @click.option("--compare-all", is_flag=True, help="Compare a running pod with all others, even in a large cluster.")
-    @click.option("--details", is_flag=True, help="Also show generated objects, and selectors in full.")
+    @click.option("--details", is_flag=True, help="Also show generated objects, whole selectors, and each replica.")
     @click.option("-o", "--output", type=click.Choice(["text", "json", "yaml"]), default="text", show_default=True)
     @click.pass_context
     def explain(ctx: click.Context, /, output: str, nodes: int, devices: int, *, details: bool, **params: Any) -> None:

@@ -172,7 +172,7 @@ def test_many_nodes_give_the_same_answer_from_several_processes() -> None:
         store.add(manifest, "default")
     world = ClusterState.of(store, Features(), datetime(2026, 1, 1, tzinfo=UTC))
     trial = NodeTrial(world, collect_subject(world, Key("ResourceClaim", "default", "mine"), new=False), nearest=None)
-    alone, together = at_all(trial, devices=0), at_all(trial, devices=10**9)
+    alone, together = at_all(trial, devices=0, known={}), at_all(trial, devices=10**9, known={})
     assert [each.node for each in alone] == ["n0", "n2", "n4", "n6", "n1", "n3", "n5", "n7"]
     assert [(each.node, each.state, each.text) for each in together] == [
         (each.node, each.state, each.text) for each in alone

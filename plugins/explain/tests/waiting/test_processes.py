@@ -22,7 +22,7 @@ class Killing:
     def at(self, node):
         os.kill(PARENT, signal.SIGKILL)
 
-at_all(Killing(), devices=10**9)
+at_all(Killing(), devices=10**9, known={})
 """
 
 

@@ -67,6 +67,11 @@ class Explainer:
         self._allocated = {claim_name(claim): claim for claim in claims if claim.status.allocation is not None}
         self._nearest = nearest
 
+    def assume(self, claim: ResourceClaim) -> None:
+        """Learn of a claim that has been allocated since. Call ``Allocator.assume`` for it too."""
+        self._facts.add([claim])
+        self._allocated[claim_name(claim)] = claim
+
     def explain(
         self,
         claims: Sequence[ResourceClaim],

@@ -7,6 +7,7 @@ numbers, so the details come from the cluster's original objects.
 
 from __future__ import annotations
 
+import bisect
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
@@ -55,10 +56,15 @@ class Facts:
 
         self._taint_rules = taint_rules if rules.taint_rules else ()
         self._holders: dict[DeviceId, list[Holder]] = {}
+        self.add(claims)
+
+    def add(self, claims: Iterable[ResourceClaim]) -> None:
+        """Record these claims as the holders of their allocated devices."""
         for (driver, pool), held in holders(claims).items():
             for holder in held:
                 if not holder.admin_access:
-                    self._holders.setdefault((driver, pool, holder.device), []).append(holder)
+                    of_device = self._holders.setdefault((driver, pool, holder.device), [])
+                    bisect.insort(of_device, holder, key=lambda each: (each.claim, each.request))
 
     def pools(self, node: str) -> list[PoolId]:
         """Return the pools that have a slice for this node or a slice without a node name, sorted."""

@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+import functools
+import weakref
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from datetime import datetime
 from http import HTTPStatus
-from typing import TypeVar
+from typing import Concatenate, ParamSpec, TypeVar
 
-from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, api_path
+from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, ObjectReader, api_path
 from dragoman_kit.commands._pages import read_compressed, read_pages, with_query
 from dragoman_kit.commands.kinds import TAINT_RULES, collection_paths
 from dragoman_kit.json_access import object_at
 
-__all__ = ["ClusterReader", "CompactReader", "Forbidden"]
+__all__ = ["ClusterReader", "CompactReader", "Forbidden", "once_per_reader"]
 
+_P = ParamSpec("_P")
 _T = TypeVar("_T")
 _Selector = Mapping[str, str] | None
 
@@ -184,3 +187,27 @@ def _is_optional(kind: ObjectKind) -> bool:
     group = kind.api_version.rpartition("/")[0]
     is_custom = "." in group and not group.endswith(".k8s.io")
     return is_custom or kind == TAINT_RULES
+
+
+def once_per_reader(
+    function: Callable[Concatenate[ObjectReader, _P], _T],
+) -> Callable[Concatenate[ObjectReader, _P], _T]:
+    """Cache a function of an ``ObjectReader`` and hashable arguments, for as long as that reader exists.
+
+    An explainer is called for each pod with the same readers. Use this for work that is the same for all pods, such as
+    decoding every claim. Callers must not change the result.
+    """
+    caches: weakref.WeakKeyDictionary[ObjectReader, dict[Hashable, _T]] = weakref.WeakKeyDictionary()
+
+    @functools.wraps(function)
+    def cached(objects: ObjectReader, /, *args: _P.args, **kwargs: _P.kwargs) -> _T:
+        try:
+            results = caches.setdefault(objects, {})
+        except TypeError:  # The protocol does not demand that a reader can be hashed or weakly referenced.
+            results = {}
+        key = args, tuple(kwargs.items())
+        if key not in results:
+            results[key] = function(objects, *args, **kwargs)
+        return results[key]
+
+    return cached

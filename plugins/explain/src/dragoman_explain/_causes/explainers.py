@@ -7,8 +7,9 @@ do. Causes come first from the plugins' *explainer* functions, and then from the
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from typing import Any
 
 from dragoman_allocator.decode import to_json
 from dragoman_allocator.objects import ResourceClaim
@@ -25,6 +26,27 @@ from dragoman_explain._model.report import Report, State
 from dragoman_explain._model.store import GROUP, Key
 from dragoman_hookspecs import Cause, CheckParameters, Explainer, ExplainSubject, Fact, JsonObject, ObjectReader, Origin
 from dragoman_kit.redaction import described
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Additions:
+    """What the plugins say about one subject."""
+
+    records: list[Cause | Origin | Fact]
+    """An ``Origin`` says from what a plugin generated an object, and a ``Fact`` is a line to show."""
+    notes: list[str]
+    """One for each explainer that has failed."""
+
+    def reworded(self, reword: Callable[[str], str]) -> _Additions:
+        """Return a copy with ``reword`` applied to each text."""
+        records = []
+        for record in self.records:
+            if isinstance(record, Cause | Origin | Fact):
+                texts: dict[str, Any] = {
+                    name: reword(value) for name, value in asdict(record).items() if type(value) is str
+                }
+                records.append(replace(record, **texts))
+        return _Additions(records=records, notes=list(map(reword, self.notes)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,19 +66,40 @@ class Explainers:
     check: CheckParameters
     """Checks a claim's parameters by the agent's rules."""
 
-    def extend(self, cluster: ClusterState, report: Report) -> Report:
-        """Return the report with all causes that are found, and with the main cause as its headline.
+    def extend(self, cluster: ClusterState, reports: Iterable[Report]) -> Iterator[Report]:
+        """Yield the reports with all causes that are found, and with the main cause as their headline.
 
-        Besides causes, a plugin may return an ``Origin``, which says from what it generated an object, and a ``Fact``
-        to show. An explainer that fails leaves a note.
+        The plugins are asked about every subject. A replica about which they say the same as about its original gets
+        the original's result, which takes a pass over all nodes to compute.
         """
-        try:
-            claims = [_claim(cluster, claim) for claim in report.claims]
-        except RecursionError:
-            return report  # parameters nested so deeply that no driver takes them
+        done: dict[Key, tuple[ExplainSubject, _Additions, Report]] = {}
+        for report in reports:
+            replica = report.replica
+            try:
+                claims = [_claim(cluster, claim) for claim in (replica or report).claims]
+            except RecursionError:
+                yield report  # parameters nested so deeply that no driver takes them
+                continue
 
+            original = done.get(replica.original) if replica else None
+            unmatched = original[0].unmatched if original else _unmatched(report)
+            request = self._request(cluster, report, claims, unmatched)
+            additions = self._ask_plugins(request)
+            if replica:
+                additions = additions.reworded(replica.original_text)
+
+            if original and original[1] == additions:
+                yield replace(original[2], key=report.key, replica=replica)
+            else:
+                extended = self._with_causes(cluster, report, request, additions)
+                done[report.key] = request, additions, extended
+                yield extended
+
+    def _request(
+        self, cluster: ClusterState, report: Report, claims: list[JsonObject], unmatched: Mapping[str, Sequence[str]]
+    ) -> ExplainSubject:
         body = cluster.store.objects[report.key].body
-        request = ExplainSubject(
+        return ExplainSubject(
             subject=body,
             objects=self.objects,
             nearby_objects=self.nearby,
@@ -64,21 +107,27 @@ class Explainers:
             claims=claims,
             workload=_workload(body) if report.key.kind == "Pod" else "",
             stuck=report.state is State.STUCK,
-            unmatched=_unmatched(report),
+            unmatched=unmatched,
             is_sandbox=cluster.is_sandbox,
         )
 
-        records: list[Cause | Origin | Fact] = []
-        notes = list(report.notes)
+    def _ask_plugins(self, request: ExplainSubject) -> _Additions:
+        additions = _Additions(records=[], notes=[])
         for function in self.functions:
             try:
-                records += list(function(request))
+                additions.records.extend(list(function(request)))
             except Exception as error:  # noqa: BLE001 - the answer is useful without a plugin's part
                 package = str(getattr(function, "__module__", "a plugin")).partition(".")[0]
-                notes.append(f"{package} could not add what it knows: {described(error)}")
+                additions.notes.append(f"{package} could not add what it knows: {described(error)}")
+        return additions
+
+    def _with_causes(
+        self, cluster: ClusterState, report: Report, request: ExplainSubject, additions: _Additions
+    ) -> Report:
+        records = additions.records
         report = replace(
             report,
-            notes=notes,
+            notes=[*report.notes, *additions.notes],
             causes=[*(record for record in records if isinstance(record, Cause)), *report.causes],
             origins=[record for record in records if isinstance(record, Origin)],
             facts=[record for record in records if isinstance(record, Fact)],

@@ -7,7 +7,7 @@ be allowed to read it. The *store* has the objects that ``dragoman explain`` has
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from dragoman_explain._input.kueue import suspended_jobs
 from dragoman_explain._model.store import ALL_WORKLOADS, CUSTOM_WORKLOADS, Key, Store, Unusable
@@ -100,3 +100,9 @@ def _reason(store: Store, key: Key) -> str:
 
 def _describe(key: Key) -> str:
     return f"kubectl -n {key.namespace} describe {key.kind.lower()} {key.name} shows why"
+
+
+def by_pod(store: Store, keys: Sequence[Key]) -> dict[Key, Key]:
+    """Return the workload among ``keys`` of each pod, except for the pods that are among ``keys`` themselves."""
+    named = set(keys)
+    return {pod: key for key in keys if key.kind in ALL_WORKLOADS for pod in pods_of(store, key) if pod not in named}

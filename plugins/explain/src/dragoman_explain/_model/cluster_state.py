@@ -8,7 +8,7 @@ the next subject finds them in use.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
@@ -24,6 +24,7 @@ from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.eviction import Taints
 from dragoman_allocator.features import Features
 from dragoman_allocator.objects import (
+    AllocationResult,
     DeviceClass,
     DeviceResult,
     DeviceTaintRule,
@@ -37,6 +38,7 @@ from dragoman_allocator.objects import (
 )
 from dragoman_allocator.objects.claims import ConsumerReference
 from dragoman_allocator.pool_status.consumers import ConsumerState, consumer_state
+from dragoman_allocator.reasons import Explainer
 from dragoman_explain._model.pods import Event, PodDetails, PriorityClass
 from dragoman_explain._model.report import Report
 from dragoman_explain._model.store import Key, Store, Unusable
@@ -76,6 +78,7 @@ class ClusterState:
     """The classes that provide extended resources to pods."""
     planned: dict[str, Report] = field(default_factory=dict)
     """For each claim that was allocated only in this run, the report of the subject that took it."""
+    _explainers: dict[tuple[bool, int | None], Explainer] = field(default_factory=dict)
 
     @classmethod
     def of(cls, store: Store, features: Features, now: datetime) -> ClusterState:
@@ -120,6 +123,18 @@ class ClusterState:
         return Allocator(self.slices, self.classes, self.rules, (), self.features)
 
     @cached_property
+    def device_count(self) -> int:
+        """The number of devices, each counted once for every node that can use it."""
+        return sum(
+            len(slice_.spec.devices or ()) * (1 if slice_.spec.node_name else len(self.nodes)) for slice_ in self.slices
+        )
+
+    @cached_property
+    def drivers(self) -> frozenset[str]:
+        """The drivers that publish slices."""
+        return frozenset(slice_.spec.driver for slice_ in self.slices)
+
+    @cached_property
     def taints(self) -> Taints:
         """The taints that evict pods."""
         if not self.features.on("DRADeviceTaints"):
@@ -142,6 +157,22 @@ class ClusterState:
         classes = _read(self.store, PriorityClass)
         default = min((class_.value for class_ in classes.values() if class_.global_default), default=0)
         return {"": default} | {key.name: class_.value for key, class_ in classes.items()}
+
+    def explainer(self, nearest: int | None, *, idle: bool = False) -> Explainer:
+        """Return the shared explainer of ``allocator`` or ``idle_allocator``. Raises ``InvalidInput``."""
+        if (idle, nearest) not in self._explainers:
+            allocator, claims = (self.idle_allocator, []) if idle else (self.allocator, list(self.claims.values()))
+            explainer = Explainer(allocator, self.slices, self.rules, claims, self.features, nearest=nearest)
+            self._explainers[idle, nearest] = explainer
+        return self._explainers[idle, nearest]
+
+    def assume(self, claim: ResourceClaim, allocation: AllocationResult) -> None:
+        """Count the devices of a claim that has just got this allocation as in use. Raises ``InvalidInput``."""
+        self.claims[Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name)] = claim
+        self.allocator.assume(claim, allocation)
+        for (idle, _), explainer in self._explainers.items():
+            if not idle:
+                explainer.assume(claim)
 
     def claim(self, name: str) -> ResourceClaim:
         """Return the claim ``namespace/name``."""
@@ -168,9 +199,13 @@ class ClusterState:
         own_events = [event for event in events if not uid or event.subject.uid in ("", uid)]
         return sorted(own_events, key=lambda event: event.last_seen)
 
+    def pool_of(self, result: DeviceResult) -> Sequence[ResourceSlice]:
+        """Return the slices of a device's pool."""
+        return self._pools.get((result.driver, result.pool), ())
+
     def slices_of(self, result: DeviceResult) -> list[ResourceSlice]:
         """Return the slices that publish a device."""
-        pool = self._pools.get((result.driver, result.pool), ())
+        pool = self.pool_of(result)
         return [slice_ for slice_ in pool if any(device.name == result.device for device in slice_.spec.devices or ())]
 
     def consumers(self, claim: ResourceClaim) -> list[tuple[ConsumerReference, ConsumerState | None]]:

@@ -105,3 +105,5 @@ class Running:
     links: Sequence[Link]
     default_routes: Sequence[DefaultRoute]
     """Empty if they are not known."""
+    has_containers: bool = True
+    """False if each container is known to wait or to have terminated."""

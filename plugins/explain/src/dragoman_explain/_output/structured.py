@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -29,11 +30,21 @@ def render(answer: Answer, output: str = "json") -> str:
 
 
 def _serialize(answer: Answer, output: str) -> str:
-    body = {"release": answer.release, "subjects": [_report(report) for report in answer.reports]}
+    body = {"release": answer.release, "subjects": list(_subjects(answer.reports))}
     body |= _filled({"unreadable": list(answer.unreadable)})
     if output == "yaml":
         return to_yaml(msgspec.json.decode(encode(body)))
     return msgspec.json.format(encode(body)).decode()
+
+
+def _subjects(reports: Sequence[Report]) -> Iterator[msgspec.Raw]:
+    """Yield the JSON of each report. The nodes, which are most of it, are encoded once for all replicas."""
+    encoded_nodes: dict[int, msgspec.Raw] = {}  # by the ``id`` of the list, which replicas share
+    for report in reports:
+        if id(report.nodes) not in encoded_nodes:
+            encoded_nodes[id(report.nodes)] = msgspec.Raw(encode([_node(node) for node in report.nodes]))
+        body = encode(_report(report, encoded_nodes[id(report.nodes)]))
+        yield msgspec.Raw(report.replica.own_text(body.decode()).encode() if report.replica else body)
 
 
 def _too_deep(answer: Answer, output: str) -> str:
@@ -46,7 +57,7 @@ def _too_deep(answer: Answer, output: str) -> str:
     return "parameters"
 
 
-def _report(report: Report) -> JsonObject:
+def _report(report: Report, nodes: msgspec.Raw) -> JsonObject:
     key = report.key
     members: JsonObject = {"kind": key.kind, "namespace": key.namespace, "name": key.name}
     members |= {"state": report.state.value, "text": str(report.text)}
@@ -60,7 +71,7 @@ def _report(report: Report) -> JsonObject:
         "notes": list(map(str, report.notes)),
         "allocated": [_held(held) for held in report.held],
         "evictions": [_eviction(eviction) for eviction in report.evictions],
-        "nodes": [_node(node) for node in report.nodes],
+        "nodes": nodes if report.nodes else None,
         **(link_table.to_json(report.running) if report.running else {}),
     }
     return members | _filled(optional)

@@ -78,7 +78,8 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
     # Only Dragoman's links have known routes. Without such a link, or if some claims could not be read, the default
     # route is unknown: a link that Multus or another driver has added may have it.
     is_known = any(link.routes is not None for link in links) and report.state is not State.UNDECIDED
-    running = Running(links=links, default_routes=routing.default_routes(links, pod.ips) if is_known else ())
+    default_routes = routing.default_routes(links, pod.ips) if is_known else ()
+    running = Running(links=links, default_routes=default_routes, has_containers=not pod.has_no_running_container)
     from_node = node_findings(cluster, report, links, agent)
     report = replace(report, running=running, notes=[*report.notes, *from_node.notes])
     if report.state is not State.ALLOCATED:

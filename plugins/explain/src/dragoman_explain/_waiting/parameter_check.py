@@ -74,8 +74,8 @@ class ParameterCheck:
             "status": {"allocation": to_json(allocation) if allocation else None},
         }
         managers = managers_by_request(world, allocation) if allocation else {}
-        drivers = {each.spec.driver for each in world.slices}
-        return self.check(body, list(map(to_json, classes)), driver=self.driver, managers=managers, drivers=drivers)
+        class_bodies = list(map(to_json, classes))
+        return self.check(body, class_bodies, driver=self.driver, managers=managers, drivers=world.drivers)
 
     def _refusals(self, faults: Sequence[Fault], claim: ResourceClaim, subject: Subject) -> list[Reason]:
         is_running = subject.pod is not None and subject.pod.status.phase == "Running"

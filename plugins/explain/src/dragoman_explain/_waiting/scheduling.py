@@ -50,9 +50,8 @@ def assume(cluster: ClusterState, subject: Subject, report: Report) -> None:
     for name, allocation in node.allocations.items():
         claim = claims.get(name) or ResourceClaim(metadata=extended)
         claim = replace(claim, status=ClaimStatus(allocation=allocation, reserved_for=users))
-        cluster.claims[Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name)] = claim
         cluster.planned[claim_name(claim)] = report
-        cluster.allocator.assume(claim, allocation)
+        cluster.assume(claim, allocation)
 
     if pod is not None:
         cluster.running[node.node].append(charged(pod, list(node.charges), cluster.features))
