@@ -13,20 +13,15 @@ from types import NoneType
 from typing import Annotated, Any, Literal, get_args, get_origin
 
 from dragoman_hookspecs import values
-from dragoman_kit.schema._annotations import annotations_at
+from dragoman_kit.schema._annotations import annotations_at, types_at
 from dragoman_kit.schema._paths import Segment
 
 _BY_TYPE: dict[Any, values.Format[Any]] = {int: values.INTEGER, float: values.NUMBER, bool: values.BOOLEAN}
-_Parts = dict[tuple[int, Segment], list[Any]]
-"""A cache of the types under one key or index of a type, which the items of long lists ask for again and again.
-
-The type is represented by its ``id``, because not every annotation can be hashed.
-"""
 
 
 def normalise(hint: Any, data: Any, path: Sequence[Segment] = ()) -> Any:
     """Return a copy of ``data``, which is at ``path`` of the type. What is invalid or ambiguous stays as it is."""
-    return _normalise(annotations_at(hint, path), data, known={})
+    return _Place(annotations_at(hint, path)).normalise(data)
 
 
 def format_of(hint: Any) -> values.Format[Any] | None:
@@ -60,31 +55,42 @@ def _format_of_choices(*choices: Any) -> values.Format[Any] | None:
 _one_of = functools.cache(values.one_of)
 
 
-def _normalise(hints: Sequence[Any], data: Any, known: _Parts) -> Any:
-    if not hints or Any in hints:
-        return data
-    if isinstance(data, dict):
-        return {key: _normalise(_below(hints, key, known), item, known) for key, item in data.items()}
-    if isinstance(data, list):
-        return [_normalise(_below(hints, index, known), item, known) for index, item in enumerate(data)]
+class _Place:
+    """The types that a value can have. The items of a long list share one, so that each type is looked up once."""
 
-    formats = [format_of(hint) for hint in hints if hint is not NoneType]
-    # A type without a format takes the value as it is. So "4" stays text for int | str.
-    if data is None or None in formats:
-        return data
+    def __init__(self, hints: Sequence[Any]) -> None:
+        self._hints = () if Any in hints else hints
+        self._children: dict[Segment, _Place] = {}
 
-    # Rewrite the value only if all formats that can read it agree on its meaning.
-    readings: dict[str, Any] = {}  # by repr, because True == 1
-    for value_format in filter(None, formats):
-        with contextlib.suppress(ValueError):
-            reading = value_format.parse(data)
-            readings[repr(reading)] = reading
-    return next(iter(readings.values())) if len(readings) == 1 else data
+    def normalise(self, data: Any) -> Any:
+        if not self._hints:
+            return data
+        if isinstance(data, dict):
+            return {key: self._below(key).normalise(item) for key, item in data.items()}
+        if isinstance(data, list):
+            # From this index on the types are the same, even for a tuple of a fixed length.
+            last = max(len(get_args(bare)) for hint in self._hints for bare in types_at(hint))
+            return [self._below(min(index, last)).normalise(item) for index, item in enumerate(data)]
+        if data is None or not self._formats:
+            return data
 
+        # Rewrite the value only if all formats that can read it agree on its meaning.
+        readings: dict[str, Any] = {}  # by repr, because True == 1
+        for value_format in self._formats:
+            with contextlib.suppress(ValueError):
+                reading = value_format.parse(data)
+                readings[repr(reading)] = reading
+        return next(iter(readings.values())) if len(readings) == 1 else data
 
-def _below(hints: Sequence[Any], segment: Segment, known: _Parts) -> list[Any]:
-    """Return the types that one key or index of these types can have. ``known`` caches them."""
-    for hint in hints:
-        if (id(hint), segment) not in known:
-            known[id(hint), segment] = annotations_at(hint, (segment,))
-    return [child for hint in hints for child in known[id(hint), segment]]
+    @functools.cached_property
+    def _formats(self) -> list[values.Format[Any]]:
+        formats = [format_of(hint) for hint in self._hints if hint is not NoneType]
+        # A type without a format takes the value as it is. So "4" stays text for int | str.
+        return [] if None in formats else list(filter(None, formats))
+
+    def _below(self, segment: Segment) -> _Place:
+        if segment not in self._children:
+            self._children[segment] = _Place(
+                [each for hint in self._hints for each in annotations_at(hint, (segment,))]
+            )
+        return self._children[segment]

@@ -115,7 +115,7 @@ def _with_disk_advice(node: NodeReport, driver: str) -> NodeReport:
 
 def _without_toleration(node: NodeReport, key: str, repair: Remedy) -> NodeReport:
     """Return the node's report with ``repair`` in place of the remedy to tolerate the taint ``key``."""
-    if node.reasons is None:
+    if node.reasons is None or not node.reasons.remedies:
         return node
     remedies = [
         repair if remedy.data.get("toleration", {}).get("key") == key else remedy for remedy in node.reasons.remedies

@@ -7,7 +7,7 @@ starts without those parameters. The other is a link plugin that is missing here
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from dragoman_allocator.accounting import extended
 from dragoman_allocator.allocation.target import claim_name
@@ -34,6 +34,7 @@ class ParameterCheck:
     check: CheckParameters
     driver: str
     managers: Sequence[DeviceManager] = ()
+    _known: dict[str, ParameterFindings] = field(default_factory=dict)
 
     def of(self, world: ClusterState, subject: Subject, nodes: Sequence[NodeReport]) -> tuple[list[Reason], list[str]]:
         """Return what the node would refuse, and notes.
@@ -68,14 +69,24 @@ class ParameterCheck:
         if not has_config and not any(device_class.spec.config for device_class in classes):
             return ParameterFindings()
 
+        # Replicas differ only in their devices, of which the check sees no more than the driver and the manager.
+        managers = managers_by_request(world, allocation) if allocation else {}
+        given = allocation and (
+            allocation.devices.config,
+            [(result.request, result.driver) for result in allocation.devices.results or ()],
+        )
+        key = repr((claim.metadata.namespace, claim.spec, given, managers, classes, world.drivers))
+        if key in self._known:
+            return self._known[key]
+
         body = {
             "metadata": {"namespace": claim.metadata.namespace},
             "spec": to_json(claim.spec),
             "status": {"allocation": to_json(allocation) if allocation else None},
         }
-        managers = managers_by_request(world, allocation) if allocation else {}
         class_bodies = list(map(to_json, classes))
-        return self.check(body, class_bodies, driver=self.driver, managers=managers, drivers=world.drivers)
+        self._known[key] = self.check(body, class_bodies, driver=self.driver, managers=managers, drivers=world.drivers)
+        return self._known[key]
 
     def _refusals(self, faults: Sequence[Fault], claim: ResourceClaim, subject: Subject) -> list[Reason]:
         is_running = subject.pod is not None and subject.pod.status.phase == "Running"

@@ -9,6 +9,7 @@ from __future__ import annotations
 import contextlib
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from functools import cached_property
 from typing import Final
 
 import msgspec
@@ -40,8 +41,7 @@ class RunningPods:
 
     def __init__(self) -> None:
         self._objects = Objects(driver="", source="the dump")
-        self._policies: defaultdict[str, list[Policy]] = defaultdict(list)
-        """The policies by namespace."""
+        self._policy_bodies: list[JsonObject] = []
         self._unfiltered: defaultdict[str, set[str]] = defaultdict(set)
         """The names of the selected pods that have an unfiltered link, by the policy's key."""
         self._new_pods = NewPods()
@@ -75,18 +75,25 @@ class RunningPods:
         return [[] for _ in bodies]
 
     def _keep_policies(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
-        for policy in map(read_policy, bodies):
-            self._policies[policy.namespace].append(policy)
+        self._policy_bodies += bodies
         return [[] for _ in bodies]
+
+    @cached_property
+    def _policies(self) -> dict[str, list[Policy]]:
+        """The policies by namespace. Reading them is costly, and needless for files without pods."""
+        policies = defaultdict(list)
+        for policy in map(read_policy, self._policy_bodies):
+            policies[policy.namespace].append(policy)
+        return policies
 
     def _check_workload(self, body: JsonObject) -> list[Fault]:
         if body.get("kind") == "Pod" and text_at(body, "status", "phase"):
             return self._check_pod(body)
 
         namespace = text_at(body, "metadata", "namespace") or "default"
-        policies = self._policies.get(namespace, ()) if self._refuses else ()
         faults: list[Fault] = []
         for template in pod_templates(body):
+            policies = self._policies.get(namespace, ()) if self._refuses else ()
             with contextlib.suppress(*_MALFORMED):
                 faults += self._new_pods.warnings(template, namespace, policies)
         return faults
@@ -126,7 +133,7 @@ class RunningPods:
                 yield f"{_REFUSED}: its link {link.interface} has the source check, but {net_raw}; {DROP_NET_RAW}"
 
     def _check_policy(self, body: JsonObject) -> Iterator[Fault]:
-        if pods := self._unfiltered.get(read_policy(body).key):
+        if self._unfiltered and (pods := self._unfiltered.get(read_policy(body).key)):
             yield ConfigWarning(
                 "",
                 f"is not enforced on pod {some(sorted(pods))}; once it is, it cuts the connections that it forbids, "
@@ -134,7 +141,7 @@ class RunningPods:
             )
 
     def _notes(self) -> Iterator[str]:
-        if self._has_pods_with_claims and self._policies and not self._has_claims:
+        if self._has_pods_with_claims and self._policy_bodies and not self._has_claims:
             yield "what the policies mean for running pods is not checked, because the files lack their ResourceClaims"
 
 
