@@ -184,14 +184,13 @@ def test_a_lost_node_is_forgotten_after_an_hour_but_the_loss_of_all_agents_never
 
 
 def test_every_graph_shows_its_quantity(chart, tmp_path):
-    lan, old = 'pool="lan",manager="macvlan"', 'pool="old",manager="dummy"'
+    lan, lab = 'pool="lan",manager="macvlan"', 'pool="lab",manager="dummy"'
     series = {
         **of_agent("devices", ONE, f'{lan},health="Healthy"'),
         **of_agent("devices_in_use", ONE, lan),
         **of_agent("devices_consumed", f"{6 / 64}+0x200", lan),
-        # An agent of release 0.1.1 has no dragoman_devices_consumed.
-        **of_agent("devices", "4+0x200", f'{old},health="Healthy"'),
-        **of_agent("devices_in_use", ONE, old),
+        **of_agent("devices", "4+0x200", f'{lab},health="Healthy"'),
+        **of_agent("devices_consumed", ONE, lab),
         **of_agent("operation_duration_seconds_bucket", "0+60x200", 'operation="attach",le="1.0"'),
         **of_agent("operation_duration_seconds_bucket", "0+60x200", 'operation="attach",le="+Inf"'),
         **of_agent("operation_errors_total", "0+30x200", 'operation="attach"'),
@@ -204,8 +203,8 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
         f'dragoman_source_check_dropped_packets_total{{{LINK},reason="mac"}}': "0+240x200",
     }
     expected = {
-        "Devices": {'{pool="lan",health="Healthy"}': 1, '{pool="old",health="Healthy"}': 4},
-        "Devices in use": {'{pool="lan"}': 6 / 64, '{pool="old"}': 1 / 4},
+        "Devices": {'{pool="lan",health="Healthy"}': 1, '{pool="lab",health="Healthy"}': 4},
+        "Devices in use": {'{pool="lan"}': 6 / 64, '{pool="lab"}': 1 / 4},
         "Latency, 99th percentile": {'{operation="attach"}': 0.99},
         "Errors": {'{operation="attach"}': 0.5},
         "Problems": {'{reason="EmptyPool"}': 1},
