@@ -16,7 +16,7 @@ from dragoman_multus._controller.definitions import DRIVER_LABEL
 from dragoman_multus._controller.watches import annotated, annotation
 
 _GENERATED: Final = (kinds.CLAIM_TEMPLATES, kinds.DEVICE_CLASSES, kinds.CONFIG_FRAGMENTS)
-"""The kinds to delete. AddressPools hold reserved addresses, so they go with their CRD, unless the user keeps that."""
+"""The kinds to delete. AddressPools hold reserved addresses, so they stay until the user deletes them."""
 _GENERATED_NAME: Final = re.compile(r"multus\..+|multus-[0-9]+")
 """The label alone does not mark a generated object, because a user's copy has it too."""
 _MAX_WRITES: Final = 5

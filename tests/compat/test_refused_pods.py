@@ -1,0 +1,95 @@
+"""Pods that release 0.1.7 has started, and that are refused from their next sandbox on."""
+
+import contextlib
+import shutil
+import sys
+
+import pytest
+
+from dragoman_testkit.sandbox.pods._status import pod_spec
+from dragoman_testkit.sandbox.runtime import CreateContainerError
+from tests.compat.releases import V0_1_7, each_release
+from tests.e2e import objects
+from tests.e2e.setups.boots import new_boot
+from tests.e2e.trial import eventually
+from tests.policy import packets
+from tests.policy.sites import POLICIES, app, flows, make_site, pod, policy
+
+pytestmark = [
+    pytest.mark.kernel,
+    pytest.mark.nftables,
+    pytest.mark.asyncio(loop_scope="session"),
+    pytest.mark.variation,
+]
+
+OUTSIDE, VPN, RAW = 1, 10, 20
+REFUSALS = {"vpn": "has NET_ADMIN", "raw": "may have NET_RAW", "kata": "runs under Kata"}
+
+
+async def start_pods(site):
+    site.create(pod("vpn", VPN), securityContext={"capabilities": {"add": ["NET_ADMIN"]}})
+    site.create(pod("raw", RAW), {"linkPlugins": {"sourceCheck": {}}})
+    kata = objects.pod("kata", templates={"nic": "kata"})
+    kata["spec"]["runtimeClassName"] = "kata"
+    devices = objects.devices([objects.request("lan", "lan")], [objects.config({"podIfName": "lan"})])
+    site.trial.apply(objects.template("kata", devices), kata)
+    await site.trial.running(*REFUSALS)
+
+
+async def restart_containers(trial):
+    """Prepare each pod again, as a restarted kubelet does, and start another container in its sandbox."""
+    kubelet, runtime = trial.node.kubelet, trial.node.runtime
+    for name in REFUSALS:
+        spec = pod_spec(trial.api.get("pods", name, "default"), [("nic", trial.claim_of(name))])
+        await kubelet.prepare_pod(spec)
+        devices = kubelet.cdi_devices(spec, "app")
+
+        async def starts(name=name, devices=devices):
+            with contextlib.suppress(CreateContainerError):
+                await runtime.create_container(trial.node.pods.sandbox(name), "app", cdi_devices=devices)
+                return True
+            return False
+
+        await eventually(starts, f"a container of {name} starts")
+        assert "lan" in trial.pod_links(name)
+
+
+@each_release(V0_1_7)
+async def test_they_keep_their_links_and_their_containers_restart(released_python, release):
+    async with make_site(enabled=False) as site:  # as the chart of that release had it
+        trial = site.trial
+        trial.agent.python = released_python
+        site.put(policy("vpn", app("vpn") | {"ingress": [{"ports": [{"port": 80}]}]}))
+        await trial.start()
+        await start_pods(site)
+        found = await trial.run("config", "check", "--cluster")
+        assert "Pod default/vpn: would not start again" in found.out
+        assert "Pod default/raw: would not start again" in found.out
+
+        # The new agent's rights may arrive after the agent.
+        await trial.agent.terminate()
+        trial.agent.python = sys.executable
+        trial.configure(pluginConfigs={"policy": {"nft": str(site.program)}})
+        site.api.faults.fail(403, path=POLICIES, count=10_000)
+        await trial.start()
+        await restart_containers(trial)
+        site.api.faults.clear()
+        await site.expect(allowed=flows(OUTSIDE, VPN, 80), forbidden=flows(OUTSIDE, VPN, 81))
+
+        await trial.agent.kill()
+        shutil.rmtree(trial.node.state_dir)
+        await trial.start()
+        await trial.node.kubelet.restart()
+        await trial.node.kubelet.registered(objects.DRIVER)
+        await restart_containers(trial)
+
+        for name in REFUSALS:
+            packets.run(trial.node.pods.netns(name), "ip", "link", "delete", "lan")
+            await eventually(lambda name=name: "lan" in trial.pod_links(name), f"the link of {name} returns")
+        await restart_containers(trial)
+
+        async with trial.node.powered_off():
+            new_boot(trial)
+        await trial.start()
+        for name, reason in REFUSALS.items():
+            await site.held_back(name, reason)
