@@ -6,7 +6,7 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from plugins.policy.tests.cluster import attached, claim, pod, policy
+from plugins.policy.tests.cluster import attached, claim, device_class, pod, policy
 
 ADMIN = {"capabilities": {"add": ["NET_ADMIN"]}}
 DROPPED = {"capabilities": {"drop": ["ALL"]}}
@@ -75,3 +75,13 @@ def test_net_raw_is_an_error_where_it_evades_the_source_check(parameters, plan, 
     result = check(body, held)
 
     assert (result.exit_code, "may have NET_RAW" in result.output) == (int(is_refused), is_refused), result.output
+
+
+@pytest.mark.parametrize(("app", "security", "waits"), [("db", ADMIN, True), ("web", ADMIN, False), ("db", {}, False)])
+def test_a_pending_pod_that_would_be_refused_gets_a_warning(app, security, waits):
+    body = pod("db", app, image="any", securityContext=security) | {"status": {"phase": "Pending"}}
+    pending = claim(body) | {"status": {}}
+
+    result = check(policy(), device_class("shop.lan"), body, pending)
+
+    assert (result.exit_code, "the pod would wait" in result.output) == (0, waits), result.output

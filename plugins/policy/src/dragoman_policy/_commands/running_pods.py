@@ -87,8 +87,11 @@ class RunningPods:
         return policies
 
     def _check_workload(self, body: JsonObject) -> list[Fault]:
-        if body.get("kind") == "Pod" and text_at(body, "status", "phase"):
-            return self._check_pod(body)
+        phase = text_at(body, "status", "phase") if body.get("kind") == "Pod" else ""
+        refusals = self._check_pod(body) if phase else []
+        # A pending pod may have no link yet, and is then checked like a template.
+        if refusals or phase not in ("", "Pending"):
+            return refusals
 
         namespace = text_at(body, "metadata", "namespace") or "default"
         faults: list[Fault] = []
@@ -110,7 +113,7 @@ class RunningPods:
 
     def _refusals_by_policies(self, links: Sequence[Endpoint]) -> Iterator[str]:
         """Yield why policy would refuse the pod of these links, and record the policies that it ignores."""
-        selected, names = [], set()
+        selected, names = [], set[str]()
         for link in links:
             if policies := selecting(self._policies.get(link.pod.namespace, ()), link.pod, link.networks):
                 selected.append(link)

@@ -156,8 +156,8 @@ class SettingsInputs:
             self._results.add(patch, check_document(settings, installed).faults, path)
             self._results.add(patch, controller_sections.errors(settings, installed), path)
         for place, document in self._objects:
-            path = ("spec", "spec") if document.get("kind") == CLUSTER_CONFIG else ("spec",)
-            self._results.add(place, controller_sections.errors(object_at(document, *path), installed), ".".join(path))
+            keys = ("spec", "spec") if document.get("kind") == CLUSTER_CONFIG else ("spec",)
+            self._results.add(place, controller_sections.errors(object_at(document, *keys), installed), ".".join(keys))
         for place, warning in overlaps.warnings(self._cluster_configs()):
             self._results.add(place, [warning])
 
