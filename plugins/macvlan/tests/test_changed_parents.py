@@ -43,6 +43,10 @@ class Node:
         self.start_agent()
         self.bench.recover(self.record, complete=True)
 
+    def reload_settings(self):
+        self.bench.call("stop")
+        self.restart_agent()
+
     def settle(self):
         """Verify and repair. Return the problems, after checking that the record has the kernel's MTU."""
         self.bench.verify(self.record)  # The result of the periodic verification is not stored.
@@ -94,6 +98,8 @@ def node(tmp_path):
         "3000 settle 1500 settle 9000",
         "1500 restart settle 9000",
         "1500 settle 9000 restart",
+        "1500 9000 reload",
+        "settle 1500 3000 reload settle 9000",
         "rename 1500 settle 9000",
         "recreate settle 9000",
         "recreate 9000 restart",
@@ -102,6 +108,7 @@ def node(tmp_path):
 def test_a_link_gets_its_mtu_back_when_its_parent_does(node, written, expected, history):
     node.start_pod(written)
     steps = {"settle": node.settle, "restart": node.restart_agent, "recreate": node.recreate_parent}
+    steps["reload"] = node.reload_settings
     steps["rename"] = lambda: (node.in_pod("link set net1 down"), node.in_pod("link set net1 name data up"))
     for step in history.split():
         steps[step]() if step in steps else set_parent(step)

@@ -19,7 +19,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from dragoman_hookspecs import Allocation, Attached, Problem, Record, Verified
+from dragoman_hookspecs import Allocation, Attached, DeviceError, Problem, Record, Verified
 from dragoman_kit.netlink import LinkInfo, Netlink, parse_link, step
 from dragoman_kit.netlink._subscription import DELLINK, LINKS, Subscription
 from dragoman_kit.pod import _mtu
@@ -100,6 +100,8 @@ class ParentMtus:
         self._history: _History | None = None
         self._seen_at: dict[str, int] = {}
         """The last event before each link was seen with its recorded MTU."""
+        self._records: dict[str, Record] = {}
+        """The latest record of each link, for ``stop``."""
         self._refused: dict[str, int] = {}
         """The MTU that the kernel has refused for a link, as for one with an XDP program. It is not tried again."""
 
@@ -118,12 +120,25 @@ class ParentMtus:
         """Stop following a link."""
         with self._lock:
             self._seen_at.pop(self._tag(allocation), None)
+            self._records.pop(self._tag(allocation), None)
             self._refused.pop(self._tag(allocation), None)
             if not self._seen_at:
-                self.close()
+                self._close()
 
-    def close(self) -> None:
-        """Stop following all links."""
+    def stop(self) -> None:
+        """Stop following all links. Dips since the last verification are undone first: no successor knows of them."""
+        with self._lock:
+            for record in self._records.values():
+                with contextlib.suppress(DeviceError):
+                    self.restore(record)
+            self._records.clear()
+            self._close()
+
+    def _remember(self, record: Record) -> None:
+        with self._lock:
+            self._records[self._tag(record.allocation)] = record
+
+    def _close(self) -> None:
         with self._lock:
             if self._history:
                 self._history.close()
@@ -132,11 +147,14 @@ class ParentMtus:
 
     def attach(self, record: Record, wanted: int, attach: Callable[[Record], Attached]) -> Attached:
         """Call ``attach``, and give the link as much of the ``wanted`` MTU as its parent allows now."""
-        allocation, parameters = record.allocation, record.allocation.parameters
-        self.follow(allocation, self.mark())
-        if wanted <= (record.snapshot or {}).get("mtu", 0):
-            return attach(record)
+        self.follow(record.allocation, self.mark())
+        fits = wanted <= (record.snapshot or {}).get("mtu", 0)
+        attached = attach(record) if fits else self._attach_within_parent(record, wanted, attach)
+        self._remember(replace(record, attached=attached))
+        return attached
 
+    def _attach_within_parent(self, record: Record, wanted: int, attach: Callable[[Record], Attached]) -> Attached:
+        allocation, parameters = record.allocation, record.allocation.parameters
         with step(f"read the parent of device {allocation.device.name}"), Netlink() as netlink:
             if lower := self._find_lower(netlink, allocation):
                 lower.make_room(netlink, wanted)
@@ -156,6 +174,7 @@ class ParentMtus:
         attached = result.attached or record.attached
         if attached is None or result.lost:
             return result
+        self._remember(record)
         mtu = attached.mtu or _mtu.recorded(record)
         if mtu == _mtu.recorded(record):
             self.follow(record.allocation, moment)
@@ -180,6 +199,7 @@ class ParentMtus:
         """Set the MTU that a link is to return to, as far as its parent allows."""
         if record.attached is None:
             return
+        self._remember(record)
         moment, allocation = self.mark(), record.allocation
         attached = _mtu.updated(record, None) or record.attached
         if attached is record.attached and _DUE not in attached.state:
