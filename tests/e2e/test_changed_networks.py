@@ -8,7 +8,7 @@ from dragoman_multus._definition.translate import translate
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e.objects import DRIVER
-from tests.e2e.setups.multus import apply_converted, definition, pod
+from tests.e2e.setups.multus import SERVED, admitted, apply_converted, controller, definition, pod
 from tests.e2e.trial import UPLINK
 
 pytestmark = pytest.mark.variation
@@ -55,3 +55,25 @@ async def test_status_and_explain_name_the_pods_with_the_old_settings_until_they
     trial.delete_pod("old")
     await trial.until(lambda: len(trial.api.list("resourceclaims")) == 1, "its claim is gone")
     assert (await trial.show("status", "--cluster"))["problems"] == []
+
+
+async def test_a_renamed_definition_assigns_a_running_pod_s_address_only_when_that_pod_has_ended(make_trial, tmp_path):
+    def apply(name):
+        ipam = {"type": "host-local", "subnet": "198.51.100.0/24", "rangeStart": address, "rangeEnd": address}
+        trial.apply(definition(name, {"type": "macvlan", "master": UPLINK, "ipam": ipam}), admitted(pod(name)))
+
+    address = "198.51.100.10"
+    trial = await make_trial(api=ApiServer(extra=EXTRA_KINDS), **SERVED)
+    await trial.start()
+    async with controller(trial, tmp_path / "log"):
+        apply("lan")
+        await trial.running("lan")
+
+        trial.api.delete("network-attachment-definitions", "lan", "default")
+        apply("office")
+        await trial.until(lambda: trial.events("office", "Failed") or trial.phase("office") == "Running", "it is tried")
+        assert "exhausted" in str(trial.events("office"))
+
+        trial.delete_pod("lan")
+        await trial.running("office")
+        assert trial.pod_links("office")["net1"].addresses == [f"{address}/24"]

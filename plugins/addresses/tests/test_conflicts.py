@@ -133,6 +133,16 @@ def test_an_address_that_lost_its_pool_is_reserved_on_every_network_that_may_be_
     assert reserved == ([address] if is_reserved else [])
 
 
+def test_the_addresses_of_a_retired_pool_are_reserved_in_its_successor():
+    old, new = (address_pool(name, "192.0.2.0/24", network=name) for name in ("lan", "office"))
+    old["metadata"]["annotations"] = {"dragoman.dev/retired": "true"}
+    pools = read_pools([old, new])
+
+    conflicts = Conflicts(usages(pooled("x", network="lan")), {}, pools)
+
+    assert [conflicts.reserved(pools[name]) for name in ("lan", "office")] == [[], [ipset.number(IP, "office")]]
+
+
 def test_an_event_names_no_pod_of_another_tenant():
     found = {each.usage.pod: each for each in conflicts(static("x"), static("secret", namespace="b")).duplicates()}
 

@@ -1,13 +1,19 @@
 """Multus definitions, annotated pods and their network status."""
 
 import json
+from contextlib import asynccontextmanager
 
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._migration.convert import Options, convert
+from dragoman_testkit.sandbox.command import _extensions
+from tests import forks
 from tests.e2e import objects
 
 SELECTOR, RESOURCE = "k8s.v1.cni.cncf.io/nodeSelector", "k8s.v1.cni.cncf.io/resourceName"
 KEY = "k8s.v1.cni.cncf.io/network-status"
+_RULES = {"default": {"parents": ["*"]}}
+SERVED = {"pluginConfigs": {"multus": {"namespaces": ["default"], "rules": _RULES, "graceSeconds": 0.5}}}
+"""Settings with which the controller serves the definitions of the default namespace."""
 
 
 def definition(name, *plugins, annotations=None):
@@ -25,6 +31,21 @@ def pod(name, **keys):
     body = objects.pod(name)
     body["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/networks": json.dumps([{"name": name, **keys}])}
     return body
+
+
+def admitted(body):
+    """Return an annotated pod as the chart's admission policy stores it."""
+    return _extensions.admit_pod(SERVED, body)
+
+
+@asynccontextmanager
+async def controller(trial, log):
+    process = await forks.spawn(["--config", trial.node.settings_file, "controller", "--listen=off"], log, log, {})
+    try:
+        yield
+    finally:
+        process.kill()
+        await process.wait()
 
 
 def apply_converted(trial, *bodies):

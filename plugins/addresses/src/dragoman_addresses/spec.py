@@ -21,7 +21,7 @@ from dragoman_addresses._overlap import Footprint, overlaps
 from dragoman_addresses.ipset import IpSet
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
-from dragoman_kit.json_access import objects_at
+from dragoman_kit.json_access import object_at, objects_at
 
 API_VERSION = "dragoman.dev/v1alpha1"
 POOLS = f"/apis/{API_VERSION}/addresspools"
@@ -209,6 +209,8 @@ class Pool:
     """Whether ``network`` was edited, and the controller has not yet reserved what was assigned before."""
     origin: str = ""
     """For a generated pool, the object that the user wrote, such as a Multus definition."""
+    retired: bool = False
+    """Whether its ``origin`` no longer has it, so that it is only kept for the claims that use it."""
     other_gateways: tuple[int, ...] | None = None
     """The gateways of other pools among its addresses. None until the controller accepts the pool's present spec."""
 
@@ -221,6 +223,10 @@ class Pool:
     def refusal(self) -> RefusedPool | None:
         """Why it serves no new claim, if it has empty values."""
         return RefusedPool("InvalidSpec", str(InvalidConfig(self.empty_values))) if self.empty_values else None
+
+    def accounts_for(self, address: int) -> bool:
+        """Return whether an address in use still belongs to the pool. Any other is an orphan, which pools avoid."""
+        return not self.retired and self.assigns(address)
 
     def check_namespace(self, namespace: str) -> None:
         """Raise ``DeviceError`` unless the claims of this namespace may use the pool."""
@@ -334,10 +340,10 @@ def read_pool(body: JsonObject) -> Pool:
     was_accepted = bool(status.get("size"))
     renamed = was_accepted and status.get("network", "") != (body["spec"].get("network") or "")
 
-    annotations = body["metadata"].get("annotations")
-    origin = str(annotations.get("dragoman.dev/origin", "")) if isinstance(annotations, dict) else ""
+    annotations = object_at(body, "metadata", "annotations")
+    origin, retired = str(annotations.get("dragoman.dev/origin", "")), annotations.get("dragoman.dev/retired") == "true"
     links = frozenset((link["parent"], link.get("vlan", 0)) for link in objects_at(status, "links"))
-    return replace(pool, low=low, reserved=reserved, links=links, renamed=renamed, origin=origin)
+    return replace(pool, low=low, reserved=reserved, links=links, renamed=renamed, origin=origin, retired=retired)
 
 
 def _numbers(addresses: Iterable[str], network: str) -> tuple[int, ...]:

@@ -10,8 +10,8 @@ is the bare IP address.
 Of a static or DHCP address only the link is known, and the links to one network can have other names on other nodes.
 So such an address counts against every pool's network, unless the ``Wiring`` shows that its link leads to another one.
 
-The same holds for an *orphan*, a pooled address whose pool was deleted or no longer contains it. A renamed Multus
-definition leaves orphans: its new pool has the old range under another network name.
+The same holds for an *orphan*, a pooled address whose pool was deleted or retired, or no longer contains it. A renamed
+Multus definition leaves orphans: its old pool is retired, and its new one has that range under another network name.
 
 Pools with different network names may still be on one *wire*, or physical network. That is assumed if their pods share
 a link.
@@ -125,7 +125,7 @@ class Conflicts:
                 if alias != usage.address:
                     renamed.append(alias)
                     self._pooled[alias].append(usage)
-                if pools is not None and not (pool and pool.assigns(alias)):
+                if pools is not None and not (pool and pool.accounts_for(alias)):
                     self.orphans[ipset.on_network(usage.address, "")].append(usage)
             elif usage.link:
                 self._unpooled[usage.address].append(usage)

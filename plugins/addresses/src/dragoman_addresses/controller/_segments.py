@@ -140,13 +140,14 @@ class Segments:
             self._changed(affected)
 
     def _pool_changed(self, name: str, _old: PoolRecord | None, new: PoolRecord | None) -> None:
-        """Mark the segments of a pool's addresses as changed if the pool's network or ranges have changed."""
+        """Mark the segments of a pool's addresses as changed if it has another network or ranges, or is retired."""
         with self._lock:
             before = self._pools.pop(name, None)
             if new and isinstance(new.stored.pool, Pool):
                 self._pools[name] = new.stored.pool
             after = self._pools.get(name)
-            if (after and after.usable) != (before and before.usable):  # The addresses encode the network.
+            # The usable addresses encode the network.
+            if (after and (after.usable, after.retired)) != (before and (before.usable, before.retired)):
                 claims = self._by_pool.get(name)
                 self._changed([usage.address for claim in claims for usage in claim.usages])
 

@@ -61,5 +61,5 @@ def orphans(leases: Iterable[AssignedAddresses], pools: Iterable[StoredPool], po
     addresses = []
     for lease in leases:
         own_pool = valid.get(lease.state.get("pool", ""))
-        addresses += [address for address in addresses_of(lease) if not (own_pool and own_pool.assigns(address))]
+        addresses += [address for address in addresses_of(lease) if not (own_pool and own_pool.accounts_for(address))]
     return IpSet.of(ipset.on_network(address, pool.network) for address in addresses)
