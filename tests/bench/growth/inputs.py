@@ -98,8 +98,18 @@ def cluster(seed: Seed, nodes: int, *, replicas: int = 1) -> Iterator[dict]:
 
 
 def running(seed: Seed, nodes: int) -> Iterator[dict]:
-    """Yield a dump in which a third of the pods are replicas of one Deployment, with a policy for every ten nodes."""
-    yield from cluster(seed, nodes, replicas=PODS_PER_NODE * nodes * 3 // 10)
+    """Yield a dump with events, reports and policies, in which a third of the pods are replicas of one Deployment."""
+    for number, body in enumerate(cluster(seed, nodes, replicas=PODS_PER_NODE * nodes * 3 // 10)):
+        name = body["metadata"]["name"]
+        if body["kind"] == "Node":
+            address = ipaddress.ip_address("172.16.0.1") + number
+            body["status"] = {"addresses": [{"type": "InternalIP", "address": str(address)}]}
+            report = {"spec": {"nodeName": name, "driver": DRIVER}, "status": {"problems": []}}
+            yield {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeReport", "metadata": {"name": name}, **report}
+        elif body["kind"] == "Pod":
+            about = {"kind": "Pod", "name": name, "uid": body["metadata"]["uid"]}
+            yield manifest("v1", "Event", name, involvedObject=about, reason="Started", message="Started container")
+        yield body
     yield from (
         policy(f"rule-{number}", blocks=3, app=f"app-{number}" if number else "web")
         for number in range(1 + nodes // 10)

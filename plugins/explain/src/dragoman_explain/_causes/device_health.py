@@ -21,6 +21,7 @@ from dragoman_explain._model.report import NodeReport, Report
 from dragoman_hookspecs import Cause, DragomanError, ObjectReader, Problem
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands.kinds import NODE_REPORTS
+from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.commands.terminal import node_names
 
 
@@ -77,6 +78,7 @@ def _only_unhealthy(request: RequestReasons, key: str) -> bool:
     return bool(wanted) and len(unhealthy) == len(wanted)
 
 
+@once_per_reader
 def node_causes(objects: ObjectReader, driver: str) -> list[NodeCauses]:
     """Return what the driver's agents report, as far as it can be read."""
     try:

@@ -26,6 +26,7 @@ from dragoman_explain._model.pod_network import Link
 from dragoman_explain._model.report import Report
 from dragoman_hookspecs import Cause, DragomanError, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import NODE_REPORTS
+from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.wording import some
 
 _CLAIM_FAILURES: Final = ("PrepareFailed", "ClaimFailing", "AllocationChanged")
@@ -72,7 +73,7 @@ class AgentReport:
         except DragomanError as error:
             return cls(why_unknown=str(error))
 
-        body, problems = _report_of(reports or (), node, driver)
+        body, problems = _reports_by_node(objects, driver).get(node, ({}, ()))
         if cluster.store.from_files:
             return cls(problems=problems)
         if reports is None:
@@ -166,9 +167,12 @@ def _concerns(subjects: _Subjects, pod_uid: str, report: Report, links: list[Lin
     return pod_uid in subjects.pod_uids or subjects.claim_uid in claims or bool(addresses & subjects.addresses)
 
 
-def _report_of(reports: Sequence[JsonObject], node: str, driver: str) -> tuple[JsonObject, Sequence[_Problem]]:
-    for body in reports:
+@once_per_reader
+def _reports_by_node(objects: ObjectReader, driver: str) -> dict[str, tuple[JsonObject, Sequence[_Problem]]]:
+    reports: dict[str, tuple[JsonObject, Sequence[_Problem]]] = {}
+    for body in objects.list(NODE_REPORTS) or ():
         with contextlib.suppress(KeyError, TypeError, AttributeError, msgspec.ValidationError):
-            if (body["spec"]["nodeName"], body["spec"]["driver"]) == (node, driver):
-                return body, msgspec.convert(body["status"].get("problems", ()), tuple[_Problem, ...])
-    return {}, ()
+            if body["spec"]["driver"] == driver:
+                problems = msgspec.convert(body["status"].get("problems", ()), tuple[_Problem, ...])
+                reports.setdefault(body["spec"]["nodeName"], (body, problems))
+    return reports

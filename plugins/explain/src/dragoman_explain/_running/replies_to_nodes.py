@@ -8,6 +8,7 @@ which come from the node's own address.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 from typing import Final
 
 from dragoman_explain._model.pod_network import CLUSTER_LINK, Link
@@ -15,6 +16,7 @@ from dragoman_explain._model.pods import PodDetails
 from dragoman_explain._running.routing import parsed
 from dragoman_hookspecs import Cause, ObjectReader, Origin, Route
 from dragoman_kit.commands.kinds import NODES
+from dragoman_kit.commands.reader import once_per_reader
 
 _PARAMETER: Final = "keepClusterRoutes"
 
@@ -32,11 +34,14 @@ def diverted_replies(
         return  # One link with keepClusterRoutes is enough, because it gives the cluster's link source routing.
 
     versions = {address.version for address in parsed(pod.ips)} or {4}
-    nodes = [address.ip for address in parsed(list(_node_addresses(objects, pod))) if address.version in versions]
+    # A tenant may not list nodes, but the pod has the addresses of its own node.
+    own_node = [address.ip for address in parsed([host_ip.ip for host_ip in pod.status.host_ips])]
     for link in links:
         for route in _specific_routes(link):
             subnet = route.network
-            if node := next((ip for ip in nodes if ip in subnet), None):
+            if subnet.version not in versions:
+                continue
+            if node := _first_node_in(objects, subnet) or next((ip for ip in own_node if ip in subnet), None):
                 yield Cause(
                     text=f"its replies to the nodes in {subnet}, such as {node}, leave by {link.interface}, so "
                     "NodePorts, ClusterIPs and the API server's proxy may time out from other nodes, and with Calico "
@@ -46,16 +51,22 @@ def diverted_replies(
                 break
 
 
-def _node_addresses(objects: ObjectReader, pod: PodDetails) -> Iterator[str]:
-    """Yield the nodes' addresses. A tenant may not list nodes, but the pod has the addresses of its own node."""
+@once_per_reader
+def _first_node_in(objects: ObjectReader, subnet: IPv4Network | IPv6Network) -> IPv4Address | IPv6Address | None:
+    return next((ip for ip in _node_addresses(objects) if ip in subnet), None)
+
+
+@once_per_reader
+def _node_addresses(objects: ObjectReader) -> list[IPv4Address | IPv6Address]:
+    texts = []
     for node in objects.list(NODES) or ():
         match node:
             case {"status": {"addresses": list(addresses)}}:
                 for entry in addresses:
                     match entry:
                         case {"type": "InternalIP", "address": str(address)}:
-                            yield address
-    yield from (host_ip.ip for host_ip in pod.status.host_ips)
+                            texts.append(address)
+    return [address.ip for address in parsed(texts)]
 
 
 def _specific_routes(link: Link) -> list[Route]:

@@ -15,6 +15,7 @@ from dragoman_hookspecs import Cause, ExplainSubject, Fact, JsonObject, ObjectKi
 from dragoman_kit.commands.kinds import PODS
 from dragoman_kit.json_access import object_at
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
+from dragoman_multus._explain.events import own_events
 from dragoman_multus._explain.origins import template_of
 from dragoman_multus._explain.unconverted import (
     WITHOUT_ADMISSION,
@@ -23,7 +24,6 @@ from dragoman_multus._explain.unconverted import (
     multus_links,
     why_left_to_multus,
 )
-from dragoman_multus._explain.warnings import own_events
 from dragoman_multus._pod import admission
 from dragoman_multus._pod.annotation import differ
 from dragoman_multus._pod.workloads import is_misspelt

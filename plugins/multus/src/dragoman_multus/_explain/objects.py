@@ -6,6 +6,7 @@ import contextlib
 
 from dragoman_hookspecs import InvalidConfig, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import DEVICE_CLASSES, NETWORK_DEFINITIONS
+from dragoman_kit.commands.reader import once_per_reader
 from dragoman_multus._definition.names import class_name
 from dragoman_multus._definition.network import Network, NetworkName
 from dragoman_multus._definition.sharing import as_selected
@@ -14,8 +15,12 @@ from dragoman_multus._definition.translate import translate
 
 def find_definition(objects: ObjectReader, name: NetworkName) -> JsonObject | None:
     """Return a definition, unless it does not exist or may not be read."""
-    definitions = objects.list(NETWORK_DEFINITIONS, name.namespace) or ()
-    return next((body for body in definitions if body["metadata"]["name"] == name.name), None)
+    return _definitions(objects, name.namespace).get(name.name)
+
+
+@once_per_reader
+def _definitions(objects: ObjectReader, namespace: str) -> dict[str, JsonObject]:
+    return {body["metadata"]["name"]: body for body in objects.list(NETWORK_DEFINITIONS, namespace) or ()}
 
 
 def find_network(objects: ObjectReader, name: NetworkName) -> Network | None:

@@ -36,7 +36,8 @@ def explain_offers(request: ExplainSubject) -> Iterator[Cause]:
     for device_class, name in classes(request).items():
         if network := find_served_network(request.objects, name):
             unlabelled = request.unmatched.get(tag_class_name(name), ())
-            others = [node for node in request.unmatched.get(device_class, ()) if node not in set(unlabelled)]
+            explained = set(unlabelled)
+            others = [node for node in request.unmatched.get(device_class, ()) if node not in explained]
             if others:
                 yield from _without_device(request, network, others)
             if unlabelled:

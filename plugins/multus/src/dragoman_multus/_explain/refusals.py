@@ -10,13 +10,14 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject
-from dragoman_kit.commands.kinds import EVENTS, NETWORK_DEFINITIONS
+from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
 from dragoman_kit.json_access import object_at
 from dragoman_kit.networks import NetworkState, NetworkStatus
 from dragoman_kit.wording import similar_names
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION, UNAVAILABLE
 from dragoman_multus._definition.network import NetworkName, StaysWithMultus
 from dragoman_multus._definition.translate import translate
+from dragoman_multus._explain.events import own_events
 from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._explain.offers import missing_everywhere
 from dragoman_multus._explain.origins import classes, template_of
@@ -151,12 +152,7 @@ def _missing(request: ExplainSubject, name: NetworkName) -> Cause:
 
 def _of_event(request: ExplainSubject, names: Sequence[NetworkName]) -> Iterator[Cause]:
     """Yield the refusal in the controller's latest event. Only the controller knows about rules and quotas."""
-    metadata = request.subject["metadata"]
-    events = [
-        event
-        for event in request.nearby.list(EVENTS, metadata["namespace"]) or ()
-        if event.get("reason") == UNAVAILABLE and object_at(event, "involvedObject").get("uid") == metadata.get("uid")
-    ]
+    events = [event for event in own_events(request) if event.get("reason") == UNAVAILABLE]
     if not events:
         return
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject
-from dragoman_kit.commands.kinds import EVENTS
 from dragoman_kit.json_access import object_at
+from dragoman_multus._explain.events import own_events
 from dragoman_multus._explain.origins import template_of
 from dragoman_multus._pod import link_sysctls
 
@@ -32,7 +32,4 @@ def explain_sysctls(request: ExplainSubject) -> Iterator[Cause]:
 
 
 def _sandbox_failed(request: ExplainSubject) -> bool:
-    metadata = request.subject["metadata"]
-    events = request.nearby.list(EVENTS, metadata["namespace"]) or ()
-    own = (event for event in events if object_at(event, "involvedObject").get("uid") == metadata.get("uid"))
-    return any(event.get("reason") == "FailedCreatePodSandBox" for event in own)
+    return any(event.get("reason") == "FailedCreatePodSandBox" for event in own_events(request))

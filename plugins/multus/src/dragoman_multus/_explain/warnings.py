@@ -9,9 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from dragoman_hookspecs import Cause, ExplainSubject, Fact, JsonObject
-from dragoman_kit.commands.kinds import EVENTS, NETWORK_DEFINITIONS
+from dragoman_hookspecs import Cause, ExplainSubject, Fact
+from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
 from dragoman_kit.json_access import object_at
+from dragoman_multus._explain.events import own_events
 from dragoman_multus._explain.origins import classes, template_of
 from dragoman_multus._explain.served import ServedNetworks
 
@@ -46,14 +47,6 @@ def explain_events(request: ExplainSubject) -> Iterator[Cause | Fact]:
             yield Cause(text=str(event.get("message")))
         elif event.get("reason") == "NetworkKeysIgnored":
             yield Fact(text=f"in its annotation, {event.get('message')}")
-
-
-def own_events(request: ExplainSubject) -> Iterator[JsonObject]:
-    """Yield the subject's events, without those of an earlier object of its name."""
-    metadata = request.subject["metadata"]
-    for event in request.nearby.list(EVENTS, metadata["namespace"]) or ():
-        if object_at(event, "involvedObject").get("uid") == metadata.get("uid"):
-            yield event
 
 
 def _is_running(request: ExplainSubject) -> bool:
