@@ -29,6 +29,7 @@ _ANY: Final = re.compile(".", re.DOTALL)
 _CHARACTER: Final = {"'": re.compile("''|.", re.DOTALL), '"': re.compile(r"\\(?:x..|u.{4}|U.{8}|.)|.", re.DOTALL)}
 """By the kind of quotes, a pattern for the source of one character, which may be an escape."""
 _INDEX: Final = re.compile(r"\[([0-9]{1,9})\]")
+_AFTER_KEY: Final = re.compile(r"[.\[@]")
 _OFFSET: Final = re.compile(r"@([0-9]{1,9})")
 
 
@@ -93,20 +94,30 @@ def _children(node: Any, path: str) -> Iterator[tuple[Any, Any, str]]:
     if not isinstance(node, yaml.MappingNode):
         return
 
-    # A key may contain dots, so the longest wins. Of equal keys, which only JSON in a string can have, the last does.
-    entries = [entry for entry in reversed(node.value) if isinstance(entry[0], yaml.ScalarNode)]
-    for key, value in sorted(entries, key=lambda entry: -len(entry[0].value)):
-        for spelling in (key.value, f'["{key.value}"]'):
-            rest = path[len(spelling) :]
-            ends_after_key = rest == "" or rest.startswith((".", "[", "@"))
-            if path.startswith(spelling) and ends_after_key:
-                yield key, value, rest
+    # A key may contain dots, so the longest wins.
+    entries = _entries(node)
+    ends = [*(match.start() for match in _AFTER_KEY.finditer(path)), len(path)]
+    spellings = [(path[:end], end) for end in ends]
+    spellings += [(path[2 : end - 2], end) for end in ends if path.startswith('["') and path.endswith('"]', 2, end)]
+    for name, end in sorted(spellings, key=lambda spelling: -len(spelling[0])):
+        for key, value in entries.get(name, ()):
+            yield key, value, path[end:]
 
     # The key may also come from the mappings that YAML's merge key brings in.
-    merged = [value for key, value in entries if key.value == "<<"]
+    merged = [value for _, value in entries.get("<<", ())]
     for value in merged:
         for source in value.value if isinstance(value, yaml.SequenceNode) else (value,):
             yield from _children(source, path)
+
+
+@lru_cache(maxsize=32)
+def _entries(mapping: Any) -> dict[str, list[tuple[Any, Any]]]:
+    """Index a mapping's keys and values by name. Of equal keys, which only JSON in a string can have, the last wins."""
+    by_name: dict[str, list[tuple[Any, Any]]] = {}
+    for key, value in reversed(mapping.value):
+        if isinstance(key, yaml.ScalarNode):
+            by_name.setdefault(key.value, []).append((key, value))
+    return by_name
 
 
 @lru_cache(maxsize=1)
@@ -127,15 +138,20 @@ def _in_scalar(text: str, node: Any, offset: int) -> int:
 
     Indentation and folding change only blanks. So the nth non-blank character of the value is the nth of its source.
     """
-    non_blanks_before = sum(char not in _BLANK for char in node.value[:offset])
+    non_blanks_before = min(offset, len(node.value)) - sum(node.value.count(blank, 0, offset) for blank in _BLANK)
+    spans = _visible_spans(text, node)
     # For an offset that points at a blank, the result is the end of the last non-blank character before it.
     is_gap = node.value[offset : offset + 1] in _BLANK
-    position: int = node.start_mark.index
-    for count, character in enumerate(_visible(text, node)):
-        if count == non_blanks_before:
-            return position if is_gap and count else character.start()
-        position = character.end()
-    return position
+    if non_blanks_before < len(spans) and not (is_gap and non_blanks_before):
+        return spans[non_blanks_before][0]
+    start: int = node.start_mark.index
+    return spans[min(non_blanks_before, len(spans)) - 1][1] if spans else start
+
+
+@lru_cache(maxsize=1)
+def _visible_spans(text: str, node: Any) -> list[tuple[int, int]]:
+    """Cached, because one string can have thousands of errors."""
+    return [character.span() for character in _visible(text, node)]
 
 
 def _visible(text: str, node: Any) -> Iterator[re.Match[str]]:
