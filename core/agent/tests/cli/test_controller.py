@@ -9,6 +9,7 @@ import urllib.error
 import urllib.request
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -318,3 +319,27 @@ async def test_a_replica_without_election_stops_once_it_sees_another_leader(serv
         held_by_another(server, 600)
         server.faults.clear()
         assert await asyncio.to_thread(plugin.ended.wait, 60)
+
+
+async def test_a_controller_ends_although_another_plugin_hangs_in_stop(server: ApiServer, tmp_path: Path) -> None:
+    made: list[Labels] = []
+    ended_meanwhile: list[bool] = []
+
+    class Slow(Labels):
+        @hookimpl
+        def stop(self) -> None:
+            ended_meanwhile.append(made[0].ended.wait(8))
+
+    def create(class_: type[Labels], context: Context, settings: Any) -> Labels:
+        made.append(class_(context, settings))
+        return made[-1]
+
+    # Plugins stop in reverse order, so the slow one is first.
+    classes = {"labels": Labels, "slow": Slow}
+    both = [(name, Controller(settings_key=name, create=partial(create, class_))) for name, class_ in classes.items()]
+    base = Context(node_name="", driver_name="net.dragoman.dev", state_dir=tmp_path, cdi_dir=tmp_path)
+    host = ControllerHost(load_descriptors(both, context=contexts(base)), Access(server=server.url), listen=None)
+    async with running(host), asyncio.timeout(60):
+        while not all(controller.runs for controller in made):  # noqa: ASYNC110 - threads set it
+            await asyncio.sleep(0.01)
+    assert ended_meanwhile == [True]

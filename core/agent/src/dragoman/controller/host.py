@@ -32,7 +32,7 @@ from dragoman.reporting import server
 from dragoman.reporting.api_objects import PROBLEMS_ANNOTATION
 from dragoman.reporting.diagnosis import broken_plugins, reported_by_plugins
 from dragoman.reporting.problems import ProblemEvents, problem_event, summary
-from dragoman_hookspecs import DragomanError, RunController
+from dragoman_hookspecs import Controller, DragomanError, RunController
 
 FIELD_MANAGER = "dragoman-controller"
 _CONNECTIONS = 32
@@ -132,11 +132,12 @@ class ControllerHost:
                 self._metrics.plugins.clear()
 
     async def _start_plugins(self) -> None:
-        """Start the plugins. Then keep trying to create those whose settings check or constructor failed."""
+        """Start the plugins. Then finish slow imports, and retry the settings checks and constructors that failed."""
         await self._hooks.start()
         backoff, plugins = Backoff(maximum=_LONGEST_PAUSE), self._plugins
-        while any(plugins.may_load_later(status) for status, _ in plugins.refused):
+        while plugins.loading or any(plugins.may_load_later(status) for status, _ in plugins.refused):
             await self._clock.sleep(backoff.next())
+            await asyncio.to_thread(plugins.finish_imports, Controller)
             await self._hooks.apply_settings(plugins.sections)
 
     def _request(self, plugin: str, stopped: threading.Event) -> RunController:

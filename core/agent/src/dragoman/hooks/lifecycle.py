@@ -146,6 +146,11 @@ class Lifecycle:
 
     async def stop(self) -> None:
         """Stop in reverse order, abandoning threads that hang. ``start`` undoes even a cancelled stop."""
+        # The next leader may be running already, so no controller waits for another plugin's ``stop``.
+        for watches in self._watches.values():
+            if controller := watches.get("run_controller"):
+                controller.stop()
+
         async with self._changing:
             for calls in reversed(self.served):
                 await self._stop_one(calls)

@@ -156,12 +156,15 @@ class PluginSet:
             else:
                 self.refused += ((entry.status, entry.result),)
 
-    def find_new(self) -> None:
-        """Add the plugins that were installed since the last look. It blocks while they are imported."""
+    def finish_imports(self, only: type[Descriptor] = Descriptor) -> None:
+        """Add the plugins of a kind whose import had timed out, and has ended since."""
         for old, entries in self._catalog.finish_imports():
-            self.add(entries)
+            self.add(entry for entry in entries if isinstance(entry.result, only | Rejected))
             self.statuses = tuple(status for status in self.statuses if status != old)
 
+    def find_new(self) -> None:
+        """Add the plugins that were installed since the last look. It blocks while they are imported."""
+        self.finish_imports()
         for entry in self._catalog.scan():
             result = entry.result
             if isinstance(result, Rejected) and not isinstance(result, StillLoading):
