@@ -69,7 +69,7 @@ async def test_a_long_error_keeps_its_class_its_beginning_and_its_end(make, allo
 
     node = make(acme="plain")
     node.script("acme", "setup_device", fail)
-    with pytest.raises(DeviceError, match=r"^no card x.*x insert one$") as raised:
+    with pytest.raises(DeviceError, match=r"^no card x.*x insert one \(plugin acme\)$") as raised:
         await node.hooks.setup_device("acme", alloc(), {})
     assert len(str(raised.value)) == 4096
 

@@ -20,9 +20,19 @@ from dragoman.config import Limits
 from dragoman.hooks.messages import bounded_error
 from dragoman.hooks.results import WrongResult, accepted, has_result
 from dragoman.hooks.workers import Call, EarlierCallHangs, Inline, NotStarted, Runner, TimedOut, Worker
-from dragoman.plugins import LoadedPlugin
+from dragoman.plugins import LoadedPlugin, PluginStatus
+from dragoman.standard.plugins import PACKAGES
 from dragoman.text import bounded
-from dragoman_hookspecs import Allocation, AttachPending, DragomanError, InvalidConfig
+from dragoman_hookspecs import (
+    AddressProvider,
+    Allocation,
+    AttachPending,
+    DeviceManager,
+    DragomanError,
+    InvalidConfig,
+    Writer,
+)
+from dragoman_hookspecs.hooks import HOOKS
 from dragoman_kit.redaction import described
 
 _HARMLESS = frozenset(
@@ -43,8 +53,14 @@ _HARMLESS = frozenset(
     }
 )
 """Hooks that change no device or file. An abandoned call of one of these can do no harm."""
-_UNATTENDED = frozenset({"verify_devices", "recover_addresses", "check_standby", "detach_addresses", "prune_metadata"})
+_REPEATED = frozenset({"verify_devices", "check_standby"})
+"""Hooks that are called until they succeed. An expected error that comes twice in a row counts like a crash."""
+_UNATTENDED = _REPEATED | {"recover_addresses", "detach_addresses", "prune_metadata"}
 """Hooks whose failure fails no claim, and so would only be in the log."""
+_UNNAMED = frozenset(name for name, hook in HOOKS.items() if hook.kind in {DeviceManager, AddressProvider, Writer}) - {
+    "discover_devices"
+}
+"""Hooks whose errors are shown with a claim, where nothing else names the plugin."""
 _BUG_SECONDS = 60.0
 """How long the plugin's status shows such a failure, unless the hook succeeds earlier."""
 
@@ -99,6 +115,8 @@ class PluginCalls:
         self._limits = limits
         self._bugs: dict[str, tuple[float, str]] = {}
         """When and why each unattended hook last crashed or returned a wrong result."""
+        self._failed_last: set[str] = set()
+        """The repeated hooks that have raised an expected error since their last success."""
         self._queue_timeout = queue_timeout
         # A descriptor may declare how many of the plugin's hooks can run at the same time.
         threads = getattr(plugin.descriptor, "concurrent", 1)
@@ -153,14 +171,23 @@ class PluginCalls:
         except DragomanError as error:
             bound.warning(f"{hook} failed after {time.monotonic() - began:.3f} s: {error}")
             bound.opt(exception=error).debug(f"where {hook} failed")
-            if hook in _UNATTENDED and isinstance(error, PluginError) and not self.down:
-                self._bugs[hook] = time.monotonic(), str(error)
+            if hook in _UNATTENDED and not self.down:
+                self._note_failure(hook, error)
             raise
 
         self._bugs.pop(hook, None)
+        self._failed_last.discard(hook)
         if hook not in {"verify_devices", "verify_links", "check_standby"}:  # they run every few seconds
             bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
         return result
+
+    def _note_failure(self, hook: str, error: DragomanError) -> None:
+        if isinstance(error, PluginError):
+            self._bugs[hook] = time.monotonic(), str(error)
+        elif hook in _REPEATED and not isinstance(error, PluginTimeout):  # ``problem`` names a call that hangs
+            if hook in self._failed_last:
+                self._bugs[hook] = time.monotonic(), f"{hook} keeps failing: {error}"
+            self._failed_last.add(hook)
 
     async def _checked(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
         if self.down and hook not in {"start", "stop"}:
@@ -205,9 +232,18 @@ def _checked_call(plugin: LoadedPlugin, hook: str, request: object, what: str) -
     except WrongResult as error:
         raise PluginError(f"{what} returned a wrong result: {error}") from None
     except DragomanError as error:
+        if hook in _UNNAMED:
+            _name_third_party(error, plugin.status)
         if (shorter := bounded_error(error)) is not error:
             raise shorter from None
         raise
+
+
+def _name_third_party(error: DragomanError, plugin: PluginStatus) -> None:
+    """Add the plugin's name to its error. The errors of the standard plugins say by themselves where they come from."""
+    is_standard = plugin.distribution in PACKAGES.values()
+    if not (is_standard or isinstance(error, InvalidConfig | AttachPending) or plugin.name in str(error)):
+        error.args = (f"{error} (plugin {plugin.name})",)
 
 
 def _answer(call: Call, what: str) -> Any:

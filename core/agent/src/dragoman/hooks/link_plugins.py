@@ -118,6 +118,8 @@ class LinkHooks:
             refusal: InvalidConfig | None = await calls.call("check_link", request, about=about(request.allocation))
         except InvalidConfig as error:
             return error
+        except DragomanError as error:
+            raise DeviceError(f"link plugin {plugin.type}: {error}") from error
         return refusal
 
     async def admit(self, named: Collection[str], request: Callable[[LinkPlugin], AdmitDevice]) -> None:
