@@ -49,7 +49,7 @@ OUTSIDE = "198.51.100.1 is in no subnet"
         (address_pool(), FROM_LAN, via("198.51.100.1"), OUTSIDE),
         (address_pool(), via("198.51.100.1"), FROM_LAN, OUTSIDE),
         (address_pool(), FROM_LAN, via("192.0.2.1"), ""),
-        (address_pool(), FROM_LAN, via("198.51.100.1") | {"addresses": ["198.51.100.2/24"]}, ""),
+        (address_pool(), FROM_LAN | {"addresses": ["198.51.100.2/24"]}, via("198.51.100.1"), ""),
         (address_pool(routes=[{"destination": "198.51.100.0/24"}]), FROM_LAN, via("198.51.100.1"), ""),
         (address_pool("other"), FROM_LAN | via("198.51.100.1"), {}, ""),
         (address_pool(namespaces=["db"]), FROM_LAN, {}, "does not allow namespace web"),
