@@ -292,10 +292,7 @@ def test_policies(rng, tmp_path):
         head = {"apiVersion": "k8s.cni.cncf.io/v1beta1", "kind": "MultiNetworkPolicy"}
         return head | {"metadata": {"name": "a", "annotations": keys["annotations"]}, "spec": keys["spec"]}
 
-    def grants(keys):
-        # The API server drops a null, so only config check can refuse one.
-        if is_refused(document(keys), tmp_path / "policy.yaml"):
-            return set()
+    def passing(keys):
         policy = read_policy(document(keys))
         isolated = policy.rules if policy.networks and policy.selector.matches({"app": "db"}) else {}
         return {
@@ -304,6 +301,13 @@ def test_policies(rng, tmp_path):
             for number, flow in enumerate(flows)
             if direction not in isolated or any(allows(rule, *flow) for rule in isolated[direction])
         }
+
+    intended = passing(keys)
+
+    def grants(keys):
+        # The API server drops a null, so only config check can refuse one. It is slow, and so is asked last.
+        passed = passing(keys)
+        return set() if passed - intended and is_refused(document(keys), tmp_path / "policy.yaml") else passed
 
     # Kubernetes' API: null is an absent key. No peers, ports or exceptions, and an empty selector, mean all. A port
     # without a number is every port, and without a protocol it is TCP.
@@ -314,6 +318,8 @@ def test_policies(rng, tmp_path):
         documented |= each("null {}", f"{peer}.podSelector", f"{peer}.podSelector.matchLabels")
         documented |= each("null {}", f"{peer}.namespaceSelector")
         documented |= each("null", f"{rule}.ports.port", f"{rule}.ports.protocol")
+    # As with multi-networkpolicy, a policy without annotations is for no network.
+    documented |= each('null "" [] {}', "annotations")
     # The empty string is a label's value like any other, so this selects other pods.
     documented.add('spec.podSelector.matchLabels.app=""')
     assert wider(keys, document, grants, tmp_path / "policy.yaml") == documented
