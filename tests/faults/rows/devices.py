@@ -177,7 +177,9 @@ async def hook_hangs(node):
     await node.running("app")
 
 
-@fault("PluginDegraded", "watch_health keeps failing", naming=["plugin odd", "sensors"], also=["dragoman_plugin_up"])
+@fault(
+    "PluginDegraded", "keeps failing, so", naming=["plugin odd", "watch_health", "sensors"], also=["dragoman_plugin_up"]
+)
 async def health_watch_always_fails(node):
     node.odd.play(health="raise")
     yield

@@ -17,6 +17,7 @@ from tests.faults.fault import fault
 from tests.faults.node import add_nics
 from tests.faults.stand_ins import NO_CLAIM_YET
 from tests.iproute import ip
+from tests.objects.addresses import address_pool
 
 WAITING = ["dragoman_pods_waiting"]
 not_prepared = partial(fault, "PrepareFailed", also=WAITING)
@@ -75,6 +76,30 @@ async def address_pool_is_exhausted(node):
     await node.running("app")
 
 
+async def wire_with_a_pool(node, name, subnet):
+    """Create a parent, a class and a pool of this name. The pool assigns from .100, and its gateway is .1."""
+    node.apply(address_pool(name, {"cidr": f"{subnet}.0/24", "gateway": f"{subnet}.1", "start": f"{subnet}.100"}))
+    node.apply(objects.device_class(name, objects.manager_is("macvlan")))
+    add_nics(name)
+    await node.offer(f"{name}-mv0", macvlan={"ifaces": [{"parentIfName": name}]})
+
+
+@not_prepared("the static address … assigns", naming=["10.71.0.100", "AddressPool pooled"])
+async def static_address_is_in_a_pool(node):
+    await wire_with_a_pool(node, "pooled", "10.71.0")
+    node.pod("app", "pooled", addresses=["10.71.0.100/24"])
+    yield
+    await node.recreate("app", "pooled", addresses=["10.71.0.9/24"])
+
+
+@not_prepared("the static address … is a gateway of", naming=["10.72.0.1", "AddressPool gated"])
+async def static_address_is_a_gateway(node):
+    await wire_with_a_pool(node, "gated", "10.72.0")
+    node.pod("app", "gated", addresses=["10.72.0.1/24"])
+    yield
+    await node.recreate("app", "gated", addresses=["10.72.0.9/24"])
+
+
 @fault("NetworkUnavailable", naming=["default/lan"], events=["NetworkUnavailable"], instead=NO_CLAIM_YET)
 async def definition_is_missing(node):
     await node.controller(pluginConfigs={"multus": {"namespaces": ["default"]}}).launch()
@@ -107,7 +132,7 @@ async def claim_changes_what_its_class_binds(node):
 
 @not_prepared("would lift a restriction", naming=["locked", "DeviceClass unfilled"])
 async def restriction_of_the_class_is_empty(node):
-    node.apply(objects.device_class("unfilled", objects.manager_is("dummy"), {"locked": None}))
+    node.apply(objects.device_class("unfilled", objects.manager_is("dummy"), {"locked": []}))
     node.pod("app", "unfilled")
     yield
     node.api.update(objects.device_class("unfilled", objects.manager_is("dummy"), {"locked": ["*"]}))
@@ -184,7 +209,7 @@ async def pod_uses_the_host_network(node):
     await node.recreate("app", "dummy")
 
 
-@not_attached("runs under gVisor", naming=["default/app"])
+@not_attached("runs under … which ignores devices", naming=["gVisor", "default/app"])
 async def pod_runs_under_gvisor(node):
     pod_of(node, "dummy", runtimeClassName="gvisor")
     yield
