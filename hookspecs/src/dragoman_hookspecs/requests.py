@@ -18,7 +18,6 @@ from dragoman_hookspecs._address_requests import (
 from dragoman_hookspecs._cluster import Cluster, Connect, Connection, RunController
 from dragoman_hookspecs._command_requests import (
     CheckObjects,
-    CheckParameters,
     Reference,
     RegisterBundle,
     RegisterChecks,
@@ -39,6 +38,7 @@ from dragoman_hookspecs._device_requests import (
     WatchDevices,
     WatchHealth,
 )
+from dragoman_hookspecs._explainers import CheckParameters
 from dragoman_hookspecs._metadata_requests import (
     MetadataClaim,
     MetadataDevice,

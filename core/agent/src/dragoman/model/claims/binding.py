@@ -67,8 +67,8 @@ def violations(configs: Sequence[OpaqueConfig], request: str, kind: Kind) -> lis
 
     faults = []
     for changed in policy.changes(of_class, merged):
-        name = next((name for name in bound_by if policy.covered(changed, [name])), None)
-        if name is None or policy.covered(changed, allowed):
+        name = next((name for name in bound_by if policy.covered(changed, [name])), "")
+        if not name or policy.covered(changed, allowed):
             continue
         if bound_by[name] == name:
             cause = "is set by the device class and cannot be changed by the claim"
