@@ -16,10 +16,23 @@ _MAX_DEPTH: Final = 128
 
 def json_errors(value: object) -> list[Fault]:
     """Return an error for each non-string key, tuple, date, NaN or other object, or one if it is nested too deeply."""
+    if _is_plain(value, _MAX_DEPTH):
+        return []
     try:
         return list(_errors(value, ()))
     except InvalidConfig as error:
         return list(error.faults)
+
+
+def _is_plain(value: object, depth: int) -> bool:
+    """Return True for the usual JSON, which needs no closer look. This saves building the path of each value."""
+    if isinstance(value, str):
+        return value.isascii()
+    if isinstance(value, dict) and depth:
+        return all(isinstance(key, str) and key.isascii() and _is_plain(item, depth - 1) for key, item in value.items())
+    if isinstance(value, list) and depth:
+        return all(_is_plain(item, depth - 1) for item in value)
+    return value is None or isinstance(value, int)
 
 
 def _errors(value: object, path: tuple[Segment, ...]) -> Iterator[Fault]:
