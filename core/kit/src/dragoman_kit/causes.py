@@ -10,6 +10,7 @@ by the facts alone. A plugin may send no facts; the sentence is then shown as it
 from __future__ import annotations
 
 import functools
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
@@ -19,11 +20,14 @@ import msgspec
 from dragoman_hookspecs import JsonObject, Problem
 from dragoman_kit._chain import NodeChain
 from dragoman_kit.json_access import list_at
+from dragoman_kit.wording import similar_names, some
 
-__all__ = ["DeviceOutage", "NodeCauses", "NodeChain", "link_outage", "not_offered"]
+__all__ = ["DeviceOutage", "NodeCauses", "NodeChain", "link_hint", "link_outage", "not_offered"]
 
 _UNKNOWN: Final = "Unknown"
 _OUTAGE: Final = "dragoman.dev/outage"
+_NAMES_SHOWN: Final = 3
+_LINKS_SHOWN: Final = 8
 
 
 def link_outage(message: str, *, down: Sequence[str] = (), no_carrier: Sequence[str] = ()) -> Problem:
@@ -120,6 +124,19 @@ class NodeCauses:
                     absent=_absent(status.get("problems")),
                 )
         return None
+
+
+def link_hint(missing: str, nodes: Iterable[NodeCauses]) -> str:
+    """Return a hint for a link that these nodes lack, such as ``did you mean uplink0?``, or "" if they list none."""
+    links = Counter(sorted(link for node in nodes for link in node.links or () if link != "lo"))
+    # Link names are so short that eth0 to eth9 are all similar, so a name with swapped letters comes first.
+    swapped = sorted(link for link in links if sorted(link.lower()) == sorted(missing.lower()))
+    if near := swapped[:_NAMES_SHOWN] or sorted(similar_names(missing, links, cutoff=0.7)):
+        return f"did you mean {' or '.join(near)}?"
+
+    common = sorted(link for link, _ in links.most_common(_LINKS_SHOWN))
+    rare = [link for link in links if link not in common]
+    return f"the links there are {some([*common, *rare], _LINKS_SHOWN)}" if common else ""
 
 
 @functools.lru_cache(maxsize=64)

@@ -10,10 +10,10 @@ from typing import Final
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, ObjectKind, api_path
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import CompactReader
+from dragoman_kit.generated import annotated, annotation
 from dragoman_kit.json_access import object_at
 from dragoman_kit.networks import STATUS_ANNOTATION
 from dragoman_multus._controller.definitions import DRIVER_LABEL
-from dragoman_multus._controller.watches import annotated, annotation
 
 _GENERATED: Final = (kinds.CLAIM_TEMPLATES, kinds.DEVICE_CLASSES, kinds.CONFIG_FRAGMENTS)
 """The kinds to delete. AddressPools hold reserved addresses, so they stay until the user deletes them."""

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from typing import ClassVar, Final, NamedTuple
 
 from dragoman_hookspecs import Fault, JsonObject
+from dragoman_kit.generated import PRECEDENCE_ANNOTATION
 from dragoman_kit.wording import some
 from dragoman_multus._definition import address_spans, addressing
 from dragoman_multus._definition.address_spans import Span, overlap
@@ -20,7 +21,6 @@ from dragoman_multus._definition.main_plugins import parent_use
 from dragoman_multus._definition.names import split_vlan_link
 from dragoman_multus._definition.network import Network, NetworkName
 
-_PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
 _NOT_CREATED: Final = "~"
 """Stands for the creation time of a definition that is only a file. It sorts after every timestamp."""
 _VLAN, _HOST_DEVICE, _PASSTHRU = "vlan", "host-device", "macvlan in mode passthru"
@@ -108,7 +108,7 @@ def with_precedence(body: JsonObject, of: Footprint) -> JsonObject:
     """
     if body["kind"] != "ConfigFragment" or of.precedence.startswith(_NOT_CREATED):
         return body
-    annotations = body["metadata"].get("annotations", {}) | {_PRECEDENCE_ANNOTATION: of.precedence}
+    annotations = body["metadata"].get("annotations", {}) | {PRECEDENCE_ANNOTATION: of.precedence}
     return body | {"metadata": body["metadata"] | {"annotations": annotations}}
 
 

@@ -14,9 +14,9 @@ from http import HTTPStatus
 from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, api_path
+from dragoman_kit.generated import DRA_VERSION
 from dragoman_multus._controller.requests import Request
 from dragoman_multus._controller.watches import CLAIM_ANNOTATION, Pod, TemplateName, Watches
-from dragoman_multus._definition.generated import DRA_VERSION
 from dragoman_multus._pod.admission import POD_CLAIM, POD_CLAIM_NAME
 
 _GRACE_SECONDS: Final = 5.0

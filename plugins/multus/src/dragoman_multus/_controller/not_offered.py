@@ -7,23 +7,20 @@ reports a problem for the network's entry, or it lacks the link that the definit
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import ClassVar, Final
 
 from dragoman_hookspecs import Cause, Fault, Problem
-from dragoman_kit.causes import NodeCauses
+from dragoman_kit.causes import NodeCauses, link_hint
 from dragoman_kit.commands.terminal import node_names
-from dragoman_kit.wording import similar_names, some
 from dragoman_multus._definition.network import Network
 
 _PARENT_KEYS: Final = {"macvlan": "master", "ipvlan": "master", "vlan": "master", "bridge": "bridge"}
 """For each CNI plugin, the key of its configuration that names the parent link."""
 _BEFORE_A_MISSING_LINK: Final = ("LinkDeleted", "PluginMissing")
 """Causes that matter more than the absence of the link, which would suggest a wrong name in the definition."""
-_NAMES_SHOWN: Final = 3
-_LINKS_SHOWN: Final = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,36 +82,22 @@ def _parent_key(network: Network) -> str:
 def _missing(network: Network, key: str, nodes: Sequence[NodeCauses], names: Sequence[str]) -> Cause:
     """Return the cause for nodes that lack the parent link, with a hint from the links that they have."""
     parent = network.link.parent
-    links = Counter(sorted(link for node in nodes for link in node.links or () if link != "lo"))
     who = "no node has"
     if names:
         who = f"{node_names(names)} {'lack' if len(names) > 1 else 'lacks'}"
     advice = f'correct "{key}" in {definition(network)}, or create the link on the nodes'
 
     base, _, vlan = parent.rpartition(".")
-    if vlan.isdecimal() and base in links:
+    if vlan.isdecimal() and any(base in (node.links or ()) for node in nodes if base != "lo"):
         hint = f"there is only {base}"
         advice = f"create the VLAN link on the nodes, as with: ip link add {parent} link {base} type vlan id {vlan}"
-    elif near := _near(parent, list(links)):
-        hint = f"did you mean {' or '.join(near)}?"
     else:
-        common = sorted(link for link, _ in links.most_common(_LINKS_SHOWN))
-        rare = [link for link in links if link not in common]
-        hint = f"the links there are {some([*common, *rare], _LINKS_SHOWN)}" if common else ""
+        hint = link_hint(parent, nodes)
 
     text = f"network {network.name} needs link {parent}, which {who}"
     if hint:
         text += f" ({hint})"
     return Cause(text=text, advice=advice, nodes=names)
-
-
-def _near(name: str, links: Sequence[str]) -> list[str]:
-    """Return the links that a misspelt name may mean.
-
-    Link names are so short that eth0 to eth9 are all similar, so a name with swapped letters comes first.
-    """
-    swapped = sorted(link for link in links if sorted(link.lower()) == sorted(name.lower()))
-    return swapped[:_NAMES_SHOWN] or sorted(similar_names(name, links, cutoff=0.7))
 
 
 def definition(network: Network) -> str:

@@ -11,11 +11,11 @@ from http import HTTPStatus
 from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, Fault, JsonObject, Problem, api_path
+from dragoman_kit.generated import annotated, annotation
 from dragoman_kit.networks import STATUS_ANNOTATION, NetworkState, NetworkStatus
 from dragoman_multus._controller import events
 from dragoman_multus._controller.definitions import Definition
 from dragoman_multus._controller.not_offered import NotOffered
-from dragoman_multus._controller.watches import annotated, annotation
 from dragoman_multus._definition.network import DefaultRouteMoved, FlowChanged, Network, NetworkName
 
 _API_VERSION: Final = "k8s.cni.cncf.io/v1"

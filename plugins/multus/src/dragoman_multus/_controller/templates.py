@@ -15,6 +15,7 @@ from http import HTTPStatus
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, api_path
 from dragoman_kit.controllers import Notice, WorkQueue
+from dragoman_kit.generated import DRA_VERSION, annotation
 from dragoman_multus._controller import notices
 from dragoman_multus._controller.definitions import DRIVER_LABEL
 from dragoman_multus._controller.missing_claims import MissingClaims
@@ -30,9 +31,7 @@ from dragoman_multus._controller.watches import (
     Template,
     TemplateName,
     Watches,
-    annotation,
 )
-from dragoman_multus._definition.generated import DRA_VERSION
 from dragoman_multus._definition.names import UNAVAILABLE
 from dragoman_multus._definition.network import NetworkName
 from dragoman_multus._pod.admission import MAX_LENGTH, template_name

@@ -17,11 +17,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from dragoman_hookspecs import InvalidConfig, JsonObject, values
+from dragoman_kit.generated import config_fragment, label
 from dragoman_kit.hardware import vfio
 from dragoman_kit.labels import LabelSelector
-from dragoman_multus._definition.generated import config_fragment
 from dragoman_multus._definition.main_plugins import literal_pattern, mtu
-from dragoman_multus._definition.names import label, resource_attributes
+from dragoman_multus._definition.names import resource_attributes
 from dragoman_multus._json import go_json
 from dragoman_multus._json.go_json import Fields, shown
 
@@ -339,4 +339,5 @@ def _resource(
     required, optional = resource_attributes(name)
     attributes = {key: {"value": value} for key, value in (required | optional).items()}
     settings = {"deviceManagerConfigs": managers, "pools": [{"name": source, "filter": {}, "attributes": attributes}]}
-    return Resource(name=name, fragment=config_fragment(f"sriov.{source}", settings, nodes))
+    selector = {"matchLabels": nodes} if nodes else None
+    return Resource(name=name, fragment=config_fragment(f"sriov.{source}", settings, selector))

@@ -7,26 +7,16 @@ that only the selected nodes offer, so that a pod which claims it runs on one of
 
 from __future__ import annotations
 
-import json
-from collections.abc import Mapping
 from ipaddress import ip_network
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit import generated
+from dragoman_kit.generated import config_fragment, label
 from dragoman_kit.json_access import list_at, text_at
 from dragoman_multus import _node_tags
 from dragoman_multus._definition import addressing, nv_ipam, sysctls
-from dragoman_multus._definition.names import (
-    class_name,
-    label,
-    pool_name,
-    resource_attributes,
-    tag_class_name,
-    tag_name,
-)
+from dragoman_multus._definition.names import class_name, pool_name, resource_attributes, tag_class_name, tag_name
 from dragoman_multus._definition.network import Network, Range
-
-API_VERSION = "dragoman.dev/v1alpha1"
-DRA_VERSION = "resource.k8s.io/v1"
 
 PARAMETER_OF_KEY = {"mac": "mac", "bandwidth": "rateLimit", "infiniband-guid": "guid"}
 """The parameter that stands for a key of a pod's annotation."""
@@ -47,15 +37,8 @@ def fragment(network: Network) -> JsonObject | None:
     nodes = {}
     if node_label := network.node_label:
         managers = managers | {_node_tags.TYPE: {"tags": [{"name": tag_name(node_label)}]}}
-        nodes = {node_label.key: node_label.value}
+        nodes = {"matchLabels": {node_label.key: node_label.value}}
     return config_fragment(class_name(network.name), {"deviceManagerConfigs": managers}, nodes) if managers else None
-
-
-def config_fragment(name: str, settings: JsonObject, node_labels: JsonObject | None = None) -> JsonObject:
-    """Return a ConfigFragment for the nodes that have these labels."""
-    selector = {"nodeSelector": {"matchLabels": node_labels}} if node_labels else {}
-    spec = {**selector, "spec": settings}
-    return {"apiVersion": API_VERSION, "kind": "ConfigFragment", "metadata": {"name": name}, "spec": spec}
 
 
 def device_class(network: Network, driver: str) -> JsonObject:
@@ -63,10 +46,10 @@ def device_class(network: Network, driver: str) -> JsonObject:
     link = network.link
     required, optional = resource_attributes(link.resource_name) if link.resource_name else (link.attributes, {})
     spec = {
-        "selectors": _selectors(required, optional, driver),
+        "selectors": generated.selectors(required, optional, driver),
         "config": [{"opaque": {"driver": driver, "parameters": class_config(network)}}],
     }
-    return _device_class(class_name(network.name), spec)
+    return generated.device_class(class_name(network.name), spec)
 
 
 def tag_class(network: Network, driver: str) -> JsonObject | None:
@@ -79,11 +62,7 @@ def tag_class(network: Network, driver: str) -> JsonObject | None:
 def class_of_tag(name: str, tag: str, driver: str) -> JsonObject:
     """Return a DeviceClass that selects one node tag."""
     attributes = {"deviceManager": _node_tags.TYPE, "entry": tag}
-    return _device_class(name, {"selectors": _selectors(attributes, {}, driver)})
-
-
-def _device_class(name: str, spec: JsonObject) -> JsonObject:
-    return {"apiVersion": DRA_VERSION, "kind": "DeviceClass", "metadata": {"name": name}, "spec": spec}
+    return generated.device_class(name, {"selectors": generated.selectors(attributes, {}, driver)})
 
 
 def class_config(network: Network) -> JsonObject:
@@ -135,22 +114,6 @@ def _allowed(network: Network) -> JsonObject:
     return allowed | {name: {} for name in sysctls.allowed(network)}
 
 
-def _selectors(required: Mapping[str, str], optional: Mapping[str, str], driver: str) -> list[JsonObject]:
-    """Return a class's CEL selector for devices with these attributes. A device may lack the ``optional`` ones.
-
-    The scheduler runs it on every device, so the first term rejects nearly all of them with one lookup.
-    """
-    domain = json.dumps(driver)  # A JSON string is a CEL string with the same text.
-
-    def equals(key: str, text: str, default: str = "") -> str:
-        return f"device.attributes[{domain}].?{key}.orValue({json.dumps(default)}) == {json.dumps(text)}"
-
-    # ``deviceManager`` is sorted last, because it rejects fewer devices than the other attributes.
-    terms = [equals(key, required[key]) for key in sorted(required, key=lambda key: key == "deviceManager")]
-    terms += [equals(key, text, default=text) for key, text in optional.items()]
-    return [{"cel": {"expression": " && ".join([*terms, f"device.driver == {domain}"])}}]
-
-
 def selected_values(body: JsonObject) -> frozenset[str]:
     """Return the string literals in the selectors of a generated class.
 
@@ -175,8 +138,7 @@ def pool(network: Network) -> JsonObject | None:
         spec["whereabouts"] = {"networkName": ipam.space} if ipam.space else {}
     if routes := addressing.pool_routes(network):
         spec["routes"] = routes
-    metadata = {"name": pool_name(network.name)}
-    return {"apiVersion": API_VERSION, "kind": "AddressPool", "metadata": metadata, "spec": spec}
+    return generated.address_pool(pool_name(network.name), spec)
 
 
 def _range(span: Range, network: Network) -> JsonObject:

@@ -16,7 +16,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
 from dragoman_hookspecs import JsonObject, rules, values
-from dragoman_multus._definition.names import RESOURCE_ANNOTATION, label
+from dragoman_kit.generated import label
+from dragoman_multus._definition.names import RESOURCE_ANNOTATION
 from dragoman_multus._definition.network import Link
 from dragoman_multus._json.go_json import Fields
 from dragoman_multus._json.syntax_faults import unrendered

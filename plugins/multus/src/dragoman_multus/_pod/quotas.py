@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
-from dragoman_multus._definition.names import class_name, label
+from dragoman_kit.generated import label
+from dragoman_multus._definition.names import class_name
 from dragoman_multus._definition.network import NetworkName
 
 _REQUESTS: Final = "requests."

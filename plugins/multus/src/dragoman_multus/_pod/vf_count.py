@@ -21,9 +21,10 @@ from dataclasses import dataclass, replace
 from typing import ClassVar, Final
 
 from dragoman_hookspecs import Fault, JsonObject
+from dragoman_kit.generated import config_fragment
 from dragoman_kit.networks import VfCount
 from dragoman_multus import _node_tags
-from dragoman_multus._definition.generated import class_of_tag, config_fragment
+from dragoman_multus._definition.generated import class_of_tag
 from dragoman_multus._definition.names import resource_attributes
 from dragoman_multus._definition.network import Network
 from dragoman_multus._pod.annotation import MAX_ATTACHMENTS

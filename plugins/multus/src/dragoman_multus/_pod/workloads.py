@@ -13,11 +13,11 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.commands.workloads import pod_templates
+from dragoman_kit.generated import DRA_VERSION, label
 from dragoman_kit.json_access import object_at
 from dragoman_kit.wording import similar_names
-from dragoman_multus._definition.generated import DRA_VERSION
 from dragoman_multus._definition.main_plugins import BRIDGE_RESOURCE
-from dragoman_multus._definition.names import NETWORKS_ANNOTATION, label
+from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 from dragoman_multus._definition.network import Network, NetworkName
 from dragoman_multus._json.go_json import Findings, shown
 from dragoman_multus._json.walk import nested_objects

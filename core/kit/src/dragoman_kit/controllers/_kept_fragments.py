@@ -1,6 +1,6 @@
 """Limits an outdated fragment to the nodes whose claims may still use it.
 
-When a definition is edited or deleted, its old ConfigFragment is *outdated*, but is kept for the running pods. Without
+When a network is edited or deleted, its old ConfigFragment is *outdated*, but is kept for the running pods. Without
 a limit, one old pod would keep the network's old device on every node. The limit is a node selector, which agents of
 all releases obey, and which any controller overwrites when it wants the fragment back. Every agent receives each change
 of a fragment, so the selector is narrowed again only when half of its nodes no longer need the fragment.
@@ -28,20 +28,24 @@ class KeptFragments:
     def limited(self, fragment: JsonObject, nodes: Set[str]) -> JsonObject:
         """Return the fragment with a selector for at least these nodes, or unchanged if no write is needed."""
         needed = set(map(self._hostname, nodes))
-        # A generated fragment has only ``matchLabels``, so any ``matchExpressions`` are an earlier limit.
+        # A term that lists hostnames is an earlier limit, or the user's own, which the limit only narrows.
         selector = dict(object_at(fragment, "spec", "nodeSelector"))
-        earlier_terms = selector.pop("matchExpressions", None) or ()
-        listed = {name for term in earlier_terms for name in list_at(term, "values")}
+        terms = selector.pop("matchExpressions", None) or ()
+        limits = [term for term in terms if (term.get("key"), term.get("operator")) == (_HOSTNAME, "In")]
+        listed = {name for term in limits for name in list_at(term, "values")}
+        terms = [term for term in terms if term not in limits]
 
         can_name_all = bool(needed) and "" not in needed
         if can_name_all:
             most_are_needed = 2 * len(needed) > len(listed)
             if needed <= listed and most_are_needed:
                 return fragment
-            selector["matchExpressions"] = [{"key": _HOSTNAME, "operator": "In", "values": sorted(needed)}]
+            terms.append({"key": _HOSTNAME, "operator": "In", "values": sorted(needed)})
         elif not listed:
             return fragment
         # If the nodes cannot be named, the selector loses its earlier limit.
+        if terms:
+            selector["matchExpressions"] = terms
         return fragment | {"spec": fragment["spec"] | {"nodeSelector": selector}}
 
     def forget(self) -> None:

@@ -1,0 +1,168 @@
+"""Stores the fragment, pool and classes that a controller generates from each network, and removes outdated ones.
+
+An object is *outdated* if its network was deleted or no longer yields it. Running pods need their fragment and pool
+again after a reboot, so those stay until no claim needs them. For the same reason they have no owner reference.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from http import HTTPStatus
+from typing import Final, Generic, Protocol, TypeVar
+
+from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
+from dragoman_kit.controllers._kept_fragments import KeptFragments
+from dragoman_kit.generated import COLLECTIONS, annotated, annotation
+
+K = TypeVar("K", bound=Hashable)
+
+_RETIRED: Final = "dragoman.dev/retired"
+"""On an outdated pool: tells the address controller that another pool may have taken over its range."""
+
+_Objects = Mapping[tuple[str, str], JsonObject]
+"""By kind and name."""
+
+
+class NameTaken(DragomanError):
+    """An object that somebody else created, ``stored``, has the name of a generated one."""
+
+    def __init__(self, kind: str, stored: JsonObject) -> None:
+        super().__init__(f"{kind} {stored['metadata']['name']} exists and was not generated: delete it")
+        self.kind = kind
+        self.stored = stored
+
+
+class _Claim(Protocol):
+    @property
+    def created(self) -> str: ...
+    @property
+    def node(self) -> str: ...
+
+
+class GeneratedObjects(Generic[K]):
+    """Writes and removes the generated objects of networks, each of which has a key ``K``.
+
+    ``wanted`` and ``stored`` are always those of one network, by kind and name. ``claims(key)`` returns its allocated
+    claims, each with its creation time ``created`` and its ``node``. ``is_ours(stored, wanted)`` says whether an
+    object that has a wanted name may be overwritten. ``kept_annotation`` is the key that marks an outdated object.
+    ``class_replaced(old, new)`` is called after a class was updated, or with None after it was deleted.
+    """
+
+    def __init__(
+        self,
+        cluster: Cluster,
+        *,
+        claims: Callable[[K], Sequence[_Claim]],
+        is_ours: Callable[[JsonObject, JsonObject], bool],
+        kept_annotation: str,
+        grace_seconds: float,
+        class_replaced: Callable[[JsonObject, JsonObject | None], object] = lambda *_: None,
+    ) -> None:
+        self._cluster = cluster
+        self._claims = claims
+        self._is_ours = is_ours
+        self._kept_annotation = kept_annotation
+        self._grace_seconds = grace_seconds
+        self._class_replaced = class_replaced
+        self._kept_fragments = KeptFragments(cluster)
+        self._outdated: dict[K, dict[str, float]] = {}
+        """For each network: when each of its objects, by UID, was first seen to be outdated."""
+
+    def has_outdated(self, key: K) -> bool:
+        """Return whether the network had outdated objects at the last ``remove``."""
+        return key in self._outdated
+
+    def write(self, wanted: _Objects, stored: _Objects, *, delay_classes: bool) -> None:
+        """Create or update the wanted objects, in their order. Raises ``NameTaken`` and ``ApiRefused``."""
+        for key, body in wanted.items():
+            # Until the class changes, new pods get the old device, and so must get the old addresses.
+            is_stored_pool = body["kind"] == "AddressPool" and key in stored
+            if not (delay_classes and (body["kind"] == "DeviceClass" or is_stored_pool)):
+                self._write(body, stored.get(key))
+
+    def remove(self, key: K, wanted: _Objects, stored: _Objects) -> float | None:
+        """Delete outdated objects. Return the seconds after which to call again, if any wait for the grace period.
+
+        A class goes at once, because allocations have a copy of its parameters. A fragment or pool first waits for the
+        grace period, in which claims may still be allocated. Then it is marked with the creation time of the network's
+        newest allocated claim, the *cutoff*, and stays until no claim up to that time is left. A pool is marked as
+        retired at once, so that the pool of a renamed network does not assign its pods' addresses.
+        """
+        outdated = {name: body for name, body in stored.items() if name not in wanted}
+        now, known = time.monotonic(), self._outdated.get(key, {})
+        outdated_since = {
+            body["metadata"]["uid"]: known.get(body["metadata"]["uid"], now) for body in outdated.values()
+        }
+        if outdated_since:
+            self._outdated[key] = outdated_since
+        else:
+            self._outdated.pop(key, None)
+        if not self._outdated:
+            self._kept_fragments.forget()
+
+        waits = []
+        for (kind, name), body in outdated.items():
+            path, uid = api_path(COLLECTIONS[kind], name), body["metadata"]["uid"]
+            grace_left = outdated_since[uid] + self._grace_seconds - now
+            if kind == "DeviceClass":
+                self._cluster.delete(path, uid=uid)
+                self._class_replaced(body, None)
+            elif kind == "AddressPool" and not annotation(body, _RETIRED):
+                self._cluster.update(path, annotated(body, _RETIRED, "true"))  # its event causes the next pass
+            elif not annotation(body, self._kept_annotation) and grace_left > 0:
+                waits.append(grace_left)
+            else:
+                self._keep_for_claims_or_delete(key, body, kind=kind, path=path)
+        return min(waits, default=None)
+
+    @staticmethod
+    def refusals(wanted: _Objects, stored: _Objects) -> Iterator[tuple[JsonObject, JsonObject]]:
+        """Yield each wanted pool that the address controller refuses in its present form, and the condition Ready."""
+        for key in wanted.keys() & stored.keys():
+            if stored[key]["spec"] == wanted[key]["spec"]:
+                for condition in (stored[key].get("status") or {}).get("conditions") or ():
+                    if (condition["type"], condition["status"]) == ("Ready", "False"):
+                        yield wanted[key], condition
+
+    def _write(self, body: JsonObject, stored: JsonObject | None) -> None:
+        """Create a generated object, or update the stored one if it differs."""
+        collection, metadata = COLLECTIONS[body["kind"]], body["metadata"]
+        path = api_path(collection, metadata["name"])
+        if stored is None:
+            try:
+                self._cluster.create(collection, body)
+            except ApiRefused as error:
+                if error.status != HTTPStatus.CONFLICT:
+                    raise
+            else:
+                return
+
+            # The name exists, although the cache has no such object for this network.
+            stored = self._cluster.get(path)
+            if not self._is_ours(stored, body):
+                raise NameTaken(body["kind"], stored)
+
+        # The object is wanted, so it loses any mark of being outdated. Labels and annotations of others are kept.
+        repaired = annotated(annotated(stored, self._kept_annotation, ""), _RETIRED, "") | {"spec": body["spec"]}
+        for part in ("labels", "annotations"):
+            repaired["metadata"][part] = (repaired["metadata"].get(part) or {}) | metadata[part]
+        if repaired != stored:
+            self._cluster.update(path, body | repaired)
+            if body["kind"] == "DeviceClass":
+                self._class_replaced(stored, body)
+
+    def _keep_for_claims_or_delete(self, key: K, body: JsonObject, *, kind: str, path: str) -> None:
+        """Delete an outdated fragment or pool, unless claims up to its cutoff are left. Then mark it as kept."""
+        cutoff = annotation(body, self._kept_annotation)
+        claims = [claim for claim in self._claims(key) if not cutoff or claim.created <= cutoff]
+        if not claims:
+            self._cluster.delete(path, uid=body["metadata"]["uid"])
+            return
+
+        kept = annotated(body, self._kept_annotation, cutoff or max(claim.created for claim in claims))
+        if kind == "ConfigFragment":
+            # Only the nodes of those claims still need the old device.
+            kept = self._kept_fragments.limited(kept, {claim.node for claim in claims if claim.node})
+        if kept != body:
+            self._cluster.update(path, kept)

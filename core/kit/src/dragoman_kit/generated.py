@@ -1,0 +1,99 @@
+"""Builds the manifests that a controller generates from one network: a ConfigFragment, an AddressPool and a class.
+
+The fragment makes nodes offer a device, the pool has the addresses, and the DeviceClass selects the device and holds
+its parameters. Nothing here talks to a cluster; ``dragoman_kit.controllers.GeneratedObjects`` stores the results.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+from collections.abc import Iterable, Mapping
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+
+__all__ = [
+    "API_VERSION",
+    "COLLECTIONS",
+    "DRA_VERSION",
+    "ORIGIN_ANNOTATION",
+    "PRECEDENCE_ANNOTATION",
+    "address_pool",
+    "annotated",
+    "annotation",
+    "config_fragment",
+    "device_class",
+    "label",
+    "selectors",
+]
+
+API_VERSION: Final = "dragoman.dev/v1alpha1"
+DRA_VERSION: Final = "resource.k8s.io/v1"
+COLLECTIONS: Final = {
+    "AddressPool": f"/apis/{API_VERSION}/addresspools",
+    "ConfigFragment": f"/apis/{API_VERSION}/configfragments",
+    "DeviceClass": f"/apis/{DRA_VERSION}/deviceclasses",
+}
+"""The API paths of the generated kinds."""
+ORIGIN_ANNOTATION: Final = "dragoman.dev/origin"
+"""On a fragment or pool: the text that messages show instead of its generated name, such as ``network lan``."""
+PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
+"""On a fragment: a text that begins with a timestamp. Nodes rank fragments by it, in place of their creation times."""
+
+
+def label(*parts: str, shown: int = 2) -> str:
+    """Return a DNS label of up to 40 characters: the first ``shown`` parts as far as they fit, and a hash of all."""
+    digest = hashlib.sha256(json.dumps(parts).encode()).hexdigest()[:10]
+    readable = re.sub("[^a-z0-9]+", "-", "-".join(parts[:shown]).lower())[:29]
+    return f"{readable.strip('-')}-{digest}".lstrip("-")
+
+
+def config_fragment(name: str, settings: JsonObject, node_selector: JsonObject | None = None) -> JsonObject:
+    """Return a ConfigFragment for the nodes that a label selector matches, or for all nodes."""
+    spec = ({"nodeSelector": node_selector} if node_selector else {}) | {"spec": settings}
+    return {"apiVersion": API_VERSION, "kind": "ConfigFragment", "metadata": {"name": name}, "spec": spec}
+
+
+def address_pool(name: str, spec: JsonObject) -> JsonObject:
+    """Return an AddressPool."""
+    return {"apiVersion": API_VERSION, "kind": "AddressPool", "metadata": {"name": name}, "spec": spec}
+
+
+def device_class(name: str, spec: JsonObject) -> JsonObject:
+    """Return a DeviceClass."""
+    return {"apiVersion": DRA_VERSION, "kind": "DeviceClass", "metadata": {"name": name}, "spec": spec}
+
+
+def selectors(
+    required: Mapping[str, str], optional: Mapping[str, str], driver: str, *, at_least: Iterable[tuple[str, int]] = ()
+) -> list[JsonObject]:
+    """Return a class's CEL selector for devices with these attributes.
+
+    A device may lack the ``optional`` ones, and the numbers that ``at_least`` sets a minimum for. The scheduler runs
+    the selector on every device, so the first term rejects nearly all of them with one lookup.
+    """
+    domain = json.dumps(driver)  # A JSON string is a CEL string with the same text.
+
+    def equals(key: str, text: str, default: str = "") -> str:
+        return f"device.attributes[{domain}].?{key}.orValue({json.dumps(default)}) == {json.dumps(text)}"
+
+    # ``deviceManager`` is sorted last, because it rejects fewer devices than the other attributes.
+    terms = [equals(key, required[key]) for key in sorted(required, key=lambda key: key == "deviceManager")]
+    terms += [equals(key, text, default=text) for key, text in optional.items()]
+    terms += [f"device.attributes[{domain}].?{key}.orValue({least}) >= {least}" for key, least in at_least]
+    return [{"cel": {"expression": " && ".join([*terms, f"device.driver == {domain}"])}}]
+
+
+def annotation(body: JsonObject, key: str) -> str:
+    """Return an annotation of an object, or ""."""
+    return str((body["metadata"].get("annotations") or {}).get(key, ""))
+
+
+def annotated(body: JsonObject, key: str, value: str) -> JsonObject:
+    """Return a copy with this annotation, or without it if the value is empty."""
+    annotations = {name: kept for name, kept in (body["metadata"].get("annotations") or {}).items() if name != key}
+    if value:
+        annotations[key] = value
+    return body | {"metadata": body["metadata"] | {"annotations": annotations}}
