@@ -67,6 +67,10 @@ class Scheduler:
         if unmet and not is_bound:
             raise Unschedulable(f"waiting for a controller to set {', '.join(unmet)} in the claim's status")
 
+    def check(self, claims: Sequence[JsonObject]) -> None:
+        """Raise ``Unschedulable`` unless the unallocated ones of these claims fit together. They need not be stored."""
+        self._allocations([claim for claim in claims if not _allocation(claim)])
+
     def _deallocate(self, claim: JsonObject) -> JsonObject:
         return self._api.update_status({**claim, "status": {}})
 

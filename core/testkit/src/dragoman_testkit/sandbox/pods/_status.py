@@ -9,7 +9,10 @@ from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, PodSpec
+from dragoman_testkit.sandbox.pods._limits import LimitClaim
 
+_FOR_LIMITS = "<extended-resources>"
+"""Stands for the name in the pod of the claim for its limits, which has none."""
 IDLE = ("sleep", "infinity")
 """The command of a container that names none. The sandbox pulls no images."""
 
@@ -123,11 +126,16 @@ class PodStatusWriter:
         return current if current["metadata"]["uid"] == metadata["uid"] else None
 
 
-def pod_spec(pod: JsonObject, claims: Sequence[tuple[str, JsonObject]]) -> PodSpec:
+def pod_spec(
+    pod: JsonObject, claims: Sequence[tuple[str, JsonObject]], for_limits: LimitClaim | None = None
+) -> PodSpec:
     """Convert a pod and its resolved claims to the fake kubelet's input."""
     metadata = pod["metadata"]
     refs = [(name, _claim_ref(claim)) for name, claim in claims]
-    containers = [_container_spec(container) for container in pod["spec"]["containers"]]
+    if for_limits:
+        refs.append((_FOR_LIMITS, _claim_ref(for_limits.body)))
+    mappings = for_limits.mappings if for_limits else []
+    containers = [_container_spec(container, mappings) for container in pod["spec"]["containers"]]
     return PodSpec(
         uid=metadata["uid"],
         namespace=metadata["namespace"],
@@ -142,9 +150,11 @@ def _claim_ref(claim: JsonObject) -> ClaimRef:
     return ClaimRef(uid=metadata["uid"], namespace=metadata["namespace"], name=metadata["name"])
 
 
-def _container_spec(container: JsonObject) -> ContainerSpec:
+def _container_spec(container: JsonObject, mappings: Sequence[JsonObject]) -> ContainerSpec:
     entries = (container.get("resources") or {}).get("claims") or ()
-    return ContainerSpec(name=container["name"], claims=[(entry["name"], entry.get("request")) for entry in entries])
+    claims = [(entry["name"], entry.get("request")) for entry in entries]
+    claims += [(_FOR_LIMITS, each["requestName"]) for each in mappings if each["containerName"] == container["name"]]
+    return ContainerSpec(name=container["name"], claims=claims)
 
 
 def command(container: JsonObject) -> list[str]:

@@ -17,6 +17,7 @@ from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.cdi import NODE_NOT_GIVEN
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, PodSpec, PrepareFailed, UnprepareFailed
+from dragoman_testkit.sandbox.pods import _limits
 from dragoman_testkit.sandbox.pods._claims import PodClaims
 from dragoman_testkit.sandbox.pods._status import PodStatusWriter, command, pod_spec
 from dragoman_testkit.sandbox.runtime import (
@@ -124,13 +125,25 @@ class PodWorker:
         while True:
             try:
                 claims = self._claims.resolve(self.pod)
-                self._scheduler.schedule(self.pod, [claim for _, claim in claims])
+                bodies = [claim for _, claim in claims]
+                for_limits = self._claim_for_limits(bodies)
+                self._scheduler.schedule(self.pod, [*bodies, for_limits.body] if for_limits else bodies)
             except DragomanError as error:
                 self._status.unschedulable(self.pod, str(error))
                 await api.changed(api.version)
             else:
                 self._status.scheduled(self.pod)
-                return pod_spec(self.pod, claims)
+                return pod_spec(self.pod, claims, for_limits)
+
+    def _claim_for_limits(self, others: list[JsonObject]) -> _limits.LimitClaim | None:
+        """Return the claim for the pod's limits, if it needs one. As in Kubernetes, it is created only once it fits."""
+        api = self._node.api
+        if stored := _limits.find(api, self.pod):
+            return stored
+        if planned := _limits.plan(api, self.pod):
+            self._scheduler.check([*others, planned.body])
+            return _limits.store(api, self.pod, planned)
+        return None
 
     async def _prepare(self, spec: PodSpec) -> None:
         self._spec = spec
