@@ -110,6 +110,7 @@ _RULES: Mapping[str, JsonObject] = {
     "*.addressPools.waitSeconds": _between(0, 20),
     "*.addressController.*Seconds": {"minimum": 0},
     "*.multus.*Seconds": _between(0.1, 86_400),
+    "*.network.graceSeconds": _between(0.1, 86_400),
     "*.multus.trunks": {"propertyNames": _INTERFACE | {"pattern": "^[^/:% *?]+$"}},
     "*.multus.trunks.{}": {"minItems": 1},
     "*.multus.trunks.{}[]": _between(0, 4094) | {"pattern": f"^{VLANS.pattern}$"},

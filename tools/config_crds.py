@@ -1,4 +1,4 @@
-"""Builds the CRDs of NodeConfig, ClusterConfig and ConfigFragment from the schema of the settings.
+"""Builds the CRDs of NodeConfig, ClusterConfig and ConfigFragment from the settings' schema, and that of Network.
 
 ``tools/docs.py`` writes them to ``deploy/crds``.
 """
@@ -14,6 +14,7 @@ from dragoman.builtin.fragments import fragment
 from dragoman.config.cluster_config import ClusterConfigSpec
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman_hookspecs import JsonObject
+from dragoman_network import spec as network_spec
 
 _KEEP_UNKNOWN = {"x-kubernetes-preserve-unknown-fields": True}
 _APPLIED = '.status.conditions[?(@.type=="Applied")]'
@@ -48,6 +49,35 @@ def config_fragment() -> str:
     spec = schema_of(fragment.FragmentSpec)
     root = {"description": spec["description"]} | _object({"spec": _structural(spec)})
     return _definition(fragment.KIND, "dcf", {"schema": {"openAPIV3Schema": root}})
+
+
+def network() -> str:
+    """Return ``deploy/crds/networks.yaml``."""
+    spec = _structural(schema_of(network_spec.NetworkSpec)) | {"required": ["type"]}
+    selector = spec["properties"]["nodeSelector"]["properties"]
+    selector["matchLabels"]["description"] = "The labels that a node must have."
+    selector["matchExpressions"]["description"] = "Further conditions on a node's labels, all of which must hold."
+    conditions = _conditions() | {"description": "`Ready` says whether pods can use the Network, or else why not."}
+    counts = {
+        "observedGeneration": "The generation of the spec that this status describes.",
+        "nodes": "How many nodes offer a healthy device on which the MTU fits.",
+        "freeAddresses": "How many addresses of `ranges` are neither used nor reserved.",
+    }
+    fields = {key: {"type": "integer", "format": "int64", "description": text} for key, text in counts.items()}
+    status = {"description": "What the controller has observed."} | _object(fields | {"conditions": conditions})
+    root = {"description": spec["description"], "required": ["spec"]} | _object({"spec": spec, "status": status})
+
+    ready = '.status.conditions[?(@.type=="Ready")]'
+    columns = [
+        ("Type", "string", ".spec.type"),
+        ("Parent", "string", ".spec.parent"),
+        ("Nodes", "integer", ".status.nodes"),
+        ("Free", "integer", ".status.freeAddresses"),
+        ("Ready", "string", f"{ready}.status"),
+        ("Age", "date", ".metadata.creationTimestamp"),
+        ("Message", "string", f"{ready}.message"),
+    ]
+    return _definition(network_spec.KIND, "dnet", _with_status(root, columns))
 
 
 def _structural(schema: JsonObject) -> JsonObject:
@@ -96,11 +126,8 @@ def _crd(
     kind: str, short: str, description: str, spec: JsonObject, status: JsonObject, columns: list[tuple[str, str, str]]
 ) -> str:
     """Return the CRD of a kind with a status. Each of the ``columns`` has its name, type and JSON path."""
-    generation = _typed("integer", "observedGeneration")
-    conditions = _list(_typed("string", "type status reason message lastTransitionTime") | generation)
-    conditions["items"]["required"] = ["type", "status", "reason", "lastTransitionTime"]
-    conditions |= {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
-    root = _object({"spec": _structural(spec), "status": _object(generation | {"conditions": conditions} | status)})
+    fields = _typed("integer", "observedGeneration") | {"conditions": _conditions()} | status
+    root = _object({"spec": _structural(spec), "status": _object(fields)})
 
     columns = [
         *columns,
@@ -109,12 +136,23 @@ def _crd(
         ("Age", "date", ".metadata.creationTimestamp"),
         ("Message", "string", '.status.conditions[?(@.status=="False")].message'),
     ]
-    served = {
+    return _definition(kind, short, _with_status({"description": description} | root, columns))
+
+
+def _conditions() -> JsonObject:
+    conditions = _list(
+        _typed("string", "type status reason message lastTransitionTime") | _typed("integer", "observedGeneration")
+    )
+    conditions["items"]["required"] = ["type", "status", "reason", "lastTransitionTime"]
+    return conditions | {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
+
+
+def _with_status(root: JsonObject, columns: list[tuple[str, str, str]]) -> JsonObject:
+    return {
         "subresources": {"status": {}},
         "additionalPrinterColumns": [{"name": name, "type": type_, "jsonPath": path} for name, type_, path in columns],
-        "schema": {"openAPIV3Schema": {"description": description} | root},
+        "schema": {"openAPIV3Schema": root},
     }
-    return _definition(kind, short, served)
 
 
 def _definition(kind: str, short: str, content: JsonObject) -> str:

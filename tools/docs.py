@@ -201,6 +201,7 @@ FILES: Mapping[str, Callable[[], str]] = {
     "deploy/crds/nodeconfigs.yaml": config_crds.node_config,
     "deploy/crds/clusterconfigs.yaml": config_crds.cluster_config,
     "deploy/crds/configfragments.yaml": config_crds.config_fragment,
+    "deploy/crds/networks.yaml": config_crds.network,
     "deploy/settings.schema.json": settings_schema.editor_schema,
     "docs/images/explain.svg": screenshot.explain,
 }

@@ -22,8 +22,8 @@ NO_WARNINGS = {
     "KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
     "steps of the chain": "NotConfigured NotFound NotInstalled NotLoaded NotPublished SettingsRejected",
     "only in conditions": "Applied AttachFailed FewUnclaimed Healthy Low NodeProblems NotAttached Ready Stalled",
-    "not reasons": "AreYouThere DeviceClass InfiniBand NetworkAttachmentDefinition NoExecute NoSchedule PeerSet Pod "
-    "ResourceClaim Warning",
+    "not reasons": "AddressPool AreYouThere DeviceClass InfiniBand NetworkAttachmentDefinition NoExecute NoSchedule "
+    "PeerSet Pod ResourceClaim Warning",
 }
 
 

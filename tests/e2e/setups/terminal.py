@@ -51,6 +51,12 @@ class Node:
     def apply(self, *objects):
         self.run("apply", "-f", "-", given="\n".join(map(json.dumps, objects)).encode("utf-16"))
 
+    def exec(self, pod, *command):
+        """Return what a command prints in a pod."""
+        sandbox_exec = [sys.executable, "-m", "dragoman", "sandbox", "exec", pod, "--", *command]
+        environ = os.environ | {"DRAGOMAN_CONFIG": str(self.options.config)}
+        return subprocess.run(sandbox_exec, env=environ, check=True, capture_output=True, text=True).stdout
+
     def items(self, kind):
         return json.loads(self.run("get", kind, "-o", "json"))["items"]
 

@@ -1,8 +1,8 @@
 """Names and formats that several plugins must agree on.
 
-They are the status that the controller writes on a NetworkAttachmentDefinition, the classes that may use its devices,
-the extended resources that align a container with the NUMA node of its devices (*NUMA tokens*), and the shared device
-that counts a node's VFs.
+They are the status that the controller writes on a NetworkAttachmentDefinition, the classes that may use its devices
+or those of a Network, the extended resources that align a container with the NUMA node of its devices
+(*NUMA tokens*), and the shared device that counts a node's VFs.
 """
 
 from __future__ import annotations
@@ -17,12 +17,14 @@ from typing import ClassVar, Final
 from dragoman_hookspecs import JsonObject
 
 __all__ = [
+    "NETWORK_ANNOTATION",
     "NUMA_TOKEN_PREFIX",
     "STATUS_ANNOTATION",
     "DefinitionEntry",
     "NetworkState",
     "NetworkStatus",
     "VfCount",
+    "network_fragment_name",
     "numa_token",
 ]
 
@@ -31,6 +33,14 @@ NUMA_TOKEN_PREFIX: Final = "numa.dragoman.dev/"  # noqa: S105 - not a secret
 """The start of every name that ``numa_token`` returns."""
 _GENERATED: Final = "multus."
 """Begins the name of each DeviceClass and ConfigFragment that is generated from a definition."""
+NETWORK_ANNOTATION: Final = "network.dragoman.dev/network"
+"""On a class, pool or fragment that is generated from a Network: that Network's name."""
+_NETWORK_FRAGMENT: Final = re.compile(r"network\.([-a-z0-9]+)\.[0-9a-f]{10}")
+
+
+def network_fragment_name(network: str, revision: str) -> str:
+    """Return the name of a Network's ConfigFragment. ``revision`` has ten hexadecimal digits."""
+    return f"network.{network}.{revision}"
 
 
 class NetworkState(StrEnum):
@@ -76,7 +86,7 @@ class NetworkStatus:
 
 @dataclass(frozen=True, slots=True)
 class DefinitionEntry:
-    """An entry of a manager's settings that exists only for Multus definitions, whose devices refuse other classes.
+    """An entry of a manager's settings that exists only for definitions or Networks. Its devices refuse other classes.
 
     The VFs of an extended resource are not such devices: their fragment comes from the resource, and any class may
     select them.
@@ -87,23 +97,30 @@ class DefinitionEntry:
 
     definitions: frozenset[str]
     """The definitions that share the entry, as ``namespace/name``."""
+    networks: frozenset[str] = frozenset()
+    """The Networks that share the entry. The class of each has the same name."""
 
     @classmethod
     def of(cls, fragments: Iterable[tuple[str, str]]) -> DefinitionEntry | None:
-        """Return the entry that these ConfigFragments have, or None unless all were generated from definitions.
+        """Return the entry that these ConfigFragments have, or None unless all were generated.
 
         Each fragment is given as its name and its ``ANNOTATION``, or "".
         """
-        definitions = set()
+        definitions, networks = set(), set()
         for name, annotation in fragments:
-            if not name.startswith(_GENERATED):
+            if of_network := _NETWORK_FRAGMENT.fullmatch(name):
+                networks.add(of_network[1])
+            elif name.startswith(_GENERATED):
+                # A converted fragment has no annotation, and is named multus.NAMESPACE.NAME.
+                definitions.add(annotation or name.removeprefix(_GENERATED).replace(".", "/", 1))
+            else:
                 return None
-            # A converted fragment has no annotation, and is named multus.NAMESPACE.NAME.
-            definitions.add(annotation or name.removeprefix(_GENERATED).replace(".", "/", 1))
-        return cls(frozenset(definitions)) if definitions else None
+        return cls(frozenset(definitions), frozenset(networks)) if definitions or networks else None
 
     def serves(self, device_class: str, report_as: str) -> bool:
         """Return whether a class may use the devices. ``report_as`` is its parameter ``reportAs.name``, or ""."""
+        if not self.definitions:
+            return device_class in self.networks
         # A generated class selects only its own entry. Its fragment may still be on the way, if it shares that entry.
         return device_class.startswith(_GENERATED) or report_as in self.definitions
 

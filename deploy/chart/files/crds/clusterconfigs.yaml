@@ -1286,6 +1286,19 @@ spec:
                               then.
                             nullable: true
                         nullable: true
+                      network:
+                        type: object
+                        description: The controller of Networks.
+                        x-kubernetes-preserve-unknown-fields: true
+                        properties:
+                          enabled:
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
+                            description: '`false` turns it off. Devices in use keep working.'
+                            nullable: true
+                        nullable: true
                       nodeAccess:
                         type: object
                         description: Settings of a plugin that has none.

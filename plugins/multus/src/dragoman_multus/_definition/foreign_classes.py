@@ -86,7 +86,8 @@ def _definition_entries(fragments: Sequence[JsonObject]) -> dict[str, Definition
             for key in object_at(sections, manager):
                 for item in objects_at(sections, manager, key):
                     sources[text_at(item, "name")].append(source)
-    return {name: entry for name, of_name in sources.items() if name and (entry := DefinitionEntry.of(of_name))}
+    found = {name: DefinitionEntry.of(of_name) for name, of_name in sources.items() if name}
+    return {name: entry for name, entry in found.items() if entry and entry.definitions}
 
 
 def _devices(slices: Sequence[JsonObject], by_name: dict[str, DefinitionEntry]) -> Iterator[_Published]:

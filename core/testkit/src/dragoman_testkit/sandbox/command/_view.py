@@ -9,6 +9,7 @@ from typing import Any
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.commands.terminal import table
 from dragoman_kit.documents import to_yaml
+from dragoman_kit.json_access import text_at
 from dragoman_testkit.sandbox.cdi import NODE_NOT_GIVEN
 
 Row = Sequence[Any]
@@ -143,6 +144,20 @@ def _class(class_: JsonObject) -> Row:
     return class_["metadata"]["name"], selectors
 
 
+def _network(network: JsonObject) -> Row:
+    status = network.get("status") or {}
+    ready = (status.get("conditions") or [{}])[0]
+    type_ = text_at(network, "spec", "type")
+    return (
+        network["metadata"]["name"],
+        type_,
+        status.get("nodes"),
+        status.get("freeAddresses"),
+        ready.get("status"),
+        ready.get("message"),
+    )
+
+
 def _config_map(config_map: JsonObject) -> Row:
     return config_map["metadata"]["name"], [*(config_map.get("data") or ()), *(config_map.get("binaryData") or ())]
 
@@ -160,6 +175,7 @@ _VIEWS: Mapping[str, View] = {
     "addressblocks": _fields("spec.cidr", "spec.nodeName"),
     "addressreservations": _fields("spec.pool", "spec.addresses", "spec.nodeName"),
     "ipamclaims": _fields("spec.network", "status.ips"),
+    "networks": (("name", "type", "nodes", "free", "ready", "message"), _network),
     "nodeconfigs": _with_conditions(),
     "nodereports": _with_conditions(),
     "clusterconfigs": _with_conditions(),

@@ -1,0 +1,69 @@
+"""Builds a Network's AddressPool, and places its routes.
+
+Routes go into the class, of which each allocation has a copy, so that pods with old routes show as outdated. But with
+several ranges of one IP family, a route's gateway depends on the pod's address. Then the pool has the routes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from ipaddress import ip_address, ip_network
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+from dragoman_network.spec import NetworkRoute, NetworkSpec
+
+_DEFAULT: Final = {4: "0.0.0.0/0", 6: "::/0"}
+
+
+def pool_spec(spec: NetworkSpec) -> JsonObject:
+    """Return the ``spec`` of the AddressPool of a Network with ranges."""
+    pool: JsonObject = {
+        "ranges": [_range(spec, cidr) for cidr in spec.ranges],
+        "routes": [_written(route) for route in spec.routes] if _pool_has_routes(spec) else [],
+        "namespaces": list(spec.namespaces),
+        "stable": spec.stable,
+    }
+    return {key: value for key, value in pool.items() if value} | dict(spec.address_pool)
+
+
+def class_routes(spec: NetworkSpec) -> list[tuple[int, JsonObject]]:
+    """Return the items of the class's parameter ``routes``, each with its index in the Network's ``routes``."""
+    if _pool_has_routes(spec):
+        return []
+    return [(index, resolved) for index, route in enumerate(spec.routes) for resolved in _with_gateways(spec, route)]
+
+
+def _pool_has_routes(spec: NetworkSpec) -> bool:
+    return len(_versions(spec)) < len(spec.ranges)
+
+
+def _versions(spec: NetworkSpec) -> list[int]:
+    return sorted({ip_network(cidr).version for cidr in spec.ranges})
+
+
+def _range(spec: NetworkSpec, cidr: str) -> JsonObject:
+    """Return a range of the pool, which also excludes the routers that only ``routes`` names."""
+    gateway = next((gateway for gateway in spec.gateways if spec.range_of(gateway) == cidr), None)
+    routers = (route.gateway for route in spec.routes if route.gateway and route.gateway != gateway)
+    exclude = [*spec.excluded_from(cidr), *(router for router in routers if ip_address(router) in ip_network(cidr))]
+    fields = {"cidr": cidr, "gateway": gateway, "exclude": list(dict.fromkeys(exclude))}
+    return {key: value for key, value in fields.items() if value}
+
+
+def _with_gateways(spec: NetworkSpec, route: NetworkRoute) -> Iterator[JsonObject]:
+    """Yield the route with the gateway of its IP family. ``default`` yields one for each family that has a gateway."""
+    gateways = {ip_address(gateway).version: gateway for gateway in spec.gateways}
+    versions = [route.version] if route.version else sorted(gateways) or _versions(spec) or [4]
+    for version in versions:
+        resolved = _written(route)
+        if route.destination == "default":
+            resolved["destination"] = _DEFAULT[version]
+        if gateway := route.gateway or gateways.get(version):
+            resolved["gateway"] = gateway
+        yield resolved
+
+
+def _written(route: NetworkRoute) -> JsonObject:
+    fields = {"destination": route.destination, "gateway": route.gateway, "metric": route.metric, "table": route.table}
+    return {key: value for key, value in fields.items() if value is not None}

@@ -1,0 +1,235 @@
+"""A Network's ``spec``. The docstrings of the fields are what ``kubectl explain`` shows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from ipaddress import ip_address, ip_network
+from typing import Annotated, Any, Final
+
+from dragoman_hookspecs import Fault, InvalidConfig, Route, rules, values
+from dragoman_kit import schema
+from dragoman_kit.labels import LabelSelector
+from dragoman_kit.wording import similar_names
+
+KIND: Final = "Network"
+ENTRY_LISTS: Final = {
+    "macvlan": "ifaces",
+    "ipvlan": "ifaces",
+    "vlan": "ifaces",
+    "bridge": "bridges",
+    "sriov": "groups",
+    "netdev": "selectors",
+}
+"""The standard types, each with the list in its manager's settings that a Network adds to."""
+
+_SHORT_FORMS: Final = {
+    "parameters": {
+        **{key: key for key in ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "allowed")},
+        "locked": "allowed",
+    },
+    "entry": {"parentIfName": "parent", "ifName": "parent", "pfs": "selectors", "vfCount": "vfCount", "mtu": "mtu"},
+    "addressPool": {key: key for key in ("ranges", "routes", "namespaces", "stable")},
+}
+"""For each field that is passed through: the keys that it cannot have, and the field to write instead."""
+
+
+def bounds(exclusion: str) -> tuple[Any, Any]:
+    """Return the first and the last address of an item of ``exclude``. Raises ``ValueError``."""
+    if "/" in exclusion:
+        network = ip_network(exclusion, strict=False)
+        return network[0], network[-1]
+    first, _, last = exclusion.replace(" ", "").partition("-")
+    start, end = ip_address(first), ip_address(last or first)
+    if start.version != end.version or int(start) > int(end):
+        raise ValueError(exclusion)
+    return start, end
+
+
+def _exclusion(text: str) -> str:
+    bounds(text)  # only to check it
+    return text
+
+
+_IP = values.IP_ADDRESS.pattern
+_SUBNET = replace(
+    values.INTERFACE_ADDRESS,
+    expected="a subnet such as 192.0.2.0/24",
+    convert=lambda text: str(ip_network(text, strict=False)),
+)
+_EXCLUSION = values.Format(
+    expected="an address, a network, or a range in ascending order such as 192.0.2.1-192.0.2.9",
+    pattern=f"{_IP}(/[0-9]+| ?- ?{_IP})?",
+    convert=_exclusion,
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NetworkRoute:
+    """A route over the pod's link."""
+
+    destination: values.RouteDestination
+    """A network, one address, or `default`."""
+    gateway: values.IpAddress | None = None
+    """The next hop; by default the one in `gateways`. Without either, the destination is on the link."""
+    metric: int | None = None
+    """Of several routes to one destination, the one with the lowest number wins."""
+    table: int | None = None
+    """The number of the routing table; by default the main table."""
+
+    @property
+    def version(self) -> int | None:
+        """The IP version. None for `default` without a gateway, which stands for both."""
+        if self.destination == "default" and not self.gateway:
+            return None
+        return Route(destination=self.destination, gateway=self.gateway).network.version
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NetworkSpec:
+    """A pod network. A container joins `lan` with `limits: {deviceclass.resource.kubernetes.io/lan: 1}`."""
+
+    type: str
+    """The pod's link: `macvlan`, `ipvlan`, `vlan` or `bridge`, `sriov` for a VF, or `netdev` for a whole NIC. With
+    `entryList`, the key of any other manager under `deviceManagerConfigs`."""
+    parent: str = ""
+    """The name of a link on the nodes: the parent, bridge, PF or NIC. Nodes without it do not offer the Network."""
+    selectors: tuple[Mapping[str, Any], ...] = field(default=(), metadata=schema.NOT_EMPTY)
+    """Instead of `parent`: selectors of links, such as `[{defaultRoute: true}]` or `[{drivers: [mlx5_core]}]`."""
+    vlan: int | None = field(default=None, metadata=schema.NOT_NULL)
+    """The VLAN, from 1 to 4094; by default the untagged network."""
+    mtu: int | None = None
+    """The MTU in the pod. Pods avoid nodes whose parent has a smaller one. The MTU of a PF is raised to it."""
+    vf_count: int | None = None
+    """For `sriov`: how many VFs to create on a PF that has none."""
+    ranges: tuple[Annotated[str, _SUBNET], ...] = ()
+    """IPv4 and IPv6 subnets, such as `192.0.2.0/24`. A pod gets one address of each IP family that occurs here."""
+    gateways: tuple[values.IpAddress, ...] = ()
+    """At most one router in each range. It is the next hop of `routes`, and no pod gets its address."""
+    exclude: tuple[Annotated[str, _EXCLUSION], ...] = field(default=(), metadata=schema.NOT_EMPTY)
+    """Addresses, networks and ranges (`FIRST-LAST`) that no pod gets."""
+    stable: bool = False
+    """`true` lets a StatefulSet's pod or a named claim keep its addresses from `ranges` when it is recreated."""
+    dhcp: bool = False
+    """`true` takes the IPv4 address from the network's DHCP server."""
+    routes: tuple[NetworkRoute, ...] = ()
+    """Routes over the link. Services and DNS stay on `eth0`, also with a default route."""
+    pod_if_name: str = ""
+    """The interface's name in the pod; by default the Network's name, if that has at most 15 characters."""
+    namespaces: tuple[str, ...] = field(default=(), metadata=schema.NOT_EMPTY)
+    """The namespaces whose pods may use the Network; by default all."""
+    node_selector: LabelSelector | None = field(default=None, metadata=schema.NOT_NULL)
+    """The nodes that offer the Network; by default all that have the parent."""
+    allowed: Mapping[str, Any] = field(default_factory=dict)
+    """The parameters that a claim may set, such as `{mac: {}, mtu: {max: 1500}}`; by default none."""
+    parameters: Mapping[str, Any] = field(default_factory=dict)
+    """Further claim parameters, such as `{rateLimit: {egress: 100M}}`."""
+    entry: Mapping[str, Any] = field(default_factory=dict)
+    """Further settings of the manager's entry, such as `{mode: l3}` for ipvlan or `{create: true}` for a bridge."""
+    entry_list: str = ""
+    """For a `type` that is not standard: the key of the list of entries in its manager's settings, such as `ifaces`."""
+    address_pool: Mapping[str, Any] = field(default_factory=dict)
+    """Further fields of the AddressPool, such as `{network: blue}` for a range that another wire uses too."""
+
+    def __post_init__(self) -> None:
+        findings = (*self._type_errors(), *self._value_errors(), *self._address_errors(), *self._passed_through())
+        if faults := [Fault(path, message) for path, message in findings if message]:
+            raise InvalidConfig(faults)
+
+    def range_of(self, gateway: str) -> str | None:
+        """Return the first range in which a router can be. A link-local address fits any IPv6 range."""
+        address = ip_address(gateway)
+        is_anywhere = address.version == 6 and address.is_link_local
+        return next(
+            (cidr for cidr in self.ranges if address in ip_network(cidr) or (is_anywhere and ":" in cidr)), None
+        )
+
+    def excluded_from(self, cidr: str) -> list[str]:
+        """Return the items of ``exclude`` that overlap a range."""
+        subnet = ip_network(cidr)
+        spans = {exclusion: bounds(exclusion) for exclusion in self.exclude}
+        return [
+            exclusion
+            for exclusion, (start, end) in spans.items()
+            if start.version == subnet.version and start <= subnet[-1] and end >= subnet[0]
+        ]
+
+    def _type_errors(self) -> Iterator[tuple[str, str | None]]:
+        if self.parent and self.selectors:
+            yield "selectors", "cannot be combined with parent; remove one of them"
+        if self.vf_count is not None and self.type != "sriov":
+            yield "vfCount", "needs type: sriov"
+        if self.type not in ENTRY_LISTS:
+            if not self.entry_list:
+                near = similar_names(self.type, ENTRY_LISTS)
+                hint = f"did you mean {near[0]}?" if near else "for another manager, also set entryList"
+                yield "type", f"must be one of {', '.join(ENTRY_LISTS)}, not {self.type!r}; {hint}"
+        else:
+            yield from self._standard_type_errors()
+
+    def _standard_type_errors(self) -> Iterator[tuple[str, str | None]]:
+        if self.entry_list:
+            yield "entryList", f"is only for other managers than {self.type}; remove it"
+        if not (self.parent or self.selectors):
+            yield "parent", "is required: the name of a link on the nodes"
+        if self.type == "bridge" and self.selectors:
+            yield "selectors", "cannot choose a bridge; write its name as parent"
+        if self.type == "netdev" and len(self.selectors) > 1:
+            yield "selectors", "can have only one item with type netdev; each of its fields takes several values"
+        if self.type == "netdev" and self.vlan is not None:
+            yield "vlan", "cannot be set on a whole NIC; use type: vlan"
+        if self.type == "vlan" and self.vlan is None:
+            yield "vlan", "is required with type vlan"
+
+    def _value_errors(self) -> Iterator[tuple[str, str | None]]:
+        if self.parent:
+            is_pattern = any(character in self.parent for character in "*?[")
+            yield "parent", "takes no wildcards; use selectors" if is_pattern else rules.interface_name(self.parent)
+        if self.vlan is not None:
+            yield "vlan", rules.vlan_id(self.vlan)
+        if self.vf_count is not None and not 1 <= self.vf_count <= 65535:
+            yield "vfCount", f"must be between 1 and 65535, not {self.vf_count}"
+        for index, selector in enumerate(self.selectors):
+            yield f"selectors[{index}]", None if selector else "is empty, which would match every link"
+        for index, namespace in enumerate(self.namespaces):
+            yield f"namespaces[{index}]", rules.dns_label(namespace)
+
+    def _address_errors(self) -> Iterator[tuple[str, str | None]]:
+        if not self.ranges:
+            needs_ranges = {"gateways": self.gateways, "exclude": self.exclude, "stable": self.stable}
+            for key, value in (needs_ranges | {"addressPool": self.address_pool}).items():
+                yield key, "needs ranges" if value else None
+            return
+
+        subnets = [ip_network(cidr) for cidr in self.ranges]
+        for index, subnet in enumerate(subnets):
+            if earlier := next((other for other in subnets[:index] if other.overlaps(subnet)), None):
+                yield f"ranges[{index}]", f"overlaps {earlier}"
+            if subnet.version == 4 and self.dhcp:
+                yield f"ranges[{index}]", "an IPv4 range cannot be combined with dhcp; remove one of them"
+            if subnet.version == 6 and self.mtu is not None and self.mtu < rules.MTU_MIN_IPV6:
+                yield "mtu", f"IPv6 needs {rules.MTU_MIN_IPV6} or more, not {self.mtu}"
+        yield from self._outside_ranges()
+
+    def _outside_ranges(self) -> Iterator[tuple[str, str | None]]:
+        homes = [self.range_of(gateway) for gateway in self.gateways]
+        for index, (gateway, cidr) in enumerate(zip(self.gateways, homes, strict=True)):
+            if cidr is None:
+                yield f"gateways[{index}]", f"{gateway} is in none of the ranges"
+            elif cidr in homes[:index]:
+                yield f"gateways[{index}]", f"{cidr} has a gateway already; name further ones in routes"
+        effective = {exclusion for cidr in self.ranges for exclusion in self.excluded_from(cidr)}
+        for index, exclusion in enumerate(self.exclude):
+            yield f"exclude[{index}]", None if exclusion in effective else f"{exclusion} is in none of the ranges"
+
+    def _passed_through(self) -> Iterator[tuple[str, str | None]]:
+        written = {"parameters": self.parameters, "entry": self.entry, "addressPool": self.address_pool}
+        for part, short_forms in _SHORT_FORMS.items():
+            if part == "entry" and self.type not in ENTRY_LISTS:
+                continue  # another manager's keys may mean anything
+            for key in sorted(written[part].keys() & short_forms.keys()):
+                yield f"{part}.{key}", f"write spec.{short_forms[key]} instead"
+        if "name" in self.entry:
+            yield "entry.name", "is generated; remove it"
+        if self.ranges and "addressFrom" in self.parameters:
+            yield "parameters.addressFrom", "cannot be combined with ranges; remove one of them"

@@ -1,0 +1,166 @@
+import pytest
+
+from dragoman_hookspecs import InvalidConfig
+from dragoman_kit.networks import DefinitionEntry
+from dragoman_network.translate import translate
+
+DRIVER = "net.dragoman.dev"
+LAN = {"type": "macvlan", "parent": "eth1", "ranges": ["192.0.2.0/24"]}
+VFS = {"type": "sriov", "parent": "ens1f0"}
+
+
+def objects(spec, name="lan", **metadata):
+    translation = translate({"metadata": {"name": name, **metadata}, "spec": spec}, DRIVER)
+    return {each["kind"]: each for each in translation.objects}
+
+
+def parameters(spec):
+    return objects(spec)["DeviceClass"]["spec"]["config"][0]["opaque"]["parameters"]
+
+
+def entries(spec, name="lan"):
+    (section,) = objects(spec, name)["ConfigFragment"]["spec"]["spec"]["deviceManagerConfigs"].values()
+    (items,) = section.values()
+    return items
+
+
+def test_five_facts_yield_a_pool_a_fragment_and_a_locked_class_that_name_their_network():
+    made = objects(LAN)
+    assert list(made) == ["AddressPool", "ConfigFragment", "DeviceClass"]
+    assert made["AddressPool"]["spec"] == {"ranges": [{"cidr": "192.0.2.0/24"}]}
+    assert parameters(LAN) == {
+        "podIfName": "lan",
+        "addressFrom": {"pool": "lan"},
+        "keepClusterRoutes": True,
+        "locked": ["*"],
+    }
+    for each in made.values():
+        assert each["metadata"]["labels"] == {"network.dragoman.dev/driver": DRIVER}
+        assert each["metadata"]["annotations"] == {
+            "network.dragoman.dev/network": "lan",
+            "dragoman.dev/origin": "network lan",
+        }
+
+
+def test_the_devices_serve_only_the_classes_of_their_networks():
+    names = [objects(VFS, name)["ConfigFragment"]["metadata"]["name"] for name in ("red", "blue")]
+    entry = DefinitionEntry.of((name, "") for name in names)
+    served = [name for name in ("red", "blue", "any", "multus.default.red") if entry.serves(name, "red")]
+    assert served == ["red", "blue"]
+    assert DefinitionEntry.of([("network.mine", "")]) is None
+
+
+def test_networks_share_the_vfs_of_a_pf_unless_their_nodes_differ():
+    (red,) = entries(VFS | {"vlan": 100}, "red")
+    blue, needs = entries(VFS | {"vlan": 200, "vfCount": 8, "mtu": 9000}, "blue")
+    assert red == blue
+    assert (needs["pfs"], needs["vfCount"], needs["mtu"]) == (blue["pfs"], 8, 9000)
+    (elsewhere,) = entries(VFS | {"nodeSelector": {"matchLabels": {"rack": "a"}}})
+    assert elsewhere["name"] != red["name"]
+
+
+def test_an_edited_network_of_vfs_comes_before_its_old_fragment_and_after_older_networks():
+    def precedence(created, generation):
+        fragment = objects(VFS, creationTimestamp=created, generation=generation)["ConfigFragment"]
+        return fragment["metadata"]["annotations"]["dragoman.dev/precedence"]
+
+    older, newer = "2027-01-01T00:00:00Z", "2027-01-01T00:00:01Z"
+    assert precedence(older, 1) < precedence(newer, 10) < precedence(newer, 9)
+
+
+@pytest.mark.parametrize(
+    ("edit", "is_new"),
+    [({"vlan": 7}, True), ({"parent": "eth2"}, True), ({"mtu": 1400}, False), ({"namespaces": ["a"]}, False)],
+)
+def test_only_an_edit_of_the_devices_yields_another_fragment(edit, is_new):
+    before, after = (objects(spec)["ConfigFragment"]["metadata"]["name"] for spec in (LAN, LAN | edit))
+    assert (before != after) == is_new
+
+
+def test_gateways_and_exclusions_go_to_their_ranges_and_routes_get_the_gateway_of_their_family():
+    spec = LAN | {"ranges": ["192.0.2.0/24", "2001:db8::/64"], "gateways": ["fe80::1", "192.0.2.1"]}
+    spec["exclude"] = ["2001:db8::-2001:db8::f"]
+    spec["routes"] = [{"destination": "default"}, {"destination": "10.0.0.0/8", "gateway": "192.0.2.2"}]
+    assert objects(spec)["AddressPool"]["spec"]["ranges"] == [
+        {"cidr": "192.0.2.0/24", "gateway": "192.0.2.1", "exclude": ["192.0.2.2"]},
+        {"cidr": "2001:db8::/64", "gateway": "fe80::1", "exclude": ["2001:db8::-2001:db8::f"]},
+    ]
+    assert parameters(spec)["routes"] == [
+        {"destination": "0.0.0.0/0", "gateway": "192.0.2.1"},
+        {"destination": "::/0", "gateway": "fe80::1"},
+        {"destination": "10.0.0.0/8", "gateway": "192.0.2.2"},
+    ]
+
+
+def test_the_pool_has_the_routes_if_the_gateway_depends_on_the_address():
+    spec = LAN | {"ranges": ["192.0.2.0/24", "198.51.100.0/24"], "gateways": ["192.0.2.1", "198.51.100.1"]}
+    spec["routes"] = [{"destination": "default"}]
+    assert objects(spec)["AddressPool"]["spec"]["routes"] == spec["routes"]
+    assert "routes" not in parameters(spec)
+
+
+@pytest.mark.parametrize(
+    ("spec", "expected"),
+    [
+        ({"type": "macvlan", "parent": "eth1", "dhcp": True}, True),
+        ({"type": "macvlan", "parent": "eth1", "allowed": {"addresses": {}}}, True),
+        ({"type": "macvlan", "parent": "eth1"}, None),
+        (LAN | {"parameters": {"keepClusterRoutes": False}}, False),
+        (LAN | {"parameters": {"vrf": {"name": "red"}}}, None),
+        (LAN | {"parameters": {"sourceRouting": True}, "routes": [{"destination": "default"}]}, None),
+        (LAN | VFS | {"parameters": {"driver": "vfio-pci"}}, None),
+    ],
+)
+def test_the_cluster_stays_on_eth0_wherever_the_link_could_take_it(spec, expected):
+    assert parameters(spec).get("keepClusterRoutes") is expected
+
+
+def test_another_manager_gets_its_entry_and_parameters_as_written():
+    spec = {"type": "tap", "entryList": "ports", "entry": {"queues": 4}, "parameters": {"owner": 107}}
+    (item,) = objects(spec)["ConfigFragment"]["spec"]["spec"]["deviceManagerConfigs"]["tap"]["ports"]
+    assert item["queues"] == 4
+    assert item["name"] in objects(spec)["DeviceClass"]["spec"]["selectors"][0]["cel"]["expression"]
+    assert parameters(spec)["owner"] == 107
+
+
+@pytest.mark.parametrize(
+    ("edit", "path", "hint"),
+    [
+        ({"type": "macvaln"}, "type", "did you mean macvlan?"),
+        ({"parent": ""}, "parent", "is required"),
+        ({"selectors": [{"defaultRoute": True}]}, "selectors", "parent"),
+        ({"namespace": ["a"]}, "namespace", "namespaces"),
+        ({"namespaces": None}, "namespaces", "lift a restriction"),
+        ({"namespaces": []}, "namespaces", "lift a restriction"),
+        ({"nodeSelector": None}, "nodeSelector", "lift a restriction"),
+        ({"vlan": None}, "vlan", "lift a restriction"),
+        ({"vlan": 4095}, "vlan", "4094"),
+        ({"type": "vlan"}, "vlan", "is required"),
+        ({"type": "netdev", "vlan": 7}, "vlan", "whole NIC"),
+        ({"vfCount": 4}, "vfCount", "sriov"),
+        ({"mtu": 10}, "mtu", "68"),
+        ({"mtu": 1000, "ranges": ["2001:db8::/64"]}, "mtu", "1280"),
+        ({"ranges": ["192.0.2.0/24", "192.0.2.128/25"]}, "ranges[1]", "overlaps"),
+        ({"dhcp": True}, "ranges[0]", "dhcp"),
+        ({"gateways": ["192.0.3.1"]}, "gateways[0]", "none of the ranges"),
+        ({"exclude": ["192.0.3.0/28"]}, "exclude[0]", "none of the ranges"),
+        ({"ranges": [], "stable": True}, "stable", "needs ranges"),
+        ({"routes": [{"destination": "10.0.0.0/8", "gateway": "fe80::1"}]}, "routes[0]", "IPv4 and IPv6"),
+        ({"podIfName": "eth0"}, "podIfName", "already"),
+        ({"parameters": {"locked": []}}, "parameters.locked", "spec.allowed"),
+        ({"parameters": {"mac": "nonsense"}}, "parameters.mac", "MAC"),
+        ({"entry": {"name": "mine"}}, "entry.name", "generated"),
+    ],
+)
+def test_a_mistake_is_named_by_its_field(edit, path, hint):
+    with pytest.raises(InvalidConfig) as caught:
+        objects(LAN | edit)
+    (fault,) = caught.value.faults
+    assert fault.path == f"spec.{path}"
+    assert hint in fault.message
+
+
+def test_a_name_that_is_too_long_for_an_interface_needs_one_written():
+    with pytest.raises(InvalidConfig, match=r"spec\.podIfName: is required.*15 characters"):
+        objects(LAN, "a" * 16)
+    assert objects(LAN | {"podIfName": "san"}, "a" * 63)["DeviceClass"]["metadata"]["name"] == "a" * 63

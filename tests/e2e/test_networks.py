@@ -1,0 +1,151 @@
+"""Networks in ``dragoman sandbox``, with the real agent and controller."""
+
+import json
+
+import pytest
+
+from dragoman_testkit.sandbox import samples
+from tests.e2e.setups.terminal import terminal
+
+pytestmark = pytest.mark.kernel
+
+LIMIT = "deviceclass.resource.kubernetes.io/"
+LAN = {"type": "macvlan", "parent": "eth2", "ranges": ["203.0.113.0/24"]}
+
+
+@pytest.fixture(scope="module")
+def running():
+    with terminal("Ctrl-C") as node:
+        node.until(node.devices)
+        yield node
+
+
+@pytest.fixture
+def node(running):
+    devices = running.devices()
+    yield running
+    for kind in ("deployments", "pods", "templates", "networks"):
+        for metadata in (each["metadata"] for each in running.items(kind)):
+            if "deletionTimestamp" not in metadata:
+                running.run("delete", kind, metadata["name"], "-n", metadata.get("namespace", "default"))
+        running.until(lambda: not any("deletionTimestamp" in pod["metadata"] for pod in running.items("pods")))
+    running.until(lambda: not running.items("configfragments") and not running.items("addresspools"))
+    running.until(lambda: running.devices() == devices)
+
+
+def network(name, **spec):
+    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
+
+
+def pod_spec(*networks):
+    limits = {LIMIT + name: 1 for name in networks}
+    return {"containers": [{"name": "app", "image": "busybox", "resources": {"limits": limits}}]}
+
+
+def pod(name, *networks, namespace="default"):
+    metadata = {"name": name, "namespace": namespace}
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": pod_spec(*networks)}
+
+
+def ip(node, name, *words):
+    """Return what ``ip -json`` prints in a pod."""
+    return json.loads(node.exec(name, "ip", "-json", *words))
+
+
+def addresses(node, name, link):
+    (shown,) = ip(node, name, "address", "show", link)
+    return [each["local"] for each in shown["addr_info"] if each["scope"] == "global"]
+
+
+def row(node):
+    return node.run("get", "networks").splitlines()[1].split()
+
+
+def test_the_pods_of_a_deployment_join_a_network_with_one_limit(node):
+    spec = {"replicas": 3, "template": {"spec": pod_spec("lan")}}
+    node.apply({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec})
+    node.until(lambda: node.run("get", "pods").count("device class lan does not exist") == 3)
+    assert not node.items("claims")
+
+    node.apply(network("lan", **LAN | {"parent": "uplnk0"}))
+    node.until(lambda: "no node has uplnk0; did you mean uplink0" in node.run("get", "networks"))
+    assert node.phases() == ["Pending"] * 3
+
+    node.apply(network("lan", **LAN))
+    node.until(lambda: node.phases() == ["Running"] * 3)
+    assigned = {address for index in range(3) for address in addresses(node, f"web-{index}", "lan")}
+    assert len(assigned) == 3
+    assert all(address.startswith("203.0.113.") for address in assigned)
+    node.until(lambda: row(node)[:5] == ["lan", "macvlan", "1", str(254 - 3), "True"])
+
+
+@pytest.mark.variation
+def test_two_limits_give_two_networks_and_services_stay_on_eth0(node):
+    routed = LAN | {"gateways": ["203.0.113.1"], "routes": [{"destination": "default"}], "mtu": 1400}
+    bridged = {"type": "bridge", "parent": "br7", "entry": {"create": True}, "ranges": ["2001:db8:7::/64"]}
+    node.apply(network("lan", **routed), network("local", **bridged), pod("web", "lan", "local"))
+    node.until(lambda: node.phases() == ["Running"])
+
+    assert ip(node, "web", "link", "show", "lan")[0]["mtu"] == 1400
+    assert addresses(node, "web", "local")[0].startswith("2001:db8:7:")
+    assert ip(node, "web", "route", "get", "198.18.0.1")[0]["gateway"] == "203.0.113.1"
+    assert ip(node, "web", "route", "get", "169.254.20.10")[0]["dev"] == "eth0"  # node-local DNS
+
+
+@pytest.mark.variation
+def test_a_claim_can_use_the_class_but_not_change_it_or_take_its_device_through_another(node):
+    node.apply(network("lan", **LAN, namespaces=["default"]))
+    node.until(lambda: "True" in row(node))
+    thief = samples.template("thief", "any", {})
+    selector = f'device.attributes["{samples.DRIVER}"].?entry.orValue("").startsWith("network-")'
+    thief["spec"]["spec"]["devices"]["requests"][0]["exactly"]["selectors"] = [{"cel": {"expression": selector}}]
+    templates = {"plain": samples.template("plain", "lan", {}), "thief": thief}
+    templates["spoof"] = samples.template("spoof", "lan", {"mac": "02:00:00:00:00:01"})
+    node.apply(*templates.values(), *(samples.pod(name, name) for name in templates), pod("x", "lan", namespace="team"))
+
+    def rows():
+        return {line.split()[1]: line for line in node.run("get", "pods").splitlines()}
+
+    node.until(lambda: "Running" in rows()["plain"] and "mac" in rows()["spoof"] and "belongs to" in rows()["thief"])
+    node.until(lambda: "namespace" in rows()["x"])
+    assert sorted(node.phases()) == ["Pending", "Pending", "Pending", "Running"]
+
+
+@pytest.mark.variation
+def test_an_edit_applies_to_new_pods_and_a_deletion_takes_nothing_from_running_ones(node):
+    node.apply(network("lan", **LAN), pod("old", "lan"))
+    node.until(lambda: node.phases() == ["Running"])
+    before = addresses(node, "old", "lan")
+
+    node.apply(network("lan", **LAN | {"parent": "uplink1", "mtu": 1300}))
+    node.until(lambda: "1300" in str(node.items("classes")))
+    node.apply(pod("new", "lan"))
+    node.until(lambda: node.phases() == ["Running"] * 2)
+    assert [ip(node, name, "link", "show", "lan")[0]["mtu"] for name in ("old", "new")] == [1500, 1300]
+    assert "this pod keeps parent eth2" in node.explain("pod/default/old")
+    assert "this pod keeps" not in node.explain("pod/default/new")
+
+    node.run("delete", "network", "lan")
+    node.until(lambda: str(node.items("configfragments") + node.items("addresspools")).count("kept-for-claims") == 3)
+    assert "lan" not in [each["metadata"]["name"] for each in node.items("classes")]
+    assert addresses(node, "old", "lan") == before
+
+
+@pytest.mark.variation
+def test_a_stable_address_outlives_its_network(node):
+    claim = {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceClaim", "metadata": {"name": "db"}}
+    claim["spec"] = samples.template("db", "lan", {})["spec"]["spec"]
+    user = pod("db")
+    user["spec"]["resourceClaims"] = [{"name": "net", "resourceClaimName": "db"}]
+    node.apply(network("lan", **LAN, stable=True), claim, user)
+    node.until(lambda: node.phases() == ["Running"])
+    before = addresses(node, "db", "lan")
+
+    node.run("delete", "network", "lan")
+    node.run("delete", "pod", "db")
+    node.until(lambda: not node.items("pods") and not node.items("addresspools"))
+    (reservation,) = node.items("addressreservations")
+    assert before[0] in str(reservation["spec"]["addresses"])
+    node.apply(network("lan", **LAN, stable=True), user)
+    node.until(lambda: node.phases() == ["Running"])
+    assert addresses(node, "db", "lan") == before
