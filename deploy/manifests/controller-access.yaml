@@ -124,6 +124,23 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [peersets]
     verbs: [list, watch, create, patch, delete]
+  # network: generate the class, fragment and pool of each Network, and say whether nodes offer it.
+  - apiGroups: [dragoman.dev]
+    resources: [networks, nodereports]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [networks/status]
+    verbs: [update]
+  - apiGroups: [resource.k8s.io]
+    resources: [deviceclasses]
+    verbs: [get, list, watch, create, update, delete]
+  - apiGroups: [dragoman.dev]
+    resources: [configfragments, addresspools]
+    verbs: [get, list, watch, create, update, delete]
+  # Keep an outdated device only on the nodes whose pods use it.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get]
 ---
 # Source: dragoman/templates/controller-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -176,3 +193,50 @@ subjects:
   - kind: ServiceAccount
     name: dragoman-controller
     namespace: "dragoman"
+---
+# Source: dragoman/templates/network-controller.yaml
+# RBAC cannot select by label, so the controller's role covers hand-written objects and those of other drivers too.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: dragoman-networks
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: networks
+spec:
+  matchConstraints:
+    resourceRules:
+      # The status of a pool is a subresource, which the controller writes for every pool.
+      - apiGroups: [resource.k8s.io, dragoman.dev]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE, DELETE]
+        resources: ["deviceclasses","configfragments","addresspools"]
+  matchConditions:
+    - name: is-the-controller
+      expression: request.userInfo.username == "system:serviceaccount:dragoman:dragoman-controller"
+  validations:
+    - expression: >-
+        (object == null || dyn(object).metadata.?labels[?"network.dragoman.dev/driver"].orValue("") == "net.dragoman.dev") &&
+        (oldObject == null || dyn(oldObject).metadata.?labels[?"network.dragoman.dev/driver"].orValue("") == "net.dragoman.dev")
+      message: >-
+        the controller writes only the objects that it generates from Networks, which have the label
+        network.dragoman.dev/driver=net.dragoman.dev
+      reason: Forbidden
+    # Such a class could take the pods that ask for another driver's resource, such as GPUs.
+    - expression: object == null || !dyn(object).?spec.?extendedResourceName.hasValue()
+      message: the controller gives the class of a Network no extendedResourceName
+      reason: Forbidden
+---
+# Source: dragoman/templates/network-controller.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: dragoman-networks
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: networks
+spec:
+  policyName: dragoman-networks
+  validationActions: [Deny]

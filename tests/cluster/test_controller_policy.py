@@ -8,6 +8,7 @@ import pytest
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._pod.admission import template_name
+from dragoman_network.translate import DRIVER_LABEL, translate
 from tests.cluster.harness import objects
 from tests.cluster.harness.api import ApiError
 from tests.cluster.harness.driver.agent import DRIVER
@@ -19,7 +20,7 @@ NAMESPACE, RELEASE = "controller-policy", "limited"
 LABEL, STATUS = "multus.dragoman.dev/driver", "multus.dragoman.dev/status"
 LAN = {"type": "macvlan", "master": "eth1", "ipam": {"type": "whereabouts", "range": "192.0.2.0/24"}}
 KINDS = ["AddressPool", "ConfigFragment", "DeviceClass", "ResourceClaimTemplate"]
-TEMPLATES = ["controller-access", "multus-controller", "multus-crd"]
+TEMPLATES = ["controller-access", "multus-controller", "multus-crd", "network-controller"]
 
 
 class Accounts:
@@ -136,6 +137,26 @@ def test_it_neither_writes_nor_adopts_other_objects(accounts, kind):
         stored = accounts.store(body)
         assert not accounts.may("PUT", changed(stored, labels={LABEL: DRIVER}))
         assert not accounts.may("PUT", changed(stored, annotations=own["metadata"]["annotations"]))
+        assert not accounts.may("DELETE", stored)
+        accounts.clean()
+
+
+@pytest.mark.parametrize("kind", KINDS[:3])
+def test_for_a_network_it_writes_only_objects_with_that_label_and_no_extended_resource(accounts, kind):
+    network = {"metadata": {"name": "lan"}, "spec": {"type": "macvlan", "parent": "eth1", "ranges": ["192.0.2.0/24"]}}
+    own = next(each for each in translate(network, DRIVER).objects if each["kind"] == kind)
+    assert accounts.may("POST", own)
+    if kind == "DeviceClass":
+        assert not accounts.may("POST", own | {"spec": own["spec"] | {"extendedResourceName": "example.com/gpu"}})
+    stored = accounts.store(own)
+    assert accounts.may("PUT", stored)
+    assert accounts.may("DELETE", stored)
+    assert not accounts.may("PUT", changed(stored, labels={}))
+    accounts.clean()
+
+    for labels in ({}, {DRIVER_LABEL: "other.example.com"}):
+        stored = accounts.store(changed(own, labels=labels))
+        assert not accounts.may("PUT", changed(stored, labels={DRIVER_LABEL: DRIVER}))
         assert not accounts.may("DELETE", stored)
         accounts.clean()
 

@@ -19,7 +19,14 @@ pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 CLAIM_CRD = "ipamclaims.k8s.cni.cncf.io"
 KINDS = f"pods,statefulsets,controllerrevisions,resourceclaims,resourceclaimtemplates,{multus.CRD},{CLAIM_CRD}"
 CRDS = ("addresspools", "addressblocks", "addressreservations", "configfragments", "nodereports")
-TEMPLATES = ("controller-access", "ipam-claim-crd", "multus-crd", "multus-controller", "multus-admission")
+TEMPLATES = (
+    "controller-access",
+    "ipam-claim-crd",
+    "multus-crd",
+    "multus-controller",
+    "network-controller",
+    "multus-admission",
+)
 RANGE = {"type": "host-local", "subnet": "198.18.8.0/22"}
 LAN = {"type": "macvlan", "master": "uplink0", "allowPersistentIPs": True, "ipam": RANGE}
 KEPT = ("db-0", "db-1", "named", "guest-0")

@@ -26,7 +26,14 @@ pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 RAILS = [f"rail{number}" for number in range(8)]
 CARDS = dict.fromkeys(RAILS, 8) | {"large": 16}
 CRDS = ("addresspools", "addressblocks", "addressreservations", "configfragments", "nodereports")
-TEMPLATES = ("controller-access", "multus-crd", "multus-controller", "multus-admission", "vf-count-admission")
+TEMPLATES = (
+    "controller-access",
+    "multus-crd",
+    "multus-controller",
+    "network-controller",
+    "multus-admission",
+    "vf-count-admission",
+)
 BOND = {"type": "bond", "mode": "active-backup", "failOverMac": 1, "miimon": "100", "linksInContainer": True}
 ON_COPIES = {"nodeSelector": {"copy": "true"}, "tolerations": [{"operator": "Exists"}]}
 

@@ -119,6 +119,25 @@ rules:
     resources: [peersets]
     verbs: [list, watch, create, patch, delete]
   {{- end }}
+  {{- if include "dragoman.networkEnabled" . }}
+  # network: generate the class, fragment and pool of each Network, and say whether nodes offer it.
+  - apiGroups: [dragoman.dev]
+    resources: [networks, nodereports]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [networks/status]
+    verbs: [update]
+  - apiGroups: [resource.k8s.io]
+    resources: [deviceclasses]
+    verbs: [get, list, watch, create, update, delete]
+  - apiGroups: [dragoman.dev]
+    resources: [configfragments, addresspools]
+    verbs: [get, list, watch, create, update, delete]
+  # Keep an outdated device only on the nodes whose pods use it.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get]
+  {{- end }}
   {{- if include "dragoman.multusEnabled" . }}
   # multus: translate definitions and annotate them with the result, and create the templates that converted pods name.
   - apiGroups: [k8s.cni.cncf.io]

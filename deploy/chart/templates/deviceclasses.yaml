@@ -17,6 +17,9 @@ spec:
     {{- if include "dragoman.multusEnabled" $ }}
     {{- /* The devices of a definition are for its own class, which has its rules. */}}
     - cel: {expression: {{ printf "!has(device.attributes[%q].pool) || device.attributes[%q].pool != %q" $driver $driver "dragoman.dev/fragments" | quote }}}
+    {{- else if include "dragoman.networkEnabled" $ }}
+    {{- /* So are those of a Network. */}}
+    - cel: {expression: {{ printf "!device.attributes[%q].?entry.orValue(\"\").matches(\"^network-.+-[0-9a-f]{10}$\")" $driver | quote }}}
     {{- end }}
     {{- end }}
     {{- range $class.selectors }}

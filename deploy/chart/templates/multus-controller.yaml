@@ -18,6 +18,12 @@ spec:
   matchConditions:
     - name: is-the-controller
       expression: request.userInfo.username == "system:serviceaccount:{{ .Release.Namespace }}:{{ include "dragoman.name" . }}-controller"
+    {{- if include "dragoman.networkEnabled" . }}
+    # The policy for Networks checks those.
+    - name: is-not-of-a-network
+      expression: >-
+        !({{ include "dragoman.isOfNetwork" . | indent 8 | trim }})
+    {{- end }}
   variables:
     - name: resource
       expression: request.resource.resource

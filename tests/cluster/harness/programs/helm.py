@@ -32,7 +32,7 @@ metadata:
 """
 _MANIFESTS = {
     "agent-access.yaml": ["agent-access"],
-    "controller-access.yaml": ["controller-access"],
+    "controller-access.yaml": ["controller-access", "network-controller"],
     "install/dragoman.yaml": ["settings", "agent", "controller", "admission", "pool-protection", "vf-count-admission"],
 }
 """Files under deploy/manifests and their templates. Agents that run on the host need only those at the top."""

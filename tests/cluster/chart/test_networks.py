@@ -1,0 +1,42 @@
+"""The chart's rights and admission policy for Networks."""
+
+import pytest
+
+from tests.cluster.chart.rendering import render
+
+POLICY = "ValidatingAdmissionPolicy/dragoman-networks"
+
+
+def resources(found):
+    return {resource for rule in found["ClusterRole/dragoman-controller"]["rules"] for resource in rule["resources"]}
+
+
+def conditions(found, policy=POLICY):
+    return {each["name"]: each["expression"] for each in found[policy]["spec"]["matchConditions"]}
+
+
+def test_by_default_the_controller_serves_networks_and_all_its_writes_of_their_kinds_are_checked():
+    found = render({})
+    assert "CustomResourceDefinition/networks.dragoman.dev" in found
+    assert {"networks", "networks/status", "configfragments"} <= resources(found)
+    assert list(conditions(found)) == ["is-the-controller"]
+
+
+def test_a_disabled_plugin_has_no_rights():
+    found = render({"plugins.network.enabled": False})
+    assert not {"networks", "configfragments"} & resources(found)
+    assert POLICY not in found
+
+
+def test_with_multus_each_write_is_checked_by_exactly_one_policy():
+    found = render({"multus.namespaces": ["a"]})
+    of_multus = conditions(found, "ValidatingAdmissionPolicy/dragoman-controller")["is-not-of-a-network"]
+    assert conditions(found)["is-not-for-another-plugin"].endswith(f"|| {of_multus.removeprefix('!(')[:-1]}")
+
+
+@pytest.mark.parametrize(("verb", "is_exempt"), [("create", True), ("list", False)])
+def test_another_plugin_keeps_the_writes_that_its_rules_grant(verb, is_exempt):
+    rule = {"apiGroups": ["dragoman.dev"], "resources": ["configfragments"], "verbs": [verb]}
+    found = render({"plugins.racks": {"image": "registry.example.com/racks:1", "rules": {"controller": [rule]}}})
+    exemption = conditions(found).get("is-not-for-another-plugin", "")
+    assert exemption.startswith('!(request.resource.resource in ["configfragments"])') == is_exempt
