@@ -44,16 +44,14 @@ spec:
       jsonPath: .status.conditions[?(@.type=="Ready")].message
     schema:
       openAPIV3Schema:
-        description: 'A network for pods. A container joins the Network `lan` with `limits: {deviceclass.resource.kubernetes.io/lan:
-          1}`.'
+        description: 'A pod network. A container joins `lan` with `limits: {deviceclass.resource.kubernetes.io/lan: 1}`.'
         required:
         - spec
         type: object
         properties:
           spec:
             type: object
-            description: 'A network for pods. A container joins the Network `lan` with `limits: {deviceclass.resource.kubernetes.io/lan:
-              1}`.'
+            description: 'A pod network. A container joins `lan` with `limits: {deviceclass.resource.kubernetes.io/lan: 1}`.'
             x-kubernetes-preserve-unknown-fields: true
             properties:
               type:
@@ -226,7 +224,7 @@ spec:
                 nullable: true
               entryList:
                 type: string
-                description: 'For a `type` that is not standard: the key of the list of entries in that manager''s settings,
+                description: 'For a `type` that is not standard: the key of the list of entries in its manager''s settings,
                   such as `ifaces`.'
                 nullable: true
               addressPool:
