@@ -35,7 +35,7 @@ DISTRIBUTIONS = [
 """What is installed of the releases before 0.1.2. Later ones get all their plugins, so their controller runs too."""
 
 
-def create_environment(release, folder):
+def create_environment(release: str, folder: Path) -> str:
     """Return the interpreter of a new environment with the release, and with this environment's other libraries.
 
     Links to those share their bytecode, and need no network, which a session in a user namespace lacks.
@@ -49,7 +49,7 @@ def create_environment(release, folder):
     return str(folder / "bin" / "python")
 
 
-def check_out(release, folder):
+def check_out(release: str, folder: Path | str) -> None:
     """Write the release's source files into a folder."""
     root = Path(__file__).parents[2]
     archive = subprocess.run(["git", "archive", release], cwd=root, capture_output=True, check=False)
@@ -59,7 +59,7 @@ def check_out(release, folder):
     subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
 
 
-def _unpack(release, folder, _final):
+def _unpack(release: str, folder: Path, _final: Path) -> None:
     with tempfile.TemporaryDirectory() as source:
         check_out(release, source)
         projects = {Path(source, name) for name in DISTRIBUTIONS}
@@ -71,7 +71,7 @@ def _unpack(release, folder, _final):
                 files.extractall(folder)
 
 
-def each_release(*releases):
+def each_release(*releases: str) -> pytest.MarkDecorator:
     """Parametrize a test by ``release``. The releases before the last are left to ``soak``, and CI leaves them out."""
     older = [pytest.mark.soak, pytest.mark.extended]
     cases = [pytest.param(each, id=each[:7], marks=() if each == LAST else older) for each in releases]

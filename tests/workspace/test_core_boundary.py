@@ -24,6 +24,8 @@ OTHER_MEANINGS = {
     ("config/kinds.py", "cluster-config"): "the annotation that names a NodeConfig's ClusterConfig",
     ("linux/topology.py", "bridge"): "the kernel's kind of link",
     ("model/causes.py", "explain"): "the command, in a message",
+    ("model/claims/binding.py", "vlan"): "the common parameter",
+    ("model/claims/static_addresses.py", "vlan"): "the attribute",
     ("model/claims/unenforced.py", "vlan"): "the common parameter",
     ("plugins/importing.py", "vlan"): "the common parameter",
 }

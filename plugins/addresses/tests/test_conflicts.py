@@ -128,7 +128,7 @@ def test_an_address_that_lost_its_pool_is_reserved_on_every_network_that_may_be_
         found += usages(claim("y", "192.0.2.99/24", pool="office", network="office", **bystander))
     address = ipset.number(IP, "office")
 
-    reserved = Conflicts(found, {}, pools).reserved(pools["office"], stable=[address] if is_stable else [])
+    reserved = Conflicts(found, {}, pools).reserved(pools["office"], stable=IpSet.of([address] if is_stable else []))
 
     assert reserved == ([address] if is_reserved else [])
 

@@ -138,10 +138,11 @@ def _in_scalar(text: str, node: Any, offset: int) -> int:
 
     Indentation and folding change only blanks. So the nth non-blank character of the value is the nth of its source.
     """
-    non_blanks_before = min(offset, len(node.value)) - sum(node.value.count(blank, 0, offset) for blank in _BLANK)
+    value: str = node.value
+    non_blanks_before = min(offset, len(value)) - sum(value.count(blank, 0, offset) for blank in _BLANK)
     spans = _visible_spans(text, node)
     # For an offset that points at a blank, the result is the end of the last non-blank character before it.
-    is_gap = node.value[offset : offset + 1] in _BLANK
+    is_gap = value[offset : offset + 1] in _BLANK
     if non_blanks_before < len(spans) and not (is_gap and non_blanks_before):
         return spans[non_blanks_before][0]
     start: int = node.start_mark.index

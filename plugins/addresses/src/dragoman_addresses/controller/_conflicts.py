@@ -21,7 +21,7 @@ from __future__ import annotations
 
 import itertools
 from collections import defaultdict
-from collections.abc import Callable, Collection, Container, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from dragoman_addresses import ipset
@@ -135,7 +135,7 @@ class Conflicts:
         self._renamed = IpSet.of(renamed)
         """The addresses that were assigned before their pool's network was edited, encoded with the new name."""
 
-    def reserved(self, pool: Pool, stable: Container[int] = ()) -> list[int]:
+    def reserved(self, pool: Pool, stable: IpSet | None = None) -> list[int]:
         """Return the pool's addresses that a node has, or a claim from another source or an earlier network.
 
         ``stable`` are the addresses that reservations keep.
@@ -146,7 +146,8 @@ class Conflicts:
             # On its own network, an orphan's block protects it. A stable address stays with its owner, who had it
             # beside the orphan, and so is on another wire.
             others = (usage for usage in usages if usage.address != address)
-            if address not in stable and any(self._wiring.may_be_on(usage, pool.network) for usage in others):
+            is_stable = stable is not None and address in stable
+            if not is_stable and any(self._wiring.may_be_on(usage, pool.network) for usage in others):
                 reserved.add(address)
 
         for subnet in pool.subnets:
@@ -156,8 +157,8 @@ class Conflicts:
             # Look up the subnet's bare IP addresses among the foreign ones, and keep those that may be on this network.
             bare_bounds = range(ipset.on_network(bounds.start, ""), ipset.on_network(bounds.stop, ""))
             for address in itertools.chain.from_iterable(self._foreign.within(bare_bounds).intervals):
-                usages = self._unpooled.get(address, ())
-                if address in self._nodes or any(self._wiring.may_be_on(usage, pool.network) for usage in usages):
+                unpooled = self._unpooled.get(address, ())
+                if address in self._nodes or any(self._wiring.may_be_on(usage, pool.network) for usage in unpooled):
                     reserved.add(ipset.on_network(address, pool.network))
         return sorted(filter(pool.assigns, reserved))
 
