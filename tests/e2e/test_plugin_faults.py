@@ -142,8 +142,8 @@ class Scene:
                 self.failures.append(f"{plugin.row} ({plugin.name}): expected that {what}; last shown: {shown}")
 
     def is_named(self, plugin):
-        # A problem of one plugin may suggest the similar name of another.
-        return plugin.name in re.sub(r"did you mean [^?]*", "", self.problems)
+        # A problem of one plugin may suggest another, or list those that are loaded.
+        return plugin.name in re.sub(r"did you mean [^?]*|\(loaded: [^)]*", "", self.problems)
 
     @property
     def to_be_named(self):
