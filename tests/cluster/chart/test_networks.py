@@ -2,8 +2,13 @@
 
 import pytest
 
+from dragoman_allocator.cel import Environment
+from dragoman_allocator.decode import decode
+from dragoman_allocator.objects import Device
+from dragoman_network.translate import translate
 from tests.cluster.chart.rendering import render
 
+DRIVER = "net.dragoman.dev"
 POLICY = "ValidatingAdmissionPolicy/dragoman-networks"
 
 
@@ -40,3 +45,17 @@ def test_another_plugin_keeps_the_writes_that_its_rules_grant(verb, is_exempt):
     found = render({"plugins.racks": {"image": "registry.example.com/racks:1", "rules": {"controller": [rule]}}})
     exemption = conditions(found).get("is-not-for-another-plugin", "")
     assert exemption.startswith('!(request.resource.resource in ["configfragments"])') == is_exempt
+
+
+def test_a_class_without_a_pool_leaves_out_the_devices_of_networks():
+    selectors = render({"deviceClasses": {"any": {"selectors": ["true"]}}})["DeviceClass/any"]["spec"]["selectors"]
+    programs = [Environment().compile(each["cel"]["expression"]) for each in selectors]
+    of_network = translate({"metadata": {"name": "lan"}, "spec": {"type": "macvlan", "parent": "eth1"}}, DRIVER).entry
+
+    def selects(attributes):
+        device = decode(Device, {"name": "link", "attributes": attributes})
+        return all(program.evaluate(DRIVER, device) for program in programs)
+
+    assert selects({})
+    assert selects({"entry": {"string": "network-a"}})
+    assert not selects({"entry": {"string": of_network}})

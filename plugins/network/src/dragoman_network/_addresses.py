@@ -53,7 +53,7 @@ def _range(spec: NetworkSpec, cidr: str) -> JsonObject:
 
 def _with_gateways(spec: NetworkSpec, route: NetworkRoute) -> Iterator[JsonObject]:
     """Yield the route with the gateway of its IP family. ``default`` yields one for each family that has a gateway."""
-    gateways = {ip_address(gateway).version: gateway for gateway in spec.gateways}
+    gateways: dict[int, str] = {ip_address(gateway).version: gateway for gateway in spec.gateways}
     versions = [route.version] if route.version else sorted(gateways) or _versions(spec) or [4]
     for version in versions:
         resolved = _written(route)
