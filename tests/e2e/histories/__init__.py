@@ -1,0 +1,5 @@
+"""Random histories of a network that is edited under its running pods.
+
+``network`` is what the user has written, and the edits of it. ``history`` applies those to a node, and starts and ends
+pods. ``observed`` reads the kernel and the reports, and ``checker`` compares them. ``test_histories.py`` runs them all.
+"""

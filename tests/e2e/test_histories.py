@@ -1,0 +1,127 @@
+"""Networks change at random under running pods. ``DRAGOMAN_HISTORY_SEEDS=0:200`` runs more histories.
+
+Several histories share a node and take their steps together, so that one run of each command serves them all.
+"""
+
+import asyncio
+import os
+import time
+
+import pytest
+
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
+from tests.e2e.histories import checker
+from tests.e2e.histories.history import History
+from tests.e2e.histories.observed import Reports
+from tests.e2e.setups.multus import SERVED, controller
+
+pytestmark = pytest.mark.variation
+
+SEEDS = range(*map(int, os.environ.get("DRAGOMAN_HISTORY_SEEDS", "0:5").split(":")))
+_PER_NODE = 10
+_STEPS = 8
+_SETTLE_SECONDS, _SETTLE_ATTEMPTS = 90, 5
+"""A difference is an error once it has lasted that long, and has been seen that often."""
+
+
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("first", SEEDS[::_PER_NODE])
+async def test_a_change_under_running_pods_is_followed_or_reported_truthfully(make_trial, tmp_path, first):
+    trial = await make_trial(api=ApiServer(extra=EXTRA_KINDS), logging={"level": "info"}, **SERVED)
+    group = Group(trial, range(first, min(first + _PER_NODE, SEEDS.stop)))
+    await trial.start()
+    async with controller(trial, tmp_path / "log"):
+        await group.step(History.begin)
+        for _ in range(_STEPS):
+            await group.step(History.change)
+        await group.check_reports()
+    assert not group.failures, "\n\n".join(group.failures)
+
+
+class Group:
+    """The histories of one node. One that fails stops, and the others go on."""
+
+    def __init__(self, trial, seeds):
+        self.failures = []
+        self._trial = trial
+        self._all = [History(trial, seed) for seed in seeds]
+        self._active = list(self._all)
+
+    async def step(self, change):
+        for history in self._active:
+            change(history)
+        self._write_settings()
+        await self._each(_await_new_pods)
+        reports = await self.check_reports()
+        await self._each(lambda history: _turn_over(history, reports))
+
+    async def check_reports(self):
+        """Return the reports once they have settled."""
+        for is_last in _attempts():
+            reports = await Reports.read(self._trial, [pod for history in self._active for pod in history.pods])
+            errors = {history: "\n".join(checker.report_errors(history, reports)) for history in self._active}
+            if is_last or not any(errors.values()):
+                break
+            await asyncio.sleep(1)
+        for history, error in errors.items():
+            if error:
+                self._fail(history, error)
+        return reports
+
+    async def _each(self, action):
+        async def run(history):
+            try:
+                await action(history)
+            except AssertionError as error:
+                self._fail(history, error)
+
+        await asyncio.gather(*map(run, self._active))
+
+    def _fail(self, history, error):
+        self._active.remove(history)
+        self.failures.append("\n  ".join([f"seed {history.network.seed}: {error}", *history.log]))
+        print(self.failures[-1], flush=True)  # noqa: T201 - with -s, a long run shows it at once
+
+    def _write_settings(self):
+        sections = {}
+        for manager, key in (("macvlan", "ifaces"), ("bridge", "bridges")):
+            sections[manager] = {key: [entry for history in self._all for entry in history.network.entries(manager)]}
+        if sections != self._trial.settings()["deviceManagerConfigs"]:
+            self._trial.reload(deviceManagerConfigs=sections)
+
+
+def _attempts():
+    """Yield for each attempt whether it is the last."""
+    deadline = time.monotonic() + _SETTLE_SECONDS
+    yield from [False] * (_SETTLE_ATTEMPTS - 1)
+    while time.monotonic() < deadline:
+        yield False
+    yield True
+
+
+async def _await_new_pods(history):
+    """Wait until a change has reached new pods. Meanwhile too, none may get an address that is in use."""
+    probe = await history.probe()
+    for is_last in _attempts():
+        errors = await checker.probe_errors(history, probe)
+        if is_last or not errors:
+            break
+        await asyncio.sleep(1)
+        if history.is_decided(probe):
+            await history.delete(probe)
+            probe = await history.probe()
+    await history.delete(probe)
+    assert not errors, errors[0]
+
+
+async def _turn_over(history, reports):
+    """Follow the advice of ``status``, or else start or end a pod."""
+    advised = [pod for pod in history.pods if checker.says_to_recreate(reports.advice(pod))]
+    ending, starting = (advised, advised) if history.follows_advice() and advised else history.turnover()
+    for pod in ending:
+        await history.end(pod)
+    for pod in starting:
+        await history.start(pod)
+        checker.check_stable_address(history, pod)
+        checker.check_no_duplicates(history)
