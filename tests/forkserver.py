@@ -25,8 +25,8 @@ from typing import NoReturn
 
 from dragoman.cli import descriptors
 from dragoman.cli.main import main
-from dragoman.config import Settings
 from dragoman.kubelet.environment import prepare_environment
+from dragoman.settings import Settings
 from dragoman_hookspecs import Inventory
 from dragoman_kit.schema import decode, type_errors
 from dragoman_testkit.sandbox.runtime import enter_network

@@ -10,9 +10,9 @@ import json
 import yaml
 from settings_schema import HOST_ONLY, schema_of, settings_schema, spellings
 
-from dragoman.builtin.fragments import fragment
-from dragoman.config.cluster_config import ClusterConfigSpec
-from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
+from dragoman.reload.fragments import fragment
+from dragoman.settings.cluster_config import ClusterConfigSpec
+from dragoman.settings.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman_hookspecs import JsonObject
 from dragoman_network import spec as network_spec
 

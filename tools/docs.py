@@ -28,10 +28,10 @@ import settings_schema
 import workspace_files
 
 import dragoman_hookspecs
-from dragoman.builtin.monitoring import metrics
 from dragoman.model.allocations import states
 from dragoman.reconcile import decide
 from dragoman.standard.builtins import EFFECTS
+from dragoman.status.monitoring import metrics
 from dragoman_hookspecs import hooks
 
 WORKSPACE = Path(__file__).resolve().parent.parent

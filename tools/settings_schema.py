@@ -19,11 +19,11 @@ from typing import Any, Literal, get_args, get_origin
 from field_tables import field_docstrings, one_line
 
 from dragoman.cli import descriptors
-from dragoman.config import Settings
-from dragoman.config.host_only import host_only_keys
-from dragoman.config.losses import MERGE
-from dragoman.config.model import LIVE
-from dragoman.model.installed import section_schemas
+from dragoman.settings import Settings
+from dragoman.settings.host_only import host_only_keys
+from dragoman.settings.installed import section_schemas
+from dragoman.settings.losses import MERGE
+from dragoman.settings.model import LIVE
 from dragoman_hookspecs import Commands, JsonObject, json_key, values
 from dragoman_kit.schema import annotations_at, field_types, format_of, types_at
 

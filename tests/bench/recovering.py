@@ -8,11 +8,11 @@ from pathlib import Path
 
 from dragoman.aio.clock import SystemClock
 from dragoman.app import wiring
-from dragoman.config import Settings, Source
-from dragoman.hooks import Hooks
 from dragoman.kube.events import EventWriter
 from dragoman.ledger.ledger import Ledger
+from dragoman.plugins.hooks import Hooks
 from dragoman.reconcile.engine import Engine
+from dragoman.settings import Settings, Source
 from tests.bench import process
 from tests.bench.figures import Figure, middle
 from tests.bench.node import BenchNode, NotMeasured, Start

@@ -5,8 +5,8 @@ import json
 
 import pytest
 
-from dragoman.builtin.node_status.client import NodeReportClient
 from dragoman.kube.client.rest import KubeClient
+from dragoman.status.node_report.client import NodeReportClient
 from dragoman_kit.heartbeats import Heartbeat
 from tests.cluster.harness import objects
 from tests.cluster.harness.driver.kubeconfig import access

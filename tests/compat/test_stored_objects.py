@@ -7,11 +7,11 @@ import jsonschema
 import pytest
 import yaml
 
-from dragoman.builtin.node_config import last_applied
 from dragoman.cli import cluster_devices, descriptors
 from dragoman.cli.cluster_objects import ClusterObjects, decode_claims
 from dragoman.cli.status.cluster_overview import overview
-from dragoman.config.documents import check_document
+from dragoman.reload.node_config import last_applied
+from dragoman.settings.documents import check_document
 from dragoman_addresses import pool_provider
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig

@@ -17,13 +17,13 @@ import dragoman_bridge
 import dragoman_macvlan
 import dragoman_netdev
 import dragoman_sriov
-from dragoman.builtin.fragments import saved
-from dragoman.builtin.upgrade.attempts import Attempts
 from dragoman.cli import descriptors
-from dragoman.config.last_good import LocalLayers
-from dragoman.config.loading import Source
 from dragoman.ledger.last_inventory import LastInventory
 from dragoman.model.claims import parameters
+from dragoman.reload.fragments import saved
+from dragoman.settings.last_good import LocalLayers
+from dragoman.settings.loading import Source
+from dragoman.upgrade.attempts import Attempts
 from dragoman_addresses import cni_provider
 from dragoman_hookspecs import HostPaths, RecoverAddresses, Verified
 from dragoman_kit import schema

@@ -9,9 +9,9 @@ import pytest
 import yaml
 
 from dragoman.cli import descriptors
-from dragoman.model.devices.inventory import MergedInventory, NodeDevice
+from dragoman.devices.inventory import MergedInventory, NodeDevice
+from dragoman.devices.publication import Publishing, publication
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
-from dragoman.model.devices.publication import Publishing, publication
 from dragoman_allocator import objects
 from dragoman_allocator.cel import Environment
 from dragoman_allocator.decode import decode

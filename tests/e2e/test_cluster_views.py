@@ -5,7 +5,7 @@ import json
 
 import pytest
 
-from dragoman.config import last_good
+from dragoman.settings import last_good
 
 pytestmark = pytest.mark.variation
 

@@ -9,7 +9,7 @@ import time
 
 import pytest
 
-from dragoman.app.ledger_monitor import PROBE_INTERVAL
+from dragoman.status.ledger_monitor import PROBE_INTERVAL
 from dragoman_testkit.sandbox.node import DRIVER
 from tests.disks import block_disk, fill, frozen, small_disk
 from tests.e2e import objects

@@ -5,7 +5,7 @@ import socket
 
 import pytest
 
-from dragoman.builtin.monitoring import traffic
+from dragoman.status.monitoring import traffic
 from dragoman_testkit import netns
 from dragoman_testkit._dhcp_server import Offer, serving
 from tests.e2e import objects

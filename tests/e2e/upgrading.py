@@ -5,7 +5,7 @@ import shlex
 import sys
 import uuid
 
-from dragoman.builtin.monitoring import probe
+from dragoman.status.monitoring import probe
 from tests.e2e.trial import eventually
 
 

@@ -15,9 +15,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import TypeVar, cast
 
-from dragoman.hooks import Hooks, ManagerInfo, PluginMissing
-from dragoman.hooks.addresses import AddressHooks
-from dragoman.hooks.link_plugins import LinkHooks
+from dragoman.plugins.hooks import Hooks, ManagerInfo, PluginMissing
+from dragoman.plugins.hooks.addresses import AddressHooks
+from dragoman.plugins.hooks.link_plugins import LinkHooks
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     Allocation,

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from dragoman.hooks import PluginMissing
+from dragoman.plugins.hooks import PluginMissing
 from dragoman_hookspecs import (
     Allocation,
     Device,

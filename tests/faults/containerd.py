@@ -6,7 +6,7 @@ import json
 
 import grpc
 
-from dragoman.builtin.preflight._proto import cri_pb2
+from dragoman.status.preflight._proto import cri_pb2
 from dragoman_hookspecs import JsonObject
 from tests.faults.node import Node
 

@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable
 from urllib.parse import urlsplit
 
 from dragoman.aio.tasks import cancel_and_wait
-from dragoman.builtin.monitoring import probe
+from dragoman.status.monitoring import probe
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit import netns
 from tests.faults.node import Node

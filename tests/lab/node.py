@@ -18,7 +18,7 @@ from typing import Any
 
 import yaml
 
-from dragoman.config.model import Limits
+from dragoman.settings.model import Limits
 from dragoman_hookspecs import JsonObject, json_key
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.cdi import Edits, Unresolvable

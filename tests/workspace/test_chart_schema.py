@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from dragoman.cli import descriptors
-from dragoman.config.documents import check_document
+from dragoman.settings.documents import check_document
 
 DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
 VALUES = json.loads((DEPLOY / "chart" / "values.schema.json").read_text())

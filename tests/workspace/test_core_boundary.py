@@ -21,7 +21,7 @@ NAME = re.compile(rf"(?<![\w-])(?:(?i:multus)|{'|'.join(map(re.escape, sorted(NA
 KIT_MODULE_FOR_MULTUS = "dragoman_kit.networks"
 
 OTHER_MEANINGS = {
-    ("config/kinds.py", "cluster-config"): "the annotation that names a NodeConfig's ClusterConfig",
+    ("settings/kinds.py", "cluster-config"): "the annotation that names a NodeConfig's ClusterConfig",
     ("linux/topology.py", "bridge"): "the kernel's kind of link",
     ("model/causes.py", "explain"): "the command, in a message",
     ("model/claims/binding.py", "vlan"): "the common parameter",

@@ -16,12 +16,12 @@ import pytest
 import dragoman_multus
 import dragoman_netdev
 import dragoman_sriov
-from dragoman.config.layers import Layer, Stack
-from dragoman.config.loading import check
 from dragoman.model.allocations.plan import Known, plan_claim
 from dragoman.model.claims.claim import AllocationResult, Claim, OpaqueConfig
 from dragoman.model.claims.parameters import Kind
 from dragoman.model.devices.pools import assign
+from dragoman.settings.layers import Layer, Stack
+from dragoman.settings.loading import check
 from dragoman_addresses.spec import read_pool
 from dragoman_hookspecs import Device, DragomanError
 from dragoman_kit.netlink import LinkInfo

@@ -9,9 +9,9 @@ import dragoman_macvlan
 import dragoman_netdev
 import dragoman_sriov
 from dragoman.cli import descriptors
-from dragoman.config.documents import check_document
 from dragoman.model.claims.parameters import decode
 from dragoman.plugins import PluginState, Sections, contexts, load
+from dragoman.settings.documents import check_document
 from dragoman_hookspecs import Context, Controller
 from dragoman_multus._controller.settings import SourceCheck
 from dragoman_policy._plugin import source_check

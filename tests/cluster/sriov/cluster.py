@@ -7,7 +7,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from dragoman.config.model import Limits
+from dragoman.settings.model import Limits
 from dragoman_hookspecs import json_key
 from tests.cluster.harness.nodes import files
 from tests.cluster.harness.nodes.cluster import Cluster

@@ -5,7 +5,7 @@ import sqlite3
 import time
 from contextlib import closing
 
-from dragoman.app.ledger_monitor import FIRST_HOLD
+from dragoman.status.ledger_monitor import FIRST_HOLD
 from dragoman_testkit.sandbox.node import DRIVER
 from tests.disks import fill, small_disk
 from tests.faults import containerd

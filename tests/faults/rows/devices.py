@@ -3,7 +3,7 @@
 import shutil
 import signal
 
-from dragoman.builtin.health.debounce import MIN_HOLD
+from dragoman.devices.health.debounce import MIN_HOLD
 from dragoman_testkit.sriov import BNXT, INFINIBAND_WITHOUT_IPOIB
 from tests.e2e import thirdparty
 from tests.faults import card

@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import functools
 import importlib
-import pkgutil
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -25,7 +24,25 @@ B = TypeVar("B")
 P = ParamSpec("P")
 T = TypeVar("T")
 
-PACKAGE = "dragoman.builtin"
+PACKAGES = {
+    "address_holders": "status.address_holders",
+    "claim_problems": "status.claim_problems",
+    "device_nodes": "status.device_nodes",
+    "events": "status.events",
+    "fragments": "reload.fragments",
+    "health": "devices.health",
+    "listings": "status.listings",
+    "monitoring": "status.monitoring",
+    "node_config": "reload.node_config",
+    "node_status": "status.node_report",
+    "numa_check": "status.numa_check",
+    "preflight": "status.preflight",
+    "release": "status.release",
+    "status": "status.overview",
+    "upgrade": "upgrade",
+    "verify": "status.verify",
+    "vf_count": "status.vf_count",
+}
 ALL = "builtin"
 """The name in ``blockedPlugins`` for all built-ins. That of a single one is ``builtin.<name>``."""
 
@@ -59,13 +76,13 @@ class Builtins:
         self.failures: dict[tuple[str, str], str] = {}
         """The error by built-in and hook, until a later call succeeds."""
 
-    def load(self, *, blocked: Collection[str] = (), package: str = PACKAGE) -> None:
+    def load(self, *, blocked: Collection[str] = ()) -> None:
         """Register the module ``agent`` of each built-in that is not blocked."""
-        for module in pkgutil.iter_modules(importlib.import_module(package).__path__):
-            name = f"{ALL}.{module.name}"
-            if module.ispkg and not is_blocked(name, blocked):
+        for short_name, package in PACKAGES.items():
+            name = f"{ALL}.{short_name}"
+            if not is_blocked(name, blocked):
                 with self._contained(name, "import"):
-                    self._register(importlib.import_module(f"{package}.{module.name}.agent"), name)
+                    self._register(importlib.import_module(f"dragoman.{package}.agent"), name)
 
     def instantiate(self, spec: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> None:
         """Call a hook, and register the object that each built-in returns beside its module."""

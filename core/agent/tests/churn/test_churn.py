@@ -19,7 +19,6 @@ from pathlib import Path
 import pytest
 from loguru import logger
 
-from dragoman.hooks import Hooks
 from dragoman.ledger.ledger import Ledger
 from dragoman.linux.cdi import CdiFolder
 from dragoman.model.allocations.plan import Known
@@ -27,6 +26,7 @@ from dragoman.model.claims.claim import AllocationResult, Claim, Consumer
 from dragoman.model.claims.parameters import Kind
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.plugins import Sections, contexts, load_descriptors
+from dragoman.plugins.hooks import Hooks
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.status_queue import StatusQueue

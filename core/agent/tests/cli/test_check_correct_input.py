@@ -12,7 +12,7 @@ from core.agent.tests.cli.manifests import DRIVER, device_class, dra, entry, tem
 from dragoman.cli import command_plugins, descriptors
 from dragoman.cli.check.files import check_paths
 from dragoman.cli.main import main
-from dragoman.model.installed import Installed
+from dragoman.settings.installed import Installed
 from dragoman_hookspecs import DeviceManager
 
 ROOT = Path(__file__).parents[4]

@@ -9,7 +9,7 @@ from core.agent.tests.cli.acme import ACME
 from core.agent.tests.cli.config_objects import BACKUP, config, config_map, helm_release, network
 from dragoman.cli import chart, descriptors
 from dragoman.cli.check.files import check_paths
-from dragoman.model.installed import Installed
+from dragoman.settings.installed import Installed
 
 ROOT = Path(__file__).parents[4]
 

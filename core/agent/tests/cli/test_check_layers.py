@@ -1,15 +1,14 @@
 """``config check`` judges the merged layers, and finds near misses."""
 
-import pkgutil
 from importlib.metadata import entry_points
 
 import pytest
 import yaml
 
 from core.agent.tests.cli.acme import ACME
-from dragoman import builtin
+from dragoman.builtin_registry import PACKAGES
 from dragoman.cli.check import files
-from dragoman.model.installed import Installed
+from dragoman.settings.installed import Installed
 from dragoman_hookspecs import DeviceManager
 
 VXLAN = DeviceManager(type="vxlan", settings_key="vxlan", create=object)
@@ -194,7 +193,7 @@ def test_a_blocked_name_without_effect_is_a_warning(check, name, words):
 
 
 def test_every_name_that_can_be_blocked_gets_a_note_on_what_stops_working(check):
-    built_in = [f"builtin.{each.name}" for each in pkgutil.iter_modules(builtin.__path__) if each.ispkg]
+    built_in = [f"builtin.{name}" for name in PACKAGES]
     names = [*built_in, *entry_points(group="dragoman.plugins").names]
     notes = check({"settings.yaml": {"blockedPlugins": names}}).notes
     effects = dict(note.removeprefix("plugin ").split(": it is listed in blockedPlugins, so ") for note in notes)

@@ -12,7 +12,7 @@ import dragoman_sriov
 from core.agent.tests.cli.manifests import device_class, dra, entry, pod, request, template
 from dragoman.cli.check import files
 from dragoman.cli.main import main
-from dragoman.model.installed import Installed
+from dragoman.settings.installed import Installed
 from dragoman_hookspecs import AddressProvider, DeviceManager, Fault
 from tests.objects.addresses import address_pool
 

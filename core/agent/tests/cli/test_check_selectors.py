@@ -7,7 +7,7 @@ import dragoman_bond
 import dragoman_macvlan
 import dragoman_sriov
 from dragoman.cli.check import files
-from dragoman.model.installed import Installed
+from dragoman.settings.installed import Installed
 from tests.e2e import objects
 
 INSTALLED = Installed([dragoman_bond.plugin, dragoman_macvlan.plugin, dragoman_sriov.plugin])

@@ -14,7 +14,7 @@ from dragoman.cli.check import files
 from dragoman.cli.check.candidates import Candidates
 from dragoman.model.allocations.plan import Known, UnusableClaim, plan_claim
 from dragoman.model.claims.claim import AllocationResult, Claim, OpaqueConfig, StatusEntry
-from dragoman.model.installed import Installed
+from dragoman.settings.installed import Installed
 from dragoman_hookspecs import Device
 from tests.e2e import objects
 from tests.e2e.objects import DRIVER

@@ -14,7 +14,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from dragoman.cli.main import main
-from dragoman.config import SettingsError, check_file
+from dragoman.settings import SettingsError, check_file
 
 
 @pytest.fixture

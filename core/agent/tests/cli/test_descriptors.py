@@ -12,7 +12,7 @@ import pytest
 
 from dragoman.cli import command_plugins, descriptors
 from dragoman.cli.check.files import check_paths
-from dragoman.model.installed import Installed, section_schemas
+from dragoman.settings.installed import Installed, section_schemas
 
 Install = Callable[..., list[EntryPoint]]
 

@@ -9,8 +9,8 @@ from click.testing import CliRunner
 
 from dragoman.cli.connection import configured_access
 from dragoman.cli.main import main
-from dragoman.config import Settings
 from dragoman.kube.client.access import Access
+from dragoman.settings import Settings
 from dragoman_testkit.sandbox.apiserver import ApiServer
 
 COMMANDS = pytest.mark.parametrize("command", ["devices --cluster", "uninstall cluster --undo"])

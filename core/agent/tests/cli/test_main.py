@@ -92,7 +92,7 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
 
 @pytest.mark.variation
 @pytest.mark.parametrize(
-    "module", ["dragoman.cli.main", "dragoman.cli.commands.check", "dragoman.plugins", "dragoman.config"]
+    "module", ["dragoman.cli.main", "dragoman.cli.commands.check", "dragoman.plugins", "dragoman.settings"]
 )
 def test_light_commands_do_not_import_the_heavy_libraries(module: str) -> None:
     script = f"import sys, {module};sys.exit(' '.join({{'grpc', 'kubernetes', 'pyroute2.netlink'}} & set(sys.modules)))"

@@ -9,8 +9,8 @@ from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 from click.testing import CliRunner
 
-from dragoman.builtin.node_config import last_applied
 from dragoman.cli.main import main
+from dragoman.reload.node_config import last_applied
 from tests import forks
 
 SPEC = {"selector": {"matchLabels": {"a": "b"}}, "template": {"spec": {"containers": [{"name": "agent"}]}}}

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.control import forwarding
 from dragoman.control.client import call
-from dragoman.control.forwarding import ActiveAgent
 from dragoman.control.messages import RemoteError
 from dragoman.control.server import ControlServer
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
+from dragoman.upgrade import forwarding
+from dragoman.upgrade.forwarding import ActiveAgent
 
 Serve = Callable[..., Awaitable[ControlServer]]
 

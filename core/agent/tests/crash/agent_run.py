@@ -9,10 +9,6 @@ from typing import Any
 
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.threads import DaemonThreads
-from dragoman.config import Limits
-from dragoman.handover.coordinator import Handover
-from dragoman.handover.gate import Gate
-from dragoman.handover.services import GatedClaims, GatedSandboxes
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
 from dragoman.linux.links import HostLinks
@@ -25,6 +21,10 @@ from dragoman.plugins import PluginSet, Sections, contexts, load_descriptors
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import CurrentEngine, Engine
 from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.settings import Limits
+from dragoman.upgrade.coordinator import Handover
+from dragoman.upgrade.gate import Gate
+from dragoman.upgrade.services import GatedClaims, GatedSandboxes
 from dragoman_dummy import plugin as dummy
 from dragoman_hookspecs import Context, DetachDevice, Device, DeviceManager, Inventory, JsonObject, NoSettings, hookimpl
 from dragoman_kit.managers import NetdevManager

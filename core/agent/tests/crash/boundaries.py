@@ -15,7 +15,7 @@ from collections.abc import Awaitable, Callable
 from pathlib import Path
 from typing import Any
 
-from dragoman.hooks import Hooks
+from dragoman.plugins.hooks import Hooks
 
 DIED = 77
 """Exit code of a process that ended itself at its boundary."""

@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
+from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions
-from dragoman.kube.slices.controller import SlicePublisher
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.fakes.clock import VirtualClock
 

@@ -12,10 +12,10 @@ from pathlib import Path
 
 import pytest
 
+from dragoman.devices.slices.cache import SliceList
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ApiError, ServerUnavailable, failure
 from dragoman.kube.client.rest import KubeClient, decode
-from dragoman.kube.slices.cache import SliceList
 from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import ApiRefused
 from dragoman_testkit.sandbox.apiserver import ApiServer, Cause

@@ -4,11 +4,11 @@ import inspect
 
 import pytest
 
-from dragoman.inventory.publisher import SliceSink
+from dragoman.devices.publisher import SliceSink
+from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.claims.reader import ClaimReader
 from dragoman.kube.claims.status import StatusWriter
 from dragoman.kube.events import EventWriter
-from dragoman.kube.slices.controller import SlicePublisher
 from dragoman.reconcile.ports import ClaimSource, ClaimStatusSink, EventSink
 
 _READER: type[ClaimSource] = ClaimReader

@@ -3,8 +3,8 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from dragoman.kube.slices.cache import SliceCache, SliceList, SliceObject
-from dragoman.kube.slices.plan import StoredSlice
+from dragoman.devices.slices.cache import SliceCache, SliceList, SliceObject
+from dragoman.devices.slices.plan import StoredSlice
 
 
 def stored(version: str, *, uid: str = "u", name: str = "s") -> StoredSlice:

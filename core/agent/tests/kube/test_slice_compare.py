@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.kube.slices.compare import comparable, dropped, within
+from dragoman.devices.slices.compare import comparable, dropped, within
 from dragoman_hookspecs import JsonObject
 
 DEVICE: JsonObject = {

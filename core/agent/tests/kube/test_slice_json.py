@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.kube.slices.encoding import content_json, device_json, index_of, slice_name
+from dragoman.devices.slices.encoding import content_json, device_json, index_of, slice_name
 from dragoman.model.slices.attribute_json import attribute_json
 from dragoman.model.slices.slice import SliceSpec
 from dragoman_hookspecs import (

@@ -2,8 +2,8 @@
 
 import pytest
 
+from dragoman.devices.slices.content import DesiredSlices
 from dragoman.kube.client.versions import Api
-from dragoman.kube.slices.content import DesiredSlices
 from dragoman.model.slices.slice import Placed, split
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
 

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.kube.slices.plan import SlicePlan, StoredSlice, make_plan
+from dragoman.devices.slices.plan import SlicePlan, StoredSlice, make_plan
 
 
 def stored(

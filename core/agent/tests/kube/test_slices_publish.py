@@ -5,10 +5,10 @@ from dataclasses import replace
 
 import pytest
 
+from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions
-from dragoman.kube.slices.controller import SlicePublisher
 from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.slices.slice import PoolSpec, SliceSpec
 from dragoman_hookspecs import Capacity, CounterConsumption, CounterSet, Device, JsonObject, Taint

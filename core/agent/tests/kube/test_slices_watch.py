@@ -6,11 +6,11 @@ from contextlib import asynccontextmanager, suppress
 
 import pytest
 
+from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.reflector import MAX_DELAY_UNREACHABLE, Position, Reflector
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Api, Versions
-from dragoman.kube.slices.controller import SlicePublisher
 from dragoman.model.errors import Unavailable
 from dragoman.model.slices.slice import PoolSpec, SliceSpec
 from dragoman_hookspecs import Device, Taint

@@ -15,7 +15,7 @@ import pytest
 import pytest_asyncio
 from loguru import logger
 
-from dragoman.builtin.health.streams import health_services
+from dragoman.devices.health.streams import health_services
 from dragoman.kubelet.plugin import KubeletOptions, KubeletPlugin
 from dragoman.kubelet.registration import Retry
 from dragoman.kubelet.rpc import call

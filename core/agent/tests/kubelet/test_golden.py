@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from dragoman.builtin.health.streams import health_services
+from dragoman.devices.health.streams import health_services
 from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.dra import dra_service
 from dragoman.kubelet.listener import Listener

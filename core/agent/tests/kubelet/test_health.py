@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.builtin.health.streams import short_message, timeout_seconds
+from dragoman.devices.health.streams import short_message, timeout_seconds
 from dragoman.kubelet._proto import health_v1_pb2, health_v1alpha1_pb2
 from dragoman.kubelet.rpc import call
 from dragoman_hookspecs import Health, HealthReport

@@ -1,7 +1,7 @@
 import pytest
 
-from dragoman.builtin.numa_check.alignment import mismatches, read_cpu_nodes
 from dragoman.kubelet.podresources import ContainerCpus
+from dragoman.status.numa_check.alignment import mismatches, read_cpu_nodes
 from dragoman_testkit.sysfs import write_files
 
 

@@ -9,9 +9,9 @@ from dataclasses import replace
 import pytest
 
 from dragoman.aio.tasks import cancel_and_wait
-from dragoman.app.ledger_monitor import LedgerMonitor
 from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.status.ledger_monitor import LedgerMonitor
 from tests.disks import fill, small_disk, use_up_inodes
 from tests.e2e.workplace import private_host
 from tests.fakes.clock import VirtualClock

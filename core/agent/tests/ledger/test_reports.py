@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dragoman.builtin.health.store import LastHealth
+from dragoman.devices.health.store import LastHealth
 from dragoman_hookspecs import Health, HealthReport
 
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.builtin.health.debounce import missed_outages
+from dragoman.devices.health.debounce import missed_outages
 from dragoman.model.devices.host_links import (
     HostLink,
     Topology,

@@ -4,12 +4,12 @@ from typing import Any, cast
 
 import pytest
 
+from dragoman.devices import inventory
+from dragoman.devices.inventory import MergedInventory, listing_error
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef
-from dragoman.model.devices import inventory
 from dragoman.model.devices.host_links import Topology
-from dragoman.model.devices.inventory import MergedInventory, listing_error
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Inventory, LinkSource, Taint
 
 

@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from dragoman.model.devices.inventory import MergedInventory, NodeDevice
+from dragoman.devices.inventory import MergedInventory, NodeDevice
+from dragoman.devices.publication import Publication, Publishing, publication
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
-from dragoman.model.devices.publication import Publication, Publishing, publication
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
 
 RULES = Publishing(node="node-a", driver="net.example.org")

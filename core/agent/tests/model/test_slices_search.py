@@ -6,9 +6,9 @@ from dataclasses import dataclass
 
 import pytest
 
-from dragoman.kube.slices.encoding import content_json, slice_name
-from dragoman.model.devices.inventory import MergedInventory, NodeDevice
-from dragoman.model.devices.publication import Publishing, publication
+from dragoman.devices.inventory import MergedInventory, NodeDevice
+from dragoman.devices.publication import Publishing, publication
+from dragoman.devices.slices.encoding import content_json, slice_name
 from dragoman_allocator.allocation import Allocator, Check
 from dragoman_allocator.decode import decode
 from dragoman_allocator.errors import AllocationFailed

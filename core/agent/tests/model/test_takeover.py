@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.builtin.upgrade.baseline import Baseline, KnownPlugin, failing_plugins, lost_plugins
 from dragoman.model.problems import Problem
+from dragoman.upgrade.baseline import Baseline, KnownPlugin, failing_plugins, lost_plugins
 
 MANAGER = KnownPlugin(name="sriov", state="loaded", kind="manager", type="sr-iov")
 WRITER = KnownPlugin(name="metadata", state="loaded", kind="writer")

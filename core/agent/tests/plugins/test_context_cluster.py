@@ -7,11 +7,11 @@ from dataclasses import dataclass
 import pytest
 
 from dragoman.aio.clock import SystemClock
-from dragoman.hooks import Hooks
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
 from dragoman.plugins import Sections, contexts, load_descriptors
+from dragoman.plugins.hooks import Hooks
 from dragoman_hookspecs import Context, Controller, DeviceError, DragomanError, Writer, hookimpl
 from dragoman_testkit.sandbox.apiserver.server import ApiServer
 

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 
 import pytest
 
-from dragoman.config import Limits
-from dragoman.hooks import Hooks, PluginMissing
 from dragoman.plugins import Sections, load_descriptors
+from dragoman.plugins.hooks import Hooks, PluginMissing
+from dragoman.settings import Limits
 from dragoman_hookspecs import (
     Allocation,
     AttachLink,

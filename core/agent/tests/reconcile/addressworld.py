@@ -6,9 +6,9 @@ import asyncio
 import shutil
 from dataclasses import replace
 
-from dragoman.hooks import Hooks
-from dragoman.ledger_check.check import LedgerCheck
 from dragoman.plugins import load_descriptors
+from dragoman.plugins.hooks import Hooks
+from dragoman.reconcile.ledger_check.check import LedgerCheck
 from dragoman_hookspecs import (
     LINK_PARAMETERS,
     AddressProvider,

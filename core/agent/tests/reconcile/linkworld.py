@@ -3,8 +3,8 @@
 import asyncio
 from dataclasses import dataclass
 
-from dragoman.hooks import Hooks
 from dragoman.plugins import Sections, load_descriptors
+from dragoman.plugins.hooks import Hooks
 from dragoman_hookspecs import Context, DeviceDescription, InvalidConfig, LinkPlugin, hookimpl
 from tests.fakes.node import opaque
 

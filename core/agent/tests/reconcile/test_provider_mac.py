@@ -2,8 +2,8 @@
 
 import pytest
 
-from dragoman.hooks import Hooks
 from dragoman.plugins import load_descriptors
+from dragoman.plugins.hooks import Hooks
 from dragoman_hookspecs import (
     LINK_PARAMETERS,
     AddressProvider,

@@ -7,11 +7,11 @@ from dataclasses import replace
 
 import msgspec
 
-from dragoman.inventory.advertised import Advertised
-from dragoman.inventory.scanner import Degraded, NodeInventory
-from dragoman.model.devices.publication import Publishing
+from dragoman.devices.advertised import Advertised
+from dragoman.devices.publication import Publishing
+from dragoman.devices.scanner import Degraded, NodeInventory
 from dragoman.plugins import PluginState, PluginStatus
-from dragoman.reporting.rows import allocation_views, device_views, plugin_views
+from dragoman.status.rows import allocation_views, device_views, plugin_views
 from dragoman_hookspecs import Capacity, Device, DeviceError, Inventory, JsonObject
 from tests.fakes.node import DRIVER, POOL, FakeNode, devices
 

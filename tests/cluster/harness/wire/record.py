@@ -13,7 +13,7 @@ from collections.abc import AsyncIterator, Coroutine, Iterator, Mapping, Sequenc
 from pathlib import Path
 from typing import Any, TypeVar
 
-from dragoman.builtin.health.streams import health_services
+from dragoman.devices.health.streams import health_services
 from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.dra import dra_service
 from dragoman.kubelet.listener import Listener

@@ -22,19 +22,19 @@ from dragoman.aio import overdue
 from dragoman.aio.tasks import Background, run_until
 from dragoman.app import builtin_hooks
 from dragoman.app.components import Components
-from dragoman.app.live_settings import LiveSettings
-from dragoman.app.reload.late_plugins import load_late_plugins
-from dragoman.app.reload.reloader import Reloader
-from dragoman.config import Settings
-from dragoman.handover.state import State
 from dragoman.kube.client.rest import KubeClient
 from dragoman.linux.abandoned_links import delete_abandoned_links
 from dragoman.model.errors import Unavailable
-from dragoman.model.installed import Installed
+from dragoman.model.handover import State
 from dragoman.plugins import PluginSet
 from dragoman.plugins.blocked import ineffective_blocks
 from dragoman.plugins.sections import section_path
 from dragoman.reconcile.engine import Engine
+from dragoman.reload.late_plugins import load_late_plugins
+from dragoman.reload.live_settings import LiveSettings
+from dragoman.reload.reloader import Reloader
+from dragoman.settings import Settings
+from dragoman.settings.installed import Installed
 from dragoman_hookspecs import DragomanError
 
 NRI_SYNC_TIMEOUT = 5.0

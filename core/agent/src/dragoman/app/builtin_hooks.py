@@ -1,7 +1,7 @@
 """The hooks through which built-ins extend the running agent. All are called on the event loop.
 
 A built-in's ``agent`` module implements the first four hooks. The object that its ``extend_agent`` returns has the
-others. Only the core calls hooks. For calls between built-ins, see ``dragoman.builtin.peers``.
+others. Only the core calls hooks. For calls between built-ins, see ``dragoman.status.peers``.
 
 During an upgrade a node has two agents. The *active* one holds the node lock and serves, and the other is *passive*.
 """
@@ -15,22 +15,22 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Protocol
 
 from dragoman.aio.tasks import Background
-from dragoman.app.settings_extension import SettingsExtension
 from dragoman.builtin_registry import hookspec
-from dragoman.config import Settings
-from dragoman.config.last_good import LocalLayers
 from dragoman.control.server import Handler
-from dragoman.handover.coordinator import LockRequester
+from dragoman.devices.publication import Unneeded
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet import rpc
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.claims.status import Event
-from dragoman.model.devices.publication import Unneeded
 from dragoman.model.errors import Failure
-from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
 from dragoman.model.services import Claims, Sandboxes
+from dragoman.reload.settings_extension import SettingsExtension
+from dragoman.settings import Settings
+from dragoman.settings.installed import Installed
+from dragoman.settings.last_good import LocalLayers
+from dragoman.upgrade.coordinator import LockRequester
 from dragoman_hookspecs import Device, DragomanError, JsonObject, Taint
 
 

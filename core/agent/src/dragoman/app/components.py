@@ -20,22 +20,8 @@ from dragoman.aio.tasks import Background
 from dragoman.app import builtin_hooks, wiring
 from dragoman.app.current_ledger import CurrentLedger
 from dragoman.app.devices import NodeDevices
-from dragoman.app.late_managers import LateManagers
-from dragoman.app.ledger_monitor import LedgerMonitor
-from dragoman.app.live_settings import LiveSettings
-from dragoman.app.pod_reports import PodReports
-from dragoman.app.problems import ReportedProblems
-from dragoman.app.reload.apply import apply_sections
-from dragoman.app.settings_extension import ApplyExtension, SettingsExtension
 from dragoman.builtin_registry import Builtins
-from dragoman.config import Settings
-from dragoman.control import forwarding
-from dragoman.control import handover as control_handover
 from dragoman.control.server import ControlServer
-from dragoman.handover.coordinator import Handover, Node
-from dragoman.handover.gate import Gate
-from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalServices
-from dragoman.hooks import Hooks
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
 from dragoman.kube.cluster_networks import NetworkFinder
@@ -43,14 +29,28 @@ from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.kubelet.sockets import has_live_agent, is_listening
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
-from dragoman.ledger_check.runner import LedgerCheckRunner
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet
 from dragoman.plugins.blocked import block_effects
+from dragoman.plugins.hooks import Hooks
 from dragoman.reconcile.engine import CurrentEngine, Engine
+from dragoman.reconcile.ledger_check.runner import LedgerCheckRunner
+from dragoman.reconcile.pod_reports import PodReports
+from dragoman.reload.apply import apply_sections
+from dragoman.reload.late_managers import LateManagers
+from dragoman.reload.live_settings import LiveSettings
+from dragoman.reload.settings_extension import ApplyExtension, SettingsExtension
+from dragoman.settings import Settings
+from dragoman.status.ledger_monitor import LedgerMonitor
+from dragoman.status.node_problems import ReportedProblems
+from dragoman.upgrade import forwarding
+from dragoman.upgrade import protocol as control_handover
+from dragoman.upgrade.coordinator import Handover, Node
+from dragoman.upgrade.gate import Gate
+from dragoman.upgrade.services import GatedClaims, GatedSandboxes, LocalServices
 from dragoman_hookspecs import Fault, InvalidConfig
 
 

@@ -16,12 +16,12 @@ from loguru import logger
 
 from dragoman.aio.threads import DaemonThreads
 from dragoman.app import wiring
-from dragoman.app.live_settings import KEPT_LAYER
-from dragoman.config import Loaded, Settings
 from dragoman.ledger.ledger import Ledger
 from dragoman.linux.cdi import CdiFolder
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.reload.live_settings import KEPT_LAYER
+from dragoman.settings import Loaded, Settings
 from dragoman_hookspecs import DragomanError
 
 DRIVER_KEY = "driver name"

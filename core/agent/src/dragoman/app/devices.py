@@ -14,23 +14,23 @@ from dragoman.aio.clock import wait_for
 from dragoman.aio.retries import caller_retries
 from dragoman.app import wiring
 from dragoman.app.current_ledger import CurrentLedger
-from dragoman.app.late_managers import LateManagers
-from dragoman.app.live_settings import LiveSettings
-from dragoman.app.node_facts import NodeFactsTracker
-from dragoman.app.settings_extension import Lists
-from dragoman.hooks import Hooks
-from dragoman.inventory.advertised import Advertised
-from dragoman.inventory.publisher import Publisher
-from dragoman.inventory.scanner import NodeInventory
+from dragoman.devices.advertised import Advertised
+from dragoman.devices.node_facts import NodeFactsTracker
+from dragoman.devices.publication import Amend, Publication, Publishing
+from dragoman.devices.publisher import Publisher
+from dragoman.devices.scanner import NodeInventory
 from dragoman.kube.client.retry import OverloadBackoff
 from dragoman.kube.client.versions import Api
 from dragoman.kube.node import NodeReader
 from dragoman.ledger.last_inventory import LastInventory
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.host_links import Topology
-from dragoman.model.devices.publication import Amend, Publication, Publishing
 from dragoman.model.errors import Unavailable
 from dragoman.model.slices.limits import Server
+from dragoman.plugins.hooks import Hooks
+from dragoman.reload.late_managers import LateManagers
+from dragoman.reload.live_settings import LiveSettings
+from dragoman.reload.settings_extension import Lists
 from dragoman_hookspecs import Allocation, Taint
 
 _REGISTRATION_OVERDUE = 10.0

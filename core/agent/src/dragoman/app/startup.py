@@ -21,17 +21,17 @@ from dragoman.app import builtin_hooks, wiring
 from dragoman.app.agent import Agent
 from dragoman.app.components import load_builtins
 from dragoman.app.current_ledger import DriverChanged
-from dragoman.app.kept_sections import KeptSections
-from dragoman.app.live_settings import LiveSettings
-from dragoman.config import Settings
-from dragoman.config.kinds import NODE_CONFIG
-from dragoman.config.last_good import LocalLayers
-from dragoman.config.loading import Source
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.client.rest import KubeClient
 from dragoman.plugins import PluginSet, Sections
 from dragoman.plugins.sections import section_path
+from dragoman.reload.kept_sections import KeptSections
+from dragoman.reload.live_settings import LiveSettings
+from dragoman.settings import Settings
+from dragoman.settings.kinds import NODE_CONFIG
+from dragoman.settings.last_good import LocalLayers
+from dragoman.settings.loading import Source
 from dragoman_hookspecs import DragomanError, Fault, InvalidConfig
 
 

@@ -8,9 +8,7 @@ from pathlib import Path
 
 from dragoman.aio import overdue
 from dragoman.aio.clock import Clock
-from dragoman.config import Settings
-from dragoman.hooks import Hooks
-from dragoman.inventory.scanner import ScanTimes
+from dragoman.devices.scanner import ScanTimes
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.clients import KubeClients
@@ -23,10 +21,12 @@ from dragoman.linux.links import HostLinks
 from dragoman.model.allocations.plan import Known
 from dragoman.plugins import PluginSet, PluginStatus, contexts, known_managers, load
 from dragoman.plugins.catalog import LONG_TIMEOUT, is_named
+from dragoman.plugins.hooks import Hooks
 from dragoman.plugins.sections import Sections
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.ports import EventSink
 from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.settings import Settings
 from dragoman_hookspecs import Context, HostPaths
 
 

@@ -13,11 +13,11 @@ import re
 from collections.abc import Iterator
 from typing import Any, Final, NamedTuple
 
-from dragoman.config import DEFAULT_FILE, Settings, files
-from dragoman.config.environment import PREFIX
-from dragoman.config.layers import Layer
-from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, section_schemas
 from dragoman.model.spelling import near_miss
+from dragoman.settings import DEFAULT_FILE, Settings, files
+from dragoman.settings.environment import PREFIX
+from dragoman.settings.installed import MANAGER_PART, PLUGIN_PART, Installed, section_schemas
+from dragoman.settings.layers import Layer
 from dragoman.standard.plugins import PLUGIN_KEYS
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import documents, schema

@@ -15,9 +15,9 @@ import msgspec
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims import parameters
 from dragoman.model.claims.claim import AllocationResult, Claim, StatusEntry
-from dragoman.reporting.api_objects import Slice, SliceDevice
-from dragoman.reporting.usage import amount
-from dragoman.reporting.views import AllocationView, DeviceView
+from dragoman.status.api_objects import Slice, SliceDevice
+from dragoman.status.usage import amount
+from dragoman.status.views import AllocationView, DeviceView
 from dragoman_hookspecs import Health, InvalidConfig, JsonObject
 from dragoman_kit.claims import StatusData
 from dragoman_kit.json_access import object_at, text_at

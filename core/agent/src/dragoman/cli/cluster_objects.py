@@ -14,11 +14,11 @@ from typing import Final, TypeVar
 import msgspec
 
 from dragoman.cli import cluster_devices
-from dragoman.config.kinds import CLUSTER_CONFIGS, NODE_CONFIGS
 from dragoman.kube.claims.decoding import ClaimObject, to_model
 from dragoman.model.claims.claim import Claim
-from dragoman.reporting.api_objects import Slice
-from dragoman.reporting.views import DeviceView
+from dragoman.settings.kinds import CLUSTER_CONFIGS, NODE_CONFIGS
+from dragoman.status.api_objects import Slice
+from dragoman.status.views import DeviceView
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader, Forbidden

@@ -16,7 +16,7 @@ from dragoman.cli.cluster_objects import decode
 from dragoman.cli.formats import show
 from dragoman.cli.scope import Scope
 from dragoman.plugins import PluginState
-from dragoman.reporting.api_objects import NodeReport
+from dragoman.status.api_objects import NodeReport
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.causes import NodeChain
 from dragoman_kit.commands import kinds

@@ -16,9 +16,9 @@ import click
 from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy
 from dragoman.cli.formats import waiting
 from dragoman.cli.options import Options
-from dragoman.config import Settings, cluster_wide
 from dragoman.control import sandboxes
 from dragoman.kube.client.access import Access
+from dragoman.settings import Settings, cluster_wide
 from dragoman_hookspecs import Connection, DragomanError
 
 

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from importlib.metadata import EntryPoint
 
-from dragoman.model.installed import Installed
 from dragoman.plugins.catalog import Catalog
+from dragoman.settings.installed import Installed
 from dragoman_hookspecs import (
     Descriptor,
 )

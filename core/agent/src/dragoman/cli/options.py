@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING
 
 import click
 
-from dragoman.model.installed import section_schemas
+from dragoman.settings.installed import section_schemas
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.commands.terminal import printable
 
 if TYPE_CHECKING:
-    from dragoman.config import Loaded, SectionSchemas, Source  # not imported for every command
+    from dragoman.settings import Loaded, SectionSchemas, Source  # not imported for every command
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -29,7 +29,7 @@ class Options:
     @property
     def source(self) -> Source:
         """Where the settings are."""
-        from dragoman.config import DEFAULT_FILE, Source  # noqa: PLC0415 - costs 0.3 s
+        from dragoman.settings import DEFAULT_FILE, Source  # noqa: PLC0415 - costs 0.3 s
 
         main = self.config or DEFAULT_FILE
         return Source(main, environ=os.environ, required=self.config is not None, sections=self._schemas)
@@ -37,7 +37,7 @@ class Options:
     @functools.cached_property
     def control_socket(self) -> Path:
         """The socket of the running agent, which has to be found even if the settings have an error."""
-        from dragoman.config.last_good import LocalLayers  # noqa: PLC0415 - as above
+        from dragoman.settings.last_good import LocalLayers  # noqa: PLC0415 - as above
 
         try:
             return LocalLayers(self.source).load().settings.paths.run_dir / "control.sock"
@@ -49,7 +49,7 @@ class Options:
 
         If they are invalid, use the last good version that the agent has saved, as the agent itself does.
         """
-        from dragoman.config.last_good import LocalLayers  # noqa: PLC0415 - as above
+        from dragoman.settings.last_good import LocalLayers  # noqa: PLC0415 - as above
 
         local = LocalLayers(self.source)
         loaded = local.load(node_config)

@@ -17,9 +17,9 @@ import click
 from dragoman.cli import cluster_devices, cluster_objects
 from dragoman.cli.connection import cluster_settings, open_cluster
 from dragoman.cli.options import Options
-from dragoman.config import checks
 from dragoman.model.claims.claim import Claim
-from dragoman.reporting.views import DeviceView
+from dragoman.settings import checks
+from dragoman.status.views import DeviceView
 from dragoman_hookspecs import Cluster, DragomanError
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands import options as kit_options

@@ -16,22 +16,22 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background, run_until
-from dragoman.config.documents import check_document
 from dragoman.controller.leader_election import LeaderElection, Lease
 from dragoman.controller.metrics import ControllerMetrics, Readiness
 from dragoman.controller.shared_watches import SharingCluster
-from dragoman.hooks import Hooks
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.events import EventWriter
 from dragoman.model.claims.status import Subject
-from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
 from dragoman.plugins import PluginSet, PluginState
-from dragoman.reporting import server
-from dragoman.reporting.api_objects import PROBLEMS_ANNOTATION
-from dragoman.reporting.diagnosis import broken_plugins, reported_by_plugins
-from dragoman.reporting.problems import ProblemEvents, problem_event, summary
+from dragoman.plugins.hooks import Hooks
+from dragoman.settings.documents import check_document
+from dragoman.settings.installed import Installed
+from dragoman.status import server
+from dragoman.status.api_objects import PROBLEMS_ANNOTATION
+from dragoman.status.diagnosis import broken_plugins, reported_by_plugins
+from dragoman.status.problems import ProblemEvents, problem_event, summary
 from dragoman_hookspecs import Controller, DragomanError, RunController
 
 FIELD_MANAGER = "dragoman-controller"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from dragoman.aio.clock import Clock
+from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.claims.node_claims import NodeClaimReader
 from dragoman.kube.claims.reader import ClaimReader
 from dragoman.kube.claims.status import StatusWriter
@@ -13,7 +14,6 @@ from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.client.rest import REQUEST_TIMEOUT, KubeClient
 from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
-from dragoman.kube.slices.controller import SlicePublisher
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

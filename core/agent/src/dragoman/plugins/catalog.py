@@ -13,7 +13,6 @@ from importlib.metadata import EntryPoint
 
 from packaging.utils import canonicalize_name
 
-from dragoman.model.installed import Installed
 from dragoman.plugins.entrypoints import (
     PluginState,
     PluginStatus,
@@ -28,6 +27,7 @@ from dragoman.plugins.from_images import image_plugins
 from dragoman.plugins.hookcheck import KINDS
 from dragoman.plugins.importing import Rejected, StillLoading, check_descriptor, import_descriptors
 from dragoman.plugins.sections import section_path
+from dragoman.settings.installed import Installed
 from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, LinkPlugin
 
 Timeout = Callable[[PluginStatus], float]

@@ -13,9 +13,9 @@ from importlib.metadata import EntryPoint
 from typing import Any, TypeVar
 
 from dragoman.aio import overdue
-from dragoman.model.sections import RESERVED_KEY
 from dragoman.plugins.entrypoints import PluginState
 from dragoman.plugins.hookcheck import KINDS
+from dragoman.settings.sections import RESERVED_KEY
 from dragoman.text import bounded
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,

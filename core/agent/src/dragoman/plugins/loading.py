@@ -19,10 +19,7 @@ from typing import Any
 import pluggy
 from loguru import logger
 
-from dragoman.model.embedded_parameters import check_embedded
-from dragoman.model.installed import PLUGIN_PART, Installed, is_unconfigured
 from dragoman.model.packages import package_note
-from dragoman.model.sections import BrokenSettingsClass, CheckOverdue
 from dragoman.plugins.catalog import LONG_TIMEOUT, Catalog, Entry, Timeout, is_named
 from dragoman.plugins.entrypoints import PluginState, PluginStatus
 from dragoman.plugins.hookcheck import hook_errors, implemented
@@ -30,6 +27,9 @@ from dragoman.plugins.importing import Crashed, Rejected, StillLoading, run_with
 from dragoman.plugins.redacting import redacted_errors
 from dragoman.plugins.sections import Sections, section_path
 from dragoman.plugins.services import MetricsSource, PluginCluster
+from dragoman.settings.embedded_parameters import check_embedded
+from dragoman.settings.installed import PLUGIN_PART, Installed, is_unconfigured
+from dragoman.settings.sections import BrokenSettingsClass, CheckOverdue
 from dragoman_hookspecs import (
     PROJECT,
     Commands,

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, section_part
-from dragoman.model.sections import decode_section, is_disabled
+from dragoman.settings.installed import MANAGER_PART, PLUGIN_PART, section_part
+from dragoman.settings.sections import decode_section, is_disabled
 from dragoman_hookspecs import Descriptor
 
 

@@ -20,12 +20,12 @@ from dataclasses import replace
 
 from loguru import logger
 
-from dragoman.hooks import PluginMissing
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims import runtimes
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
+from dragoman.plugins.hooks import PluginMissing
 from dragoman.reconcile import forwarding, link_steps, standby
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence

@@ -13,7 +13,6 @@ from dataclasses import dataclass, field, replace
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.locks import Changes, KeyedLocks, SharedLocks
-from dragoman.hooks import Hooks, LazyRecords, PluginMissing
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.hook_records import to_record
 from dragoman.model.allocations.placement import SandboxTable
@@ -24,6 +23,7 @@ from dragoman.model.claims.parameters import Kind
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import Topology, conflict, needs_topology
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced
+from dragoman.plugins.hooks import Hooks, LazyRecords, PluginMissing
 from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
 from dragoman.reconcile.reallocated import ReallocatedClaims
 from dragoman.reconcile.runtime_calls import ContainerBlockers, RuntimeCalls

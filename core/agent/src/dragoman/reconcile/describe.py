@@ -14,7 +14,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TypeVar
 
-from dragoman.hooks import PluginMissing
 from dragoman.model.allocations.descriptions import (
     Findings,
     device_status,
@@ -27,6 +26,7 @@ from dragoman.model.allocations.descriptions import (
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.claims.claim import PreparedDevice, base_request
 from dragoman.model.claims.status import ClaimStatus
+from dragoman.plugins.hooks import PluginMissing
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import ContainerEdits, DeviceDescription, Link, Metadata, MetadataDevice, Record

@@ -16,11 +16,11 @@ from keyword import iskeyword
 from typing import Any, Final, cast
 
 from dragoman.cli.check.published import PublishedDevices
-from dragoman.config.spelling import may_be_unimported
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, key_of
-from dragoman.model.installed import Installed
 from dragoman.model.packages import package_note
 from dragoman.model.spelling import near_miss
+from dragoman.settings.installed import Installed
+from dragoman.settings.spelling import may_be_unimported
 from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.objects import DeviceSelector
 from dragoman_hookspecs import AddressProvider, DeviceManager, Fault, JsonObject, LinkPlugin

@@ -22,10 +22,10 @@ from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
 from dragoman.cli.check.settings import SettingsInputs
 from dragoman.cli.check.variables import has_variable
-from dragoman.config import LayeredFault, Settings, SettingsError, files
-from dragoman.config.layers import Layer, Stack
-from dragoman.model.installed import PLUGIN_PART, Installed
 from dragoman.model.spelling import near_miss
+from dragoman.settings import LayeredFault, Settings, SettingsError, files
+from dragoman.settings.installed import PLUGIN_PART, Installed
+from dragoman.settings.layers import Layer, Stack
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests

@@ -9,7 +9,7 @@ from typing import Final
 import msgspec
 
 from dragoman.cli import chart
-from dragoman.config.kinds import CLUSTER_CONFIGS, NODE_CONFIGS, SOURCE_ANNOTATION
+from dragoman.settings.kinds import CLUSTER_CONFIGS, NODE_CONFIGS, SOURCE_ANNOTATION
 from dragoman_hookspecs import Cluster, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import File, Manifest

@@ -12,7 +12,7 @@ from typing import Final
 from dragoman.cli.check.candidates import Plugins
 from dragoman.model.claims import policy
 from dragoman.model.claims.parameters import COMMON_KEYS
-from dragoman.model.installed import Installed
+from dragoman.settings.installed import Installed
 from dragoman.standard.plugins import PACKAGES
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at

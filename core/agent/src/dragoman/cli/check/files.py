@@ -17,7 +17,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from dragoman.builtin.fragments import fragment
 from dragoman.cli.check import node_reports, patches, unrelated, values
 from dragoman.cli.check.candidates import Plugins
 from dragoman.cli.check.charts import Charts, seems_our_values
@@ -28,10 +27,11 @@ from dragoman.cli.check.results import Results
 from dragoman.cli.check.settings import SettingsInputs
 from dragoman.cli.check.variables import has_variable
 from dragoman.cli.command_plugins import PluginCheck
-from dragoman.config import LayeredFault, Settings, SettingsError, files
-from dragoman.config.documents import is_cluster_object
-from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
-from dragoman.model.installed import Installed
+from dragoman.reload.fragments import fragment
+from dragoman.settings import LayeredFault, Settings, SettingsError, files
+from dragoman.settings.documents import is_cluster_object
+from dragoman.settings.installed import Installed
+from dragoman.settings.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman_allocator.validation.manifests import DRA_KINDS
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import Fault, JsonObject

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from dragoman.cli.check.results import Results
-from dragoman.config import LayeredFault
+from dragoman.settings import LayeredFault
 from dragoman_kit.commands.manifests import title
 
 Severity = Literal["error", "warning", "note"]

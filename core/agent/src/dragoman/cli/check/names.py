@@ -11,8 +11,8 @@ from typing import Final
 
 from dragoman.cli.check.candidates import Plugins, selection_of
 from dragoman.cli.check.references import ATTRIBUTES
-from dragoman.config.spelling import misspelt_manager
 from dragoman.model.spelling import near_miss
+from dragoman.settings.spelling import misspelt_manager
 from dragoman_allocator.cel import CompileError
 from dragoman_allocator.cel.reads import reads
 from dragoman_allocator.objects import DeviceSelector, DeviceSubRequest, ExactRequest

@@ -25,9 +25,9 @@ from dragoman.cli.command_plugins import (
     SettingsReader,
     StaticAddressCheck,
 )
-from dragoman.model.installed import PLUGIN_PART
-from dragoman.model.sections import is_disabled
 from dragoman.model.spelling import is_typo, near_miss
+from dragoman.settings.installed import PLUGIN_PART
+from dragoman.settings.sections import is_disabled
 from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest

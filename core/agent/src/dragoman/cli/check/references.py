@@ -16,8 +16,8 @@ from typing import Final
 
 from dragoman.cli.check.results import Results
 from dragoman.cli.check.variables import has_variable
-from dragoman.model.installed import MANAGER_PART
 from dragoman.model.spelling import is_typo
+from dragoman.settings.installed import MANAGER_PART
 from dragoman_hookspecs import ConfigWarning, JsonObject, Reference
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import Manifest

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from dragoman.cli.check import patches
 from dragoman.cli.check.variables import is_in_variable_text, is_variable
-from dragoman.config import LayeredFault
+from dragoman.settings import LayeredFault
 from dragoman_hookspecs import ConfigWarning, Fault
 from dragoman_kit.commands.manifests import Manifest, title
 from dragoman_kit.schema import below

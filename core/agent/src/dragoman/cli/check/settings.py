@@ -20,20 +20,20 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from dragoman.builtin.fragments import fragment
 from dragoman.cli.check import fragments, overlaps, values
 from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
-from dragoman.config import DEFAULT_FILE, LayeredFault, Settings, SettingsError, Source, controller_sections, files
-from dragoman.config.cluster_config import ClusterConfigSpec
-from dragoman.config.documents import Report, check_document, check_files, header_errors
-from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG
-from dragoman.config.layers import Layer
-from dragoman.config.loading import Files, layer_name
-from dragoman.config.verdict import many_devices
-from dragoman.model.installed import Installed, section_part, section_schemas
-from dragoman.model.sections import is_disabled
 from dragoman.plugins.blocked import block_effects, ineffective_blocks
+from dragoman.reload.fragments import fragment
+from dragoman.settings import DEFAULT_FILE, LayeredFault, Settings, SettingsError, Source, controller_sections, files
+from dragoman.settings.cluster_config import ClusterConfigSpec
+from dragoman.settings.documents import Report, check_document, check_files, header_errors
+from dragoman.settings.installed import Installed, section_part, section_schemas
+from dragoman.settings.kinds import CLUSTER_CONFIG, NODE_CONFIG
+from dragoman.settings.layers import Layer
+from dragoman.settings.loading import Files, layer_name
+from dragoman.settings.sections import is_disabled
+from dragoman.settings.verdict import many_devices
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests

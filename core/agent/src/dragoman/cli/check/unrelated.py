@@ -12,8 +12,8 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import Final
 
-from dragoman.config import Settings
 from dragoman.model.spelling import near_miss
+from dragoman.settings import Settings
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests

@@ -14,7 +14,7 @@ from dragoman.cli.formats import output_option, plain, show
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Listing, listing_options
-from dragoman.reporting.views import AllocationView
+from dragoman.status.views import AllocationView
 from dragoman_kit.commands import options as kit_options
 
 COLUMNS = (

@@ -14,19 +14,19 @@ from typing import Any, NamedTuple
 
 import click
 
-from dragoman.builtin.fragments.composition import compose
-from dragoman.builtin.fragments.fragment import of_drop_in, parse
 from dragoman.cli import descriptors
 from dragoman.cli.agent_client import ask, on_a_node
 from dragoman.cli.formats import output_option, show
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
-from dragoman.config import Loaded, SettingsError
-from dragoman.config.environment import LAYER_PREFIX
-from dragoman.config.layers import DEFAULTS, Layer, Path, walk
-from dragoman.config.loading import with_defaults
-from dragoman.model.installed import section_schemas
-from dragoman.model.sections import decode_section
+from dragoman.reload.fragments.composition import compose
+from dragoman.reload.fragments.fragment import of_drop_in, parse
+from dragoman.settings import Loaded, SettingsError
+from dragoman.settings.environment import LAYER_PREFIX
+from dragoman.settings.installed import section_schemas
+from dragoman.settings.layers import DEFAULTS, Layer, Path, walk
+from dragoman.settings.loading import with_defaults
+from dragoman.settings.sections import decode_section
 from dragoman_hookspecs import DragomanError, InvalidConfig
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.labels import LabelSelector

@@ -13,13 +13,13 @@ import click
 from dragoman import logs
 from dragoman.cli import descriptors
 from dragoman.cli.options import Options
-from dragoman.config import Settings, cluster_wide
-from dragoman.config.checks import dns_label, listen_address
 from dragoman.controller.host import ControllerHost
 from dragoman.controller.leader_election import Lease
 from dragoman.kube.client.access import Access
 from dragoman.plugins import PluginSet, PluginState, Sections, StartupRefused, contexts, load
 from dragoman.plugins.from_images import image_distributions
+from dragoman.settings import Settings, cluster_wide
+from dragoman.settings.checks import dns_label, listen_address
 from dragoman_hookspecs import Context, Controller
 
 _OWN_NAMESPACE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")

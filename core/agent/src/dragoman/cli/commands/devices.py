@@ -11,7 +11,7 @@ from dragoman.cli.agent_client import ask_for
 from dragoman.cli.formats import output_option, plain, show
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Listing, listing_options
-from dragoman.reporting.views import Amount, DeviceView
+from dragoman.status.views import Amount, DeviceView
 from dragoman_allocator.quantity import InvalidQuantity, ratio_text
 
 COLUMNS = (

@@ -14,7 +14,7 @@ from dragoman.cli.diff import proposal, release, report
 from dragoman.cli.diff.forecast import Forecast
 from dragoman.cli.formats import dump, output_option, plain
 from dragoman.cli.scope import Scope, access_options
-from dragoman.model.installed import Installed
+from dragoman.settings.installed import Installed
 from dragoman_hookspecs import DragomanError, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import File

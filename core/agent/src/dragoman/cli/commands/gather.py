@@ -28,8 +28,8 @@ from dragoman.cli.options import Options
 from dragoman.cli.scope import Scope, scope_options
 from dragoman.cli.status import cluster_overview
 from dragoman.cli.status.plugins import StatusPlugins
-from dragoman.config.redaction import redact_settings
 from dragoman.control.client import AgentUnreachable
+from dragoman.settings.redaction import redact_settings
 from dragoman_hookspecs import Cluster, Descriptor, DragomanError, JsonObject
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import CompactReader

@@ -16,10 +16,10 @@ from dragoman.cli.formats import output_option, plain, show
 from dragoman.cli.main import main
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Scope, access_options
-from dragoman.config import Settings
 from dragoman.control.client import AgentUnreachable
 from dragoman.plugins import PluginStatus, Sections, StartupRefused, contexts, load
 from dragoman.plugins.blocked import blocked_builtins
+from dragoman.settings import Settings
 from dragoman_hookspecs import Context, json_key
 
 FIELDS = ("name", "distribution", "version", "api", "kind", "type", "settings_key", "hooks", "state", "reason")

@@ -6,7 +6,7 @@ import click
 
 from dragoman.cli.agent_client import ask_for
 from dragoman.cli.options import Options
-from dragoman.reporting.views import ReleaseResult
+from dragoman.status.views import ReleaseResult
 
 
 @click.command("release")

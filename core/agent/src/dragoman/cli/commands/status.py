@@ -19,8 +19,8 @@ from dragoman.cli.options import Options
 from dragoman.cli.scope import Scope, scope_options
 from dragoman.cli.status import cluster_overview
 from dragoman.cli.status.plugins import StatusPlugins
-from dragoman.config.kinds import FRAGMENTS_POOL
-from dragoman.reporting.views import (
+from dragoman.settings.kinds import FRAGMENTS_POOL
+from dragoman.status.views import (
     ClusterOverview,
     DeviceView,
     NetworkUsage,

@@ -10,13 +10,13 @@ import click
 
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.timeouts import DEFAULT_WAIT
-from dragoman.builtin.node_config import last_applied
 from dragoman.cli.connection import cluster_settings, configured_access, named_access
 from dragoman.cli.options import Options
 from dragoman.cli.uninstall.cluster import Uninstaller
 from dragoman.cli.uninstall.node import remove_files
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
+from dragoman.reload.node_config import last_applied
 from dragoman_hookspecs.values import DURATION
 from dragoman_kit.commands import options as common_options
 from dragoman_kit.commands.reader import ClusterReader

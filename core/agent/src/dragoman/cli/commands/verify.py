@@ -9,7 +9,7 @@ import click
 from dragoman.cli.agent_client import ask_for
 from dragoman.cli.formats import plain, show
 from dragoman.cli.options import Options
-from dragoman.reporting.views import VerifyResult
+from dragoman.status.views import VerifyResult
 from dragoman_kit.commands.terminal import printable
 
 COLUMNS = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimStatus", "differences")

@@ -9,13 +9,13 @@ import click
 
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.timeouts import DEFAULT_WAIT
-from dragoman.builtin.node_config import last_applied
 from dragoman.cli.options import Options
-from dragoman.config import Settings
 from dragoman.control.client import AgentUnreachable, Connection
 from dragoman.kube.client.access import Access
 from dragoman.kube.clients import KubeClients
 from dragoman.kubelet.sockets import remove_dead_sockets
+from dragoman.reload.node_config import last_applied
+from dragoman.settings import Settings
 from dragoman_kit.commands import options as kit_options
 
 

@@ -9,10 +9,10 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from dragoman.cli.diff.release import CONTROLLER, Release
-from dragoman.config import Settings, SettingsError
-from dragoman.config.documents import check_document
-from dragoman.model.installed import Installed
-from dragoman.model.sections import decode_section
+from dragoman.settings import Settings, SettingsError
+from dragoman.settings.documents import check_document
+from dragoman.settings.installed import Installed
+from dragoman.settings.sections import decode_section
 from dragoman_hookspecs import (
     Consequence,
     Controller,

@@ -23,10 +23,10 @@ from dragoman.cli.diff.proposal import CONFIG_KINDS, Inputs, Proposed, by_name, 
 from dragoman.cli.diff.release import AGENT, CONTROLLER, SETTINGS, Parts, Release, installed_parts, prunes
 from dragoman.cli.diff.report import EmptiedClass, Group, Report
 from dragoman.cli.diff.usage import Classes, Impact
-from dragoman.config import Source
-from dragoman.config.loading import Files
-from dragoman.config.verdict import evaluate
-from dragoman.model.installed import MANAGER_PART, Installed
+from dragoman.settings import Source
+from dragoman.settings.installed import MANAGER_PART, Installed
+from dragoman.settings.loading import Files
+from dragoman.settings.verdict import evaluate
 from dragoman_hookspecs import DragomanError, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader

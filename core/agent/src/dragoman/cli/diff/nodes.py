@@ -11,17 +11,17 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
-from dragoman.builtin.fragments.composition import Composition, compose
-from dragoman.builtin.fragments.fragment import Fragment, essentials, of_drop_in, parse
 from dragoman.builtin_registry import is_blocked
 from dragoman.cli.diff.proposal import by_name
 from dragoman.cli.diff.release import AGENT, Release
-from dragoman.config import Loaded
-from dragoman.config.kinds import NODE_CONFIG, NODE_CONFIGS
-from dragoman.config.layers import Stack
-from dragoman.config.loading import Files, merged
-from dragoman.config.verdict import evaluate, only
-from dragoman.model.installed import Installed
+from dragoman.reload.fragments.composition import Composition, compose
+from dragoman.reload.fragments.fragment import Fragment, essentials, of_drop_in, parse
+from dragoman.settings import Loaded
+from dragoman.settings.installed import Installed
+from dragoman.settings.kinds import NODE_CONFIG, NODE_CONFIGS
+from dragoman.settings.layers import Stack
+from dragoman.settings.loading import Files, merged
+from dragoman.settings.verdict import evaluate, only
 from dragoman_hookspecs import JsonObject, ObjectReader, PlannedNodeConfig
 from dragoman_kit.commands import kinds
 

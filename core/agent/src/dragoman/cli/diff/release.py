@@ -13,10 +13,10 @@ from typing import Final
 
 from dragoman.cli import chart
 from dragoman.cli.diff.proposal import required
-from dragoman.config import DEFAULT_FILE, Source
-from dragoman.config.layers import Layer
-from dragoman.config.loading import Files
-from dragoman.model.installed import Installed, section_schemas
+from dragoman.settings import DEFAULT_FILE, Source
+from dragoman.settings.installed import Installed, section_schemas
+from dragoman.settings.layers import Layer
+from dragoman.settings.loading import Files
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader

@@ -20,10 +20,10 @@ import msgspec
 from dragoman.cli import cluster_devices
 from dragoman.cli.cluster_objects import ClusterObjects, decode
 from dragoman.cli.status.down_nodes import DownNodes
-from dragoman.config.spelling import suggestion
 from dragoman.model.causes import NO_FACTS, OptionalFacts
 from dragoman.model.claims.claim import Claim
-from dragoman.reporting.api_objects import (
+from dragoman.settings.spelling import suggestion
+from dragoman.status.api_objects import (
     AgentReport,
     Config,
     Lease,
@@ -32,8 +32,8 @@ from dragoman.reporting.api_objects import (
     ReportStatus,
     condition,
 )
-from dragoman.reporting.usage import pool_usage
-from dragoman.reporting.views import ClusterOverview, DeviceView, OneNodeOverview, ProblemView
+from dragoman.status.usage import pool_usage
+from dragoman.status.views import ClusterOverview, DeviceView, OneNodeOverview, ProblemView
 from dragoman_hookspecs import DragomanError, Health
 from dragoman_kit.heartbeats import Heartbeat
 from dragoman_kit.wording import some

@@ -12,8 +12,8 @@ from dataclasses import replace
 
 from dragoman.cli.cluster_objects import ClusterObjects
 from dragoman.model.claims.claim import Claim
-from dragoman.reporting.api_objects import Pod
-from dragoman.reporting.views import ProblemView
+from dragoman.status.api_objects import Pod
+from dragoman.status.views import ProblemView
 from dragoman_kit.nodes import NODE_DOWN, NodeState
 from dragoman_kit.wording import some
 

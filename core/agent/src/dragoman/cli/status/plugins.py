@@ -16,8 +16,8 @@ from dragoman.cli import command_plugins, plugin_commands
 from dragoman.cli.cluster_devices import DeviceId
 from dragoman.cli.cluster_objects import ClusterObjects, DeviceUsage, list_slices
 from dragoman.cli.status.down_nodes import without_failed_prepares
-from dragoman.reporting.usage import link_counts
-from dragoman.reporting.views import DeviceView, NetworkUsage, NodeOverview, Overview, ProblemView
+from dragoman.status.usage import link_counts
+from dragoman.status.views import DeviceView, NetworkUsage, NodeOverview, Overview, ProblemView
 from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, ObjectKind, Problem
 from dragoman_kit.commands.kinds import EVENTS, PODS, RESOURCE_CLAIMS, RESOURCE_SLICES
 from dragoman_kit.commands.reader import CompactReader, Forbidden

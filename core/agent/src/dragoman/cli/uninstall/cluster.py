@@ -14,11 +14,11 @@ from dataclasses import dataclass
 from http import HTTPStatus
 
 from dragoman.aio.clock import Clock
-from dragoman.config.kinds import API_VERSION, NODE_CONFIGS
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import DRA_ROOT
-from dragoman.reporting.api_objects import SPEC_BEFORE_UNINSTALL
+from dragoman.settings.kinds import API_VERSION, NODE_CONFIGS
+from dragoman.status.api_objects import SPEC_BEFORE_UNINSTALL
 from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader

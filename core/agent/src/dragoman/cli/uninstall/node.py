@@ -7,9 +7,9 @@ import shutil
 
 from dragoman.aio.clock import Clock
 from dragoman.app import wiring
-from dragoman.config import Settings, last_good
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
+from dragoman.settings import Settings, last_good
 from dragoman_hookspecs import DragomanError
 
 

@@ -8,8 +8,8 @@ from importlib.util import find_spec
 from pathlib import Path
 
 from dragoman.builtin_registry import is_blocked
-from dragoman.config.layers import Layer, Stack
-from dragoman.config.loading import Source, check, merged
+from dragoman.settings.layers import Layer, Stack
+from dragoman.settings.loading import Source, check, merged
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_testkit.sandbox import samples

@@ -1,0 +1,89 @@
+"""Computes which devices this node advertises, from the managers' scans, the ledger, the settings and health taints.
+
+The publisher asks for all of them, and prepare asks for one by its name. The rules are in ``model.devices``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+
+from dragoman.devices.publication import Amend, Decision, DecisionCache, Publication, Publishing, publication
+from dragoman.devices.scanner import NodeInventory
+from dragoman.model.allocations.plan import Known
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.devices.pools import pins
+from dragoman.model.slices.attributes import without_core_attributes
+from dragoman.plugins.hooks import Hooks, PluginMissing
+from dragoman_hookspecs import Allocation, Taint
+
+
+class Advertised:
+    """The advertised devices, computed from memory on each call.
+
+    ``rules`` returns the current settings for publishing, and ``rows`` the ledger's prepared devices. ``amend`` may
+    change what is decided for a device. A prepared device is *pinned* to the device pool that it was allocated from.
+    ``class_refusal`` returns why a manager's device does not serve an allocation's class, or "".
+    """
+
+    def __init__(
+        self,
+        *,
+        hooks: Hooks,
+        inventory: NodeInventory,
+        taints: Callable[[], Mapping[str, Taint]],
+        rows: Callable[[], Sequence[AllocationRow]],
+        rules: Callable[[], Publishing],
+        amend: Amend | None = None,
+        class_refusal: Callable[[str, Allocation], str] = lambda *_: "",
+    ) -> None:
+        self._hooks = hooks
+        self._inventory = inventory
+        self._taints = taints
+        self._rows = rows
+        self._rules = rules
+        self._amend = amend
+        self._class_refusal = class_refusal
+        self._decisions: DecisionCache = {}
+
+    def publication(self) -> Publication:
+        """Decide for every device whether and how it is published."""
+        merged, taints = self._inventory.merged(), self._taints()
+        return publication(
+            self._rules(), merged, pinned=pins(self._rows()), taints=taints, cache=self._decisions, amend=self._amend
+        )
+
+    def find(self, name: str) -> Known | None:
+        """Find a device to prepare, without the attributes that the agent adds.
+
+        A device that no longer matches a pool is found too: it was allocated while published, and a pod waits for it.
+        """
+        inventory = self._inventory.lookup(name)
+        rules = self._rules()
+        pinned = pins(row for row in self._rows() if row.key.device == name)
+        # The second attempt pins the device to "no pool", which finds it even if no pool's filter matches it.
+        pinned_to_no_pool = {name: frozenset({None})}
+        for pools in (pinned, pinned_to_no_pool):
+            # A copy, because a publication evicts all other devices from its cache.
+            cache = {name: self._decisions[name]} if name in self._decisions else None
+            for decision in publication(rules, inventory, pinned=pools, cache=cache).decisions:
+                if not decision.refusal:
+                    return self._known(decision, rules.driver)
+        return None
+
+    def _known(self, decision: Decision, driver: str) -> Known | None:
+        """Return the device with what prepare needs to know about its manager, or None if that is not loaded."""
+        try:
+            info = self._hooks.manager(decision.manager)
+        except PluginMissing:
+            return None
+        attributes = without_core_attributes(decision.device.attributes, driver=driver)
+        return Known(
+            device=replace(decision.device, attributes=attributes),
+            kind=info.kind,
+            distribution=info.distribution,
+            version=info.version,
+            logical_pool=decision.pool,
+            class_refusal=partial(self._class_refusal, decision.manager),
+        )

@@ -1,0 +1,68 @@
+"""Watches the cluster's ConfigFragments."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from http import HTTPStatus
+from typing import Final
+
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import Clock
+from dragoman.kube.client.collection import SYNCED, follow
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient
+from dragoman.reload.fragments.fragment import essentials
+from dragoman.settings.kinds import API_VERSION
+from dragoman_hookspecs import JsonObject
+
+PATH: Final = f"/apis/{API_VERSION}/configfragments"
+_FIRST_RETRY, _MAX_RETRY = 2.0, 60.0
+"""Seconds between attempts while the CRD or the permission is missing."""
+
+
+class FragmentClient:
+    """Follows all ConfigFragments of the cluster, and calls ``changed`` after each change."""
+
+    def __init__(self, client: KubeClient, clock: Clock, changed: Callable[[], None]) -> None:
+        self._client = client
+        self._clock = clock
+        self._changed = changed
+        self._backoff = Backoff(_FIRST_RETRY, _MAX_RETRY)
+        self._listed: dict[str, JsonObject] = {}
+        """The fragments that the running watch has delivered. Once it has delivered all, ``current`` is this dict."""
+        self.current: dict[str, JsonObject] | None = None
+        """The parts that matter (``essentials``) of all fragments by name, or None until they are known."""
+        self.denied = False
+        """Whether the API server denies access to them."""
+
+    async def watch(self) -> None:
+        """Follow the fragments until cancelled.
+
+        If the CRD is missing, there are no fragments. If access is denied, the last ones are kept, because an API
+        server that is starting denies everything for a moment.
+        """
+        self.current = None
+        while True:
+            self._listed = {}
+            try:
+                await follow(self._client, self._clock, PATH, self._on_event)
+            except ApiError as error:
+                self.denied = error.status != HTTPStatus.NOT_FOUND
+                if not self.denied:
+                    self.current = {}
+                self._changed()
+                logger.trace("cannot read ConfigFragments: {}", error)
+                await self._clock.sleep(self._backoff.next())
+
+    def _on_event(self, type_: str, body: JsonObject) -> None:
+        if type_ == SYNCED:
+            self.current, self.denied = self._listed, False
+            self._backoff.reset()
+        elif type_ == "DELETED":
+            self._listed.pop(body["metadata"]["name"], None)
+        else:
+            self._listed[body["metadata"]["name"]] = essentials(body)
+        if self.current is self._listed:  # false until the first list is complete
+            self._changed()

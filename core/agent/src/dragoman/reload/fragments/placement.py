@@ -1,0 +1,245 @@
+"""Decides which devices from ConfigFragments are offered, and in which pools.
+
+They go into their fragment's pools, never into the node's own. The node's own devices have precedence, and then those
+of older fragments: a device that conflicts with an earlier one is not offered.
+
+An *entry* is a named item of a list in a manager's settings. Each device has the name of its entry as an attribute,
+which is how the devices of fragments are told from the node's own. The *composition* is the result of adding the
+fragments' entries to the settings. A *cause* is a problem by which a manager says why it does not offer a device.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.causes import text_only_warnings
+from dragoman.model.devices.host_links import LinkUsage, Topology, host_conflict, moved_link
+from dragoman.model.devices.pools import PoolConfig, PoolFilter, assign, matches
+from dragoman.reload.fragments.composition import Composition, EntryKey, own_entries
+from dragoman.reload.fragments.fragment import entry_classes
+from dragoman.settings import Settings
+from dragoman.settings.installed import Installed
+from dragoman.settings.kinds import FRAGMENTS_POOL
+from dragoman_hookspecs import Allocation, Device, DeviceManager, Inventory, Problem
+from dragoman_kit.causes import not_offered
+from dragoman_kit.entries import ATTRIBUTE
+from dragoman_kit.managers._occupancy import Occupancy
+from dragoman_kit.networks import DefinitionEntry
+
+DEFAULT_POOL: Final = PoolConfig(name=FRAGMENTS_POOL, filter=PoolFilter())
+"""The pool of a fragment's device that matches none of that fragment's pools. No other pool can have this name."""
+
+Lists = Mapping[str, Inventory]
+"""What each manager's last scan has listed, by the manager's type."""
+
+
+class Placement:
+    """Answers the core's questions about the fragments' devices: ``pools``, ``class_refusal`` and ``adjust``.
+
+    ``settings`` are the node's own, without the fragments.
+    """
+
+    def __init__(self, settings: Settings, composition: Composition, installed: Installed) -> None:
+        self._pools = settings.pools
+        self._added = composition.added
+        """What the fragments have added, by manager and entry name, in the order of precedence."""
+        managers = (
+            plugin for plugin in installed.descriptors if isinstance(plugin, DeviceManager) and entry_classes(plugin)
+        )
+        self._own = {manager.type: own_entries(settings, manager).keys() for manager in managers}
+        """The names of the node's own entries, by manager."""
+        self._last_inputs: object = None
+        self._last_result: Lists = {}
+        """The result of the last ``adjust``, which is valid while its inputs are unchanged."""
+
+    def pools(self, device: Device, manager: str) -> Sequence[PoolConfig]:
+        """Return the only pool that a device of a fragment can be in, or nothing for any other device."""
+        key = self._key(device, manager)
+        if key is None:
+            return ()
+        pools = self._added[key].pools if key in self._added else []
+        for pool in pools:
+            if matches(pool.filter, device, manager):
+                return (pool,)
+        return (DEFAULT_POOL,)
+
+    def class_refusal(self, manager: str, allocation: Allocation) -> str:
+        """Return why a device of a Multus definition does not serve the allocation's class, or ""."""
+        key = self._key(allocation.device, manager)
+        fragments = self._added[key].fragments if key is not None and key in self._added else []
+        entry = DefinitionEntry.of((fragment.object_name, fragment.definition) for fragment in fragments)
+        report_as = allocation.parameters.report_as
+        if entry is None or entry.serves(allocation.device_class, report_as.name if report_as else ""):
+            return ""
+        return (
+            "it belongs to a Multus definition; use that definition's class, or let this class select its own devices "
+            "by pool or entry, and recreate the pod"
+        )
+
+    def adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
+        """Return the lists without those devices of fragments that conflict with a device that has precedence.
+
+        A warning in the manager's list explains each conflict. ``rows`` are the ledger's prepared devices.
+        """
+        held = {row.key.device: row for row in rows if not row.admin_access}
+        inputs = lists, set(held), topology
+        if inputs != self._last_inputs:
+            self._last_result = self._adjust(lists, held.values(), topology)
+            self._last_inputs = inputs
+        return self._last_result
+
+    def _key(self, device: Device, manager: str) -> EntryKey | None:
+        """Return the key of the added entry that the device comes from, or None for one of the node's own.
+
+        An entry that is not the node's own counts as added even if no fragment has it now, because the devices of a
+        deleted fragment stay in the manager's list until the next scan.
+        """
+        name = device.attributes.get(ATTRIBUTE)
+        if not isinstance(name, str) or manager not in self._own:
+            return None  # the device comes from no entry, or its manager takes no entries from fragments
+        return None if name in self._own[manager] else (manager, name)
+
+    def _adjust(self, lists: Lists, held: Iterable[AllocationRow], topology: Topology | None) -> Lists:
+        kept, by_entry = self._split(lists)
+
+        # Devices in use and the node's own devices come first.
+        earlier = _Earlier(topology or Topology(), self._origins(by_entry))
+        for row in held:
+            earlier.occupancy.add(row.manager, row.device)
+        for manager, devices in kept.items():
+            for device in devices:
+                in_pool = not assign(device, manager, self._pools).refusal
+                earlier.add_own(manager, device, in_pool=in_pool)
+
+        # Then admit the fragments' devices, entry by entry.
+        causes: dict[str, list[Problem]] = {manager: [] for manager in lists}
+        for key, devices in by_entry.items():
+            manager, _ = key
+            admitted, conflicts = earlier.admit(manager, devices)
+            kept[manager] += admitted
+            if key in self._added:
+                causes[manager] += (self._conflict(key, why) for why in conflicts)
+        return {
+            manager: self._listing(manager, listing, kept[manager], causes[manager])
+            for manager, listing in lists.items()
+        }
+
+    def _split(self, lists: Lists) -> tuple[dict[str, list[Device]], dict[EntryKey, list[Device]]]:
+        """Return the node's own devices by manager, and the others by entry in the order of precedence."""
+        own: dict[str, list[Device]] = {manager: [] for manager in lists}
+        by_entry: dict[EntryKey, list[Device]] = {key: [] for key in self._added if key[0] in lists}
+        for manager, listing in lists.items():
+            for device in listing.devices:
+                if key := self._key(device, manager):
+                    # A link that the host has routes on is offered only if it is selected by name. That is the right
+                    # of the node's administrator, so a name in a fragment does not count.
+                    by_entry.setdefault(key, []).append(replace(device, selected_by_name=False))
+                else:
+                    own[manager].append(device)
+        return own, by_entry
+
+    def _origins(self, by_entry: Mapping[EntryKey, Sequence[Device]]) -> dict[str, str]:
+        """Return the object that each device's fragment was generated from, if any, by the device's name."""
+        origins: dict[str, str] = {}
+        for key, added in self._added.items():
+            if origin := added.origin:
+                origins |= {device.name: origin for device in by_entry.get(key, ())}
+        return origins
+
+    def _conflict(self, key: EntryKey, evidence: str) -> Problem:
+        """Return the cause for an entry's devices that are left out. ``evidence`` says with what they conflict."""
+        manager, entry = key
+        added = self._added[key]
+        headline = f"{manager} devices of {added.origin or added.fragments[0].title} are not offered"
+        return not_offered("EntryConflict", headline, evidence, entries=[entry])
+
+    def _listing(
+        self, manager: str, listed: Inventory, kept: Sequence[Device], conflicts: Sequence[Problem]
+    ) -> Inventory:
+        """Return a manager's list with only the ``kept`` devices, and with the conflicts added to its causes."""
+        causes = [self._with_origin(manager, cause) for cause in listed.causes]
+        # Each cause also has a text among the warnings. Those texts are removed here, and added again with the causes.
+        rest = replace(listed, devices=tuple(kept), warnings=text_only_warnings(listed), causes=())
+        return rest.with_causes([*causes, *conflicts])
+
+    def _with_origin(self, manager: str, cause: Problem) -> Problem:
+        """Reword a cause to name what its device was generated from. The user has never seen the device's name."""
+        if cause.device and cause.evidence:
+            for entry in cause.entries:
+                added = self._added.get((manager, entry))
+                if added and added.origin:
+                    message = f"{manager} device of {added.origin} is not offered: {cause.evidence}"
+                    return replace(cause, message=message)
+        return cause
+
+
+class _Earlier:
+    """The devices that have precedence, with the three kinds of resource that they use.
+
+    ``origins`` maps a device's name to the object that its fragment was generated from. Messages name that instead.
+    """
+
+    def __init__(self, topology: Topology, origins: Mapping[str, str]) -> None:
+        self.occupancy = Occupancy()
+        """The parents and VLANs that the devices use."""
+        self._topology = topology
+        self._origins = origins
+        self._links = LinkUsage((), topology)
+        """The host links that the devices take or need."""
+        self._owners: dict[tuple[str, str], str] = {}
+        """The device that has each link, name and hardware identity; the keys come from ``_hardware``."""
+
+    def add_own(self, manager: str, device: Device, *, in_pool: bool) -> None:
+        """Add one of the node's own devices.
+
+        One that is never published, such as an uplink that a wildcard matches, reserves only its name and hardware.
+        """
+        self._reserve_hardware(device)
+        if in_pool and not host_conflict(device, self._topology):
+            self.occupancy.add(manager, device, also_untagged=True)
+            self._links.add(device)
+
+    def admit(self, manager: str, devices: Sequence[Device]) -> tuple[list[Device], list[str]]:
+        """Add and return the devices of one entry that conflict with no earlier one, and the others' conflicts."""
+        admitted, conflicts = [], []
+        for device in devices:
+            conflict = self._conflict(manager, device)
+            if not conflict:
+                admitted.append(device)
+            elif conflict not in conflicts:
+                conflicts.append(conflict)
+
+        # Added after the loop above, so that the devices of one entry are not compared with each other.
+        for device in admitted:
+            self._reserve_hardware(device)
+            self.occupancy.add(manager, device)
+            self._links.add(device)
+        return admitted, conflicts
+
+    def _conflict(self, manager: str, device: Device) -> str:
+        """Return why the device conflicts with an earlier one or with the host, or ""."""
+        for kind, value in _hardware(device):
+            if owner := self._owners.get((kind, value)):
+                return f"{kind} {value} belongs to {self._title(owner)}"
+        if conflict := self.occupancy.conflict(manager, device, self._title) or host_conflict(device, self._topology):
+            return conflict
+        rival = self._links.rival(device)
+        return rival.sentence(self._title(rival.device)) if rival else ""
+
+    def _title(self, device: str) -> str:
+        return self._origins.get(device, f"device {device}")
+
+    def _reserve_hardware(self, device: Device) -> None:
+        for key in _hardware(device):
+            self._owners.setdefault(key, device.name)
+
+
+def _hardware(device: Device) -> list[tuple[str, str]]:
+    """Return what only one device can have, as pairs of the word for messages and the value."""
+    exclusive = []
+    if link := moved_link(device):
+        exclusive.append(("link", link))
+    return [*exclusive, ("the name", device.name), ("hardware", device.identity)]

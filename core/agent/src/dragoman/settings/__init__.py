@@ -1,0 +1,24 @@
+"""Settings: layered files, the node's NodeConfig object and the environment, checked once into one frozen object.
+
+loaded = Source(Path("/etc/dragoman/settings.yaml"), environ=os.environ).load()
+loaded.settings.driver_name
+"""
+
+from dragoman.settings.environment import SectionSchemas
+from dragoman.settings.errors import LayeredFault, SettingsError
+from dragoman.settings.files import DEFAULT_FILE
+from dragoman.settings.loading import Loaded, Source, check_file
+from dragoman.settings.model import Limits, Paths, Settings
+
+__all__ = [
+    "DEFAULT_FILE",
+    "LayeredFault",
+    "Limits",
+    "Loaded",
+    "Paths",
+    "SectionSchemas",
+    "Settings",
+    "SettingsError",
+    "Source",
+    "check_file",
+]

@@ -1,0 +1,261 @@
+"""Reads the state of the running agent for probes, metrics, the NodeConfig's status and ``dragoman status``.
+
+During an upgrade a node has two agents, of which only the *active* one serves it and has the ledger open. A *decision*
+says whether and in which pool a device is published. ``builtins.use`` calls another built-in, and returns None if that
+is not available.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from dragoman.app.components import Components
+from dragoman.control.server import Call, Handler
+from dragoman.devices.publication import Decision
+from dragoman.ledger.ledger import Ledger
+from dragoman.model.errors import Unavailable
+from dragoman.model.handover import State
+from dragoman.model.problems import Problem
+from dragoman.plugins import PluginStatus
+from dragoman.settings.kinds import CLUSTER_CONFIG, NODE_CONFIG, SOURCE_ANNOTATION
+from dragoman.settings.loading import layer_name
+from dragoman.settings.losses import Loss
+from dragoman.status import diagnosis, peers
+from dragoman.status.chain import Diagnosis, Pools, diagnose
+from dragoman.status.manager_progress import ManagerFacts
+from dragoman.status.rows import allocation_views, device_views, failures, plugin_views, with_background_failure
+from dragoman.status.usage import pool_usage
+from dragoman.status.views import AllocationView, DeviceView, PoolUsage
+from dragoman_kit.entries import ATTRIBUTE
+from dragoman_kit.json_access import text_at
+
+_MAX_LOSSES = 20
+_WHILE_STARTING = "the other plugins are served meanwhile; SIGUSR1 logs where it waits"
+_NOT_REGISTERED = Problem(
+    reason="NotRegistered",
+    message="not registered with the kubelet",
+    advice="check that the kubelet runs and paths.kubeletRoot is its root folder",
+)
+
+
+def query(read: Callable[[], object]) -> Handler:
+    """Return a handler for the agent's control socket that takes no parameters and answers with ``read()``."""
+
+    async def handle(_: Call) -> object:
+        return read()
+
+    return handle
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeState:
+    """The problems, devices and pools of a node. An agent that is not ``active`` has no devices and pools."""
+
+    problems: Sequence[Problem]
+    """All problems, those that block readiness first."""
+    active: bool = False
+    devices: Sequence[DeviceView] = ()
+    pools: tuple[PoolUsage, ...] = ()
+    notes: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Inspector:
+    """A read-only view of the running agent. It computes everything from memory, and never waits."""
+
+    agent: Components
+
+    @property
+    def ledger(self) -> Ledger:
+        """The open ledger. If the agent is not active, this raises ``Unavailable``, as do the methods that use it."""
+        return self.agent.current.engine.context.ledger
+
+    def devices(self) -> list[DeviceView]:
+        """Return the rows of ``dragoman devices``."""
+        ledger, devices = self.ledger, self.agent.devices
+        health = self.agent.builtins.use(peers.HEALTH, lambda health: health.board.reports()) or ()
+        decisions = devices.advertised.publication().decisions
+        return device_views(decisions, devices.inventory.degraded(), health, ledger.of_device)
+
+    def allocations(self) -> list[AllocationView]:
+        """Return the rows of ``dragoman allocations``."""
+        return allocation_views(self.ledger, self.agent.current.engine.problems())
+
+    def plugins(self) -> list[PluginStatus]:
+        """Return the rows of ``dragoman plugins``."""
+        failing = self.agent.hooks.background_failures()
+        return [with_background_failure(status, failing.get(status, "")) for status in self.serving_plugins()]
+
+    def serving_plugins(self) -> list[PluginStatus]:
+        """Return the plugins' states without failures in the background, which keep none from serving claims."""
+        return plugin_views(self.agent.hooks.statuses(), self.agent.devices.inventory.degraded())
+
+    def unready(self) -> str:
+        """Return why the agent is not ready, or ""."""
+        return "; ".join(map(str, self._readiness_problems()))
+
+    def state(self) -> NodeState:
+        """Return what ``dragoman status`` shows."""
+        problems = self.agent_problems()
+        try:
+            devices = self.devices()
+        except Unavailable:
+            return NodeState(problems=problems)
+
+        chain = self.chain()
+        return NodeState(
+            problems=[*problems, *self.device_problems(devices), *chain.pool_problems, *self.claim_problems()],
+            notes=chain.notes,
+            active=True,
+            devices=devices,
+            pools=pool_usage((pool.name for pool in self.agent.live.now.pools), devices),
+        )
+
+    def agent_problems(self) -> list[Problem]:
+        """Return what is wrong with the agent, its settings and its plugins. This is cheap enough to poll."""
+        of_plugins = diagnosis.plugin_problems(self.plugins(), self.agent.live.now)
+        reported = diagnosis.reported_by_plugins(self.agent.plugins)
+        return [*self._readiness_problems(), *self._warnings(), *of_plugins, *reported]
+
+    def device_problems(self, devices: Sequence[DeviceView]) -> list[Problem]:
+        """Return what is wrong with the devices."""
+        # A device may come from a fragment that was generated from another object, its *origin*, such as a Multus
+        # definition. Messages name that object. The device's ``ATTRIBUTE`` is the name of its entry in the settings.
+        by_entry = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.entry_origins()) or {}
+        origins = {}
+        for known in self.agent.devices.inventory.merged().devices:
+            if origin := by_entry.get(str(known.device.attributes.get(ATTRIBUTE))):
+                origins[known.device.name] = origin
+        return list(diagnosis.device_problems(devices, origins))
+
+    def chain(self) -> Diagnosis:
+        """Return how far each manager and pool gets on the way to a published device, and what stops them."""
+        live, inventory = self.agent.live, self.agent.devices.inventory
+        facts = ManagerFacts(
+            plugins=self.serving_plugins(),
+            sections=live.now.device_manager_configs,
+            descriptors=self.agent.plugins.descriptors,
+            decisions=self.agent.devices.advertised.publication().decisions,
+            warnings=inventory.warnings_by_manager(),
+            links=inventory.link_names(),
+            losses=list(self._losses()),
+            unlisted={known.device.name for known in inventory.merged().devices if not known.seen},
+            in_pod=bool(live.now.pod_uid),
+        )
+
+        # The devices of ConfigFragments have their own pools.
+        placement = live.placement()
+        own: list[Decision] = []
+        added: list[Decision] = []
+        for decision in facts.decisions:
+            if placement and placement.pools(decision.device, decision.manager):
+                added.append(decision)
+            else:
+                own.append(decision)
+        added_pools = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.pools()) or ()
+
+        agent_problems = list(self._warnings())
+        if self.agent.devices.publisher.state.waits_for_kubelet:
+            agent_problems.append(_NOT_REGISTERED)
+        result = diagnose(facts, Pools(live.now.pools, own), Pools(added_pools, added), agent_problems)
+        # Every node's report has these notes, and generated settings can repeat one mistake for each namespace.
+        notes = [str(loss) for loss in facts.losses[:_MAX_LOSSES]]
+        if left_out := len(facts.losses) - len(notes):
+            notes.append(f"the settings have {left_out} more warnings; dragoman config check lists them")
+        return replace(result, notes=(*result.notes, *notes))
+
+    def _losses(self) -> Iterator[Loss]:
+        """Yield the settings that a later source of settings (a *layer*) overrides."""
+        return (replace(loss, layer=self._layer_title(loss.layer)) for loss in self.agent.live.loaded.losses)
+
+    def _layer_title(self, layer: str) -> str:
+        """Return a layer's name for messages.
+
+        The NodeConfig's layer is named after the ClusterConfig behind it, if any, since that is what the user wrote.
+        The NodeConfig's own name is left out, so that the message is the same on all nodes.
+        """
+        node_config = self.agent.live.node_config or {}
+        if layer != layer_name(node_config):
+            return layer
+        source = text_at(node_config, "metadata", "annotations", SOURCE_ANNOTATION)
+        return f"{CLUSTER_CONFIG} {source}" if source else NODE_CONFIG
+
+    def claim_problems(self) -> list[Problem]:
+        """Return what is wrong with claims. Raises ``Unavailable`` if the agent is not active."""
+        engine = self.agent.current.engine
+        others = self.agent.builtins.use(peers.CLAIM_PROBLEMS, lambda claims: claims.tracker().current()) or ()
+        return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
+
+    def _readiness_problems(self) -> Iterator[Problem]:
+        """Yield the problems that make the agent not ready."""
+        yield from (problem for problem in self.agent.problems.current() if problem.blocks_readiness)
+        # An agent that is still asking another for the node has not tried the kubelet or the runtime yet.
+        handover = self.agent.handover
+        if handover.state is State.ASKING:
+            yield _readiness_problem("NotActive", handover.reason)
+            return
+
+        # An old agent that *stands by* has handed over, but stays ready in case the new one fails.
+        if handover.reason and not handover.stands_by:
+            yield _readiness_problem("NotActive", handover.reason)
+        for status in self.agent.plugins.loading:
+            yield _readiness_problem("Recovering", f"{status} is still loading: {status.reason}", _WHILE_STARTING)
+        for status in self.agent.hooks.starting():
+            yield _readiness_problem("Recovering", f"{status} is still starting", _WHILE_STARTING)
+        for reason in self._recovery_reasons():
+            yield _readiness_problem("Recovering", reason)
+
+        registration, nri = self.agent.kubelet.registration.value, self.agent.nri.state
+        if not registration.registered:
+            message = f"{_NOT_REGISTERED.message}: {registration.reason}"
+            yield _readiness_problem(_NOT_REGISTERED.reason, message, _NOT_REGISTERED.advice)
+        if not nri.connected:
+            advice = "check that NRI is enabled and paths.nriSocket is its socket"
+            yield _readiness_problem("RuntimeDisconnected", f"not connected to the runtime: {nri.reason}", advice)
+
+    def _recovery_reasons(self) -> list[str]:
+        """Return why the rebuild of a lost ledger, and the recovery of the devices, have not finished."""
+        try:
+            engine = self.agent.current.engine
+        except Unavailable:
+            return []
+        return [reason for reason in (engine.rebuild.reason, engine.recovery.reason) if reason]
+
+    def _warnings(self) -> Iterator[Problem]:
+        """Yield the agent's problems that do not block readiness."""
+        live = self.agent.live
+        if live.file_error:
+            advice = "correct the file; dragoman config check FILE tests it"
+            yield Problem(reason="InvalidSettings", message=live.file_error, advice=advice)
+        if live.node_config_error:
+            message = f"the NodeConfig is rejected: {live.node_config_error}"
+            yield Problem(reason="InvalidSpec", message=message, advice="correct it, or the ClusterConfig behind it")
+        # Generated settings can repeat one mistake many times, and every node's report has these problems.
+        for fault in live.loaded.empty_values[:_MAX_LOSSES]:
+            message = f"{self._layer_title(fault.layer)}: {fault.path}: {fault.message}"
+            yield Problem(reason="EmptyValue", message=message, advice="until then, that part offers nothing")
+        for fault in live.loaded.controller_sections:
+            message = f"{self._layer_title(fault.layer)}: {fault.path}: {fault.message}"
+            yield Problem(reason="ControllerSettingsIgnored", message=message, advice="the other settings apply")
+        if live.need_restart:
+            message = f"a restart is needed for {', '.join(live.need_restart)}"
+            advice = "restart the agent"
+            if "driverName" in live.need_restart:
+                advice = "drain the node, then restart the agent"
+            yield Problem(reason="RestartRequired", message=message, advice=advice)
+
+        if error := self.agent.devices.publisher.state.error:
+            advice = "check the API server and the agent's permissions"
+            yield Problem(reason="PublishFailed", message=f"devices are not published: {error}", advice=advice)
+        yield from diagnosis.publish_problems(self.agent.devices.publisher.warnings)
+
+        yield from (problem for problem in self.agent.problems.current() if not problem.blocks_readiness)
+        yield from self.agent.own_problems()
+        for (name, _), reason in self.agent.builtins.failures.items():
+            advice = "the agent's log has the traceback; devices are served without it"
+            yield Problem(reason="PluginFailed", message=f"plugin {name}: {reason}", advice=advice)
+
+
+def _readiness_problem(reason: str, message: str, advice: str = "") -> Problem:
+    return Problem(reason=reason, message=message, advice=advice, blocks_readiness=True)
