@@ -68,6 +68,10 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [addresspools, addressblocks]
     verbs: [list, watch]
+  # Confirm that a pool is no longer stable, before its reservations are freed.
+  - apiGroups: [dragoman.dev]
+    resources: [addresspools]
+    verbs: [get]
   - apiGroups: [dragoman.dev]
     resources: [addresspools/status]
     verbs: [patch, update]
