@@ -12,16 +12,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from dragoman_hookspecs.hooks import (
-    _address_provider,
-    _commands,
-    _controller,
-    _lifecycle,
-    _link_plugin,
-    _manager,
-    _writer,
+from dragoman_hookspecs import (
+    address_provider,
+    commands,
+    controller,
+    lifecycle,
+    link_plugin,
+    manager,
+    writer,
 )
-from dragoman_hookspecs.hooks._address_provider import (
+from dragoman_hookspecs._markers import PROJECT, Hook, hookimpl, hooks_in, hookspec
+from dragoman_hookspecs.address_provider import (
     assign_addresses,
     attach_addresses,
     check_addresses,
@@ -30,10 +31,10 @@ from dragoman_hookspecs.hooks._address_provider import (
     recover_addresses,
     release_addresses,
 )
-from dragoman_hookspecs.hooks._commands import register_bundle, register_checks, register_commands, register_explainers
-from dragoman_hookspecs.hooks._controller import run_controller
-from dragoman_hookspecs.hooks._lifecycle import apply_settings, start, stop
-from dragoman_hookspecs.hooks._link_plugin import (
+from dragoman_hookspecs.commands import register_bundle, register_checks, register_commands, register_explainers
+from dragoman_hookspecs.controller import run_controller
+from dragoman_hookspecs.lifecycle import apply_settings, start, stop
+from dragoman_hookspecs.link_plugin import (
     admit_device,
     after_attach,
     after_detach,
@@ -46,7 +47,7 @@ from dragoman_hookspecs.hooks._link_plugin import (
     sweep_links,
     verify_links,
 )
-from dragoman_hookspecs.hooks._manager import (
+from dragoman_hookspecs.manager import (
     attach_device,
     check_config,
     container_edits,
@@ -61,8 +62,7 @@ from dragoman_hookspecs.hooks._manager import (
     watch_devices,
     watch_health,
 )
-from dragoman_hookspecs.hooks._markers import PROJECT, Hook, hookimpl, hooks_in, hookspec
-from dragoman_hookspecs.hooks._writer import prune_metadata, remove_metadata, report_pod, write_metadata
+from dragoman_hookspecs.writer import prune_metadata, remove_metadata, report_pod, write_metadata
 
 __all__ = [
     "HOOKS",
@@ -116,9 +116,7 @@ __all__ = [
     "write_metadata",
 ]
 
-HOOKS: Mapping[str, Hook] = hooks_in(
-    _lifecycle, _manager, _link_plugin, _address_provider, _writer, _controller, _commands
-)
+HOOKS: Mapping[str, Hook] = hooks_in(lifecycle, manager, link_plugin, address_provider, writer, controller, commands)
 """All hooks by name, grouped by the kind of plugin."""
 
 RESERVED_NAMES = frozenset(

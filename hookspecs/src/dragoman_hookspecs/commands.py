@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from dragoman_hookspecs import requests as req
 from dragoman_hookspecs._explainers import RegisterExplainers
+from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.descriptors import Commands, Descriptor
-from dragoman_hookspecs.hooks._markers import hook_of
 
 
 @hook_of(Descriptor)

@@ -7,8 +7,8 @@ lists the situations that an implementation must expect.
 from __future__ import annotations
 
 from dragoman_hookspecs import requests as req
+from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.descriptors import Descriptor
-from dragoman_hookspecs.hooks._markers import hook_of
 
 
 @hook_of(Descriptor)

@@ -20,10 +20,10 @@ from dragoman_hookspecs._link_plugins import (
     SweepLinks,
     VerifyLinks,
 )
+from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.allocations import JsonObject
 from dragoman_hookspecs.descriptors import LinkPlugin
 from dragoman_hookspecs.errors import InvalidConfig
-from dragoman_hookspecs.hooks._markers import hook_of
 
 
 @hook_of(LinkPlugin)

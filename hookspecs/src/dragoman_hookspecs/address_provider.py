@@ -8,9 +8,9 @@ situations that an implementation must expect.
 from __future__ import annotations
 
 from dragoman_hookspecs import requests as req
+from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.allocations import AssignedAddresses
 from dragoman_hookspecs.descriptors import AddressProvider
-from dragoman_hookspecs.hooks._markers import hook_of
 
 
 @hook_of(AddressProvider, required=True)

@@ -12,11 +12,11 @@ from collections.abc import Sequence
 
 from dragoman_hookspecs import requests as req
 from dragoman_hookspecs._container_edits import ContainerEdits
+from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.allocations import Attached, JsonObject, Metadata, Prepared
 from dragoman_hookspecs.descriptors import DeviceManager
 from dragoman_hookspecs.devices import Inventory
 from dragoman_hookspecs.errors import InvalidConfig
-from dragoman_hookspecs.hooks._markers import hook_of
 from dragoman_hookspecs.results import Recovered, Verified
 
 

@@ -6,8 +6,8 @@ A ``Writer`` needs ``write_metadata`` and ``remove_metadata``, unless ``report_p
 from __future__ import annotations
 
 from dragoman_hookspecs import requests as req
+from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.descriptors import Writer
-from dragoman_hookspecs.hooks._markers import hook_of
 from dragoman_hookspecs.results import WrittenMetadata
 
 

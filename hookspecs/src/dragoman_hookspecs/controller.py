@@ -6,8 +6,8 @@ A ``Controller`` needs ``run_controller``.
 from __future__ import annotations
 
 from dragoman_hookspecs import requests as req
+from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.descriptors import Controller
-from dragoman_hookspecs.hooks._markers import hook_of
 
 
 @hook_of(Controller, required=True)
