@@ -12,7 +12,7 @@ import pluggy
 import pytest
 
 import dragoman_hookspecs as api
-from dragoman_hookspecs import _explainers, _link_plugins, hooks, requests
+from dragoman_hookspecs import hooks
 
 SPECS: dict[str, Callable[..., Any]] = {name: hook.spec for name, hook in hooks.HOOKS.items()}
 QUESTIONS = ["When:", "How often:", "May already be true:", "Never:", "Raises:"]
@@ -43,7 +43,7 @@ def test_a_hook_is_a_plain_function_with_one_frozen_request_or_none(name: str) -
     assert len(parameters) <= 1
     for parameter in parameters:
         assert parameter.name == "request"
-        assert parameter.annotation.removeprefix("req.") == request_of(name)
+        assert parameter.annotation == request_of(name)
         assert getattr(api, request_of(name)).__dataclass_params__.frozen
 
 
@@ -59,16 +59,19 @@ def test_pluggy_takes_all_hooks() -> None:
     assert all(hasattr(manager.hook, name) for name in SPECS)
 
 
-def test_every_request_belongs_to_a_hook() -> None:
-    classes = [value for module in (requests, _link_plugins, _explainers) for value in vars(module).values()]
-    modules = {getattr(requests, name).__module__ for name in requests.__all__}
-    modules |= {_link_plugins.__name__, _explainers.__name__}
-    own = {each.__name__ for each in classes if dataclasses.is_dataclass(each) and each.__module__ in modules}
-    parts = {"MetadataClaim", "MetadataDevice", "PodDevice", "Attachment", "ClaimDevice", "DeviceDescription", "Pod"}
-    of_explainers = {"ObjectKind", "ExplainSubject", "ExplainStatus", "NetworkSummary", "Cause", "Origin", "Fact"}
-    assert own - parts - of_explainers - {"Reference"} == {
-        request_of(name) for name, spec in SPECS.items() if inspect.signature(spec).parameters
-    }
+@pytest.mark.parametrize("name", [name for name, spec in SPECS.items() if inspect.signature(spec).parameters])
+def test_a_request_stands_in_the_public_module_of_its_hook(name: str) -> None:
+    module = SPECS[name].__module__
+    assert getattr(api, request_of(name)).__module__ == module
+    assert "._" not in module
+
+
+def test_the_managers_module_opens_with_the_six_hooks_of_which_four_are_required() -> None:
+    required = ["discover_devices", "setup_device", "recover_devices", "free_device"]
+    of_manager = [name for name, hook in hooks.HOOKS.items() if hook.kind is api.DeviceManager]
+
+    assert of_manager[:6] == [*required, "watch_health", "device_metadata"]
+    assert [name for name in of_manager if hooks.HOOKS[name].required] == required
 
 
 def test_everything_that_is_exported_exists_and_everything_public_is_exported() -> None:

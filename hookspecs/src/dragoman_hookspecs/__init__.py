@@ -8,9 +8,11 @@ Import all types from this package. The hooks are specified in ``dragoman_hooksp
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector
 from dragoman_hookspecs._claim_config import merge_parameters, select_parameters
+from dragoman_hookspecs._cluster import Cluster, Connect, Connection
 from dragoman_hookspecs._container_edits import ContainerEdits, DeviceNode, Mount
 from dragoman_hookspecs._explainers import (
     Cause,
+    CheckParameters,
     Explainer,
     ExplainStatus,
     ExplainSubject,
@@ -19,25 +21,21 @@ from dragoman_hookspecs._explainers import (
     ObjectKind,
     ObjectReader,
     Origin,
-    RegisterExplainers,
+    ParameterFindings,
     StatusExplainer,
-)
-from dragoman_hookspecs._link_plugins import (
-    AdmitDevice,
-    AttachLink,
-    Attachment,
-    CheckLink,
-    CheckTakeover,
-    ClaimDevice,
-    DescribeClaim,
-    DetachLink,
-    DeviceDescription,
-    Pod,
-    SweepLinks,
-    VerifyLinks,
 )
 from dragoman_hookspecs._previews import Consequence, PlannedNodeConfig, PreviewChange
 from dragoman_hookspecs._problems import Problem
+from dragoman_hookspecs.address_provider import (
+    AssignAddresses,
+    AttachAddresses,
+    CheckAddresses,
+    CheckStandby,
+    DetachAddresses,
+    NetworkLink,
+    RecoverAddresses,
+    ReleaseAddresses,
+)
 from dragoman_hookspecs.allocations import (
     AddressLease,
     Allocation,
@@ -58,6 +56,15 @@ from dragoman_hookspecs.allocations import (
     Route,
     Target,
 )
+from dragoman_hookspecs.commands import (
+    CheckObjects,
+    Reference,
+    RegisterBundle,
+    RegisterChecks,
+    RegisterCommands,
+    RegisterExplainers,
+)
+from dragoman_hookspecs.controller import RunController
 from dragoman_hookspecs.descriptors import (
     COMMON_PARAMETERS,
     HOST_ONLY,
@@ -106,54 +113,48 @@ from dragoman_hookspecs.errors import (
 )
 from dragoman_hookspecs.hooks import PROJECT, hookimpl
 from dragoman_hookspecs.interface import Channels, Dns, Ethtool, Neighbour, RateLimit, ReportAs, Rings, Rule, Vrf
-from dragoman_hookspecs.naming import json_key
-from dragoman_hookspecs.requests import (
-    ApplySettings,
-    AssignAddresses,
-    AttachAddresses,
+from dragoman_hookspecs.lifecycle import ApplySettings, Start
+from dragoman_hookspecs.link_plugin import (
+    AdmitDevice,
+    AttachLink,
+    Attachment,
+    CheckLink,
+    CheckTakeover,
+    ClaimDevice,
+    DescribeClaim,
+    DetachLink,
+    DeviceDescription,
+    Pod,
+    SweepLinks,
+    VerifyLinks,
+)
+from dragoman_hookspecs.manager import (
     AttachDevice,
-    CheckAddresses,
     CheckConfig,
-    CheckObjects,
-    CheckParameters,
-    CheckStandby,
-    Cluster,
-    Connect,
-    Connection,
     DescribeDevice,
-    DetachAddresses,
     DetachDevice,
     FreeDevice,
-    MetadataClaim,
-    MetadataDevice,
-    NetworkLink,
+    Health,
+    HealthReport,
     PlanDevice,
-    PodDevice,
-    PruneMetadata,
-    RecoverAddresses,
     RecoverDevices,
-    Reference,
-    RegisterBundle,
-    RegisterChecks,
-    RegisterCommands,
-    ReleaseAddresses,
-    RemoveMetadata,
-    ReportPod,
-    RunController,
+    Recovered,
+    Recovery,
     SetupDevice,
-    Start,
+    Verified,
     VerifyDevices,
     WatchDevices,
     WatchHealth,
-    WriteMetadata,
 )
-from dragoman_hookspecs.results import (
-    Health,
-    HealthReport,
-    ParameterFindings,
-    Recovered,
-    Recovery,
-    Verified,
+from dragoman_hookspecs.naming import json_key
+from dragoman_hookspecs.writer import (
+    MetadataClaim,
+    MetadataDevice,
+    PodDevice,
+    PruneMetadata,
+    RemoveMetadata,
+    ReportPod,
+    WriteMetadata,
     WrittenMetadata,
 )
 

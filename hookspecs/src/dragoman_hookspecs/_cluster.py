@@ -5,12 +5,11 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
-from dataclasses import dataclass
 from pathlib import Path
-from typing import Protocol
+from typing import NoReturn, Protocol
 
 from dragoman_hookspecs.allocations import JsonObject
-from dragoman_hookspecs.errors import Fault
+from dragoman_hookspecs.errors import DragomanError
 
 
 class Cluster(Protocol):
@@ -69,20 +68,13 @@ class Connect(Protocol):
         """Connect. Raises ``DragomanError``."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RunController:
-    """What a controller gets to do its work: access to the cluster, and the signal to stop."""
+class NoCluster:
+    """A ``Cluster`` whose API server never answers. A plugin has to handle that error anyway."""
 
-    cluster: Cluster
-    """The API server."""
-    stopped: threading.Event
-    """Set when the controller is to stop. Return soon after that."""
-    metrics: Callable[[Callable[[], str]], None] = lambda _: None
-    """``metrics(function)`` registers a function that returns Prometheus text, in place of an earlier one. The function
-    is called, from any thread, for each request to ``/metrics``."""
-    ready: Callable[[Callable[[], str]], None] = lambda _: None
-    """``ready(function)`` does the same for ``/readyz``. The function returns why the controller is not ready, or ""
-    once it is. A controller that registers none is ready as soon as it runs."""
-    check_settings: Callable[[JsonObject], Sequence[Fault]] = lambda _: ()
-    """``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig or
-    ClusterConfig."""
+    def _fail(self, *_arguments: object, **_keywords: object) -> NoReturn:
+        raise DragomanError(
+            "Context.cluster has no API server here: only a node plugin in the agent has one. "
+            "A controller or command uses the request of its hook, and a test passes a cluster to its Context"
+        )
+
+    get = list = watch = apply = create = update = delete = _fail

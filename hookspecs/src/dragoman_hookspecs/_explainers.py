@@ -12,7 +12,7 @@ from typing import Protocol
 
 from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.allocations import JsonObject
-from dragoman_hookspecs.results import ParameterFindings
+from dragoman_hookspecs.errors import Fault
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,6 +118,17 @@ Explainer = Callable[[ExplainSubject], Iterable[Cause | Origin | Fact]]
 """Returns what a plugin knows about one subject, the most important cause first."""
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParameterFindings:
+    """What a check of a claim's parameters has found. Commands get it from ``RegisterCommands.check_parameters``."""
+
+    errors: Sequence[Fault] = ()
+    """Mistakes for which the agent on any node would refuse the claim."""
+    warnings: Sequence[Fault] = ()
+    """Findings that do not make the agent refuse the claim. Findings that make only some nodes refuse it, depending on
+    their plugins, are warnings too."""
+
+
 class CheckParameters(Protocol):
     """Checks a ``resource.k8s.io/v1`` ResourceClaim's parameters for ``driver``, by the agent's rules.
 
@@ -188,17 +199,3 @@ StatusExplainer = Callable[[ExplainStatus], Iterable[NetworkSummary | Problem | 
 A ``Problem`` makes ``status`` exit with 3. It is left out if an agent or the controller already reports a problem with
 the same ``reason``.
 """
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RegisterExplainers:
-    """The functions with which a plugin registers its explainers.
-
-    An explainer returns or yields any number of ``Cause``, ``Origin`` and ``Fact``. It gets the subjects of every DRA
-    driver, and pods without claims, so it should read ``objects`` only once it knows that a subject concerns it.
-    """
-
-    add: Callable[[Explainer], None]
-    """``add(explainer)`` registers a function that takes an ``ExplainSubject``, and is called for each subject."""
-    add_status: Callable[[StatusExplainer], None] = lambda _: None
-    """``add_status(explainer)`` registers a ``StatusExplainer``, which ``dragoman status`` calls."""

@@ -5,13 +5,19 @@ A ``Controller`` needs ``run_controller``.
 
 from __future__ import annotations
 
-from dragoman_hookspecs import requests as req
+import threading
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from dragoman_hookspecs._cluster import Cluster
 from dragoman_hookspecs._markers import hook_of
+from dragoman_hookspecs.allocations import JsonObject
 from dragoman_hookspecs.descriptors import Controller
+from dragoman_hookspecs.errors import Fault
 
 
 @hook_of(Controller, required=True)
-def run_controller(request: req.RunController) -> None:
+def run_controller(request: RunController) -> None:
     """Run a cluster controller until ``request.stopped``.
 
     When: ``dragoman controller`` runs.
@@ -21,3 +27,22 @@ def run_controller(request: req.RunController) -> None:
     Never: outlive ``request.stopped`` by more than a second.
     Raises: any error is logged, and the controller is started again.
     """
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RunController:
+    """What a controller gets to do its work: access to the cluster, and the signal to stop."""
+
+    cluster: Cluster
+    """The API server."""
+    stopped: threading.Event
+    """Set when the controller is to stop. Return soon after that."""
+    metrics: Callable[[Callable[[], str]], None] = lambda _: None
+    """``metrics(function)`` registers a function that returns Prometheus text, in place of an earlier one. The function
+    is called, from any thread, for each request to ``/metrics``."""
+    ready: Callable[[Callable[[], str]], None] = lambda _: None
+    """``ready(function)`` does the same for ``/readyz``. The function returns why the controller is not ready, or ""
+    once it is. A controller that registers none is ready as soon as it runs."""
+    check_settings: Callable[[JsonObject], Sequence[Fault]] = lambda _: ()
+    """``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig or
+    ClusterConfig."""

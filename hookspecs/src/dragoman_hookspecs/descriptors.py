@@ -15,8 +15,7 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any, Literal
 
-from dragoman_hookspecs._cluster import Cluster
-from dragoman_hookspecs._no_cluster import NoCluster
+from dragoman_hookspecs._cluster import Cluster, NoCluster
 from dragoman_hookspecs._previews import Consequence, PlannedNodeConfig, PreviewChange
 from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.allocations import Allocation, HeldDevice, JsonObject, Parameters

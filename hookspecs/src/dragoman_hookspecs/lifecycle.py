@@ -6,13 +6,19 @@ lists the situations that an implementation must expect.
 
 from __future__ import annotations
 
-from dragoman_hookspecs import requests as req
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
 from dragoman_hookspecs._markers import hook_of
+from dragoman_hookspecs.allocations import Record
 from dragoman_hookspecs.descriptors import Descriptor
+
+# --- Hooks ------------------------------------------------------------------------------------------------------------
 
 
 @hook_of(Descriptor)
-def start(request: req.Start) -> None:
+def start(request: Start) -> None:
     """Open handles and create what the settings ask for. Optional.
 
     When: after ``create`` and before any other hook but ``check_takeover``. Plugins start in name order.
@@ -36,7 +42,7 @@ def stop() -> None:
 
 
 @hook_of(Descriptor)
-def apply_settings(request: req.ApplySettings) -> None:
+def apply_settings(request: ApplySettings) -> None:
     """Switch to new settings. Optional: without it, core stops, recreates and recovers the plugin.
 
     When: the plugin's section has changed and passed validation.
@@ -46,3 +52,30 @@ def apply_settings(request: req.ApplySettings) -> None:
     Never: apply part of a change. Either raise before the first side effect or finish.
     Raises: any error is reported, and the old settings stay in force.
     """
+
+
+# --- Requests ---------------------------------------------------------------------------------------------------------
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Start:
+    """What a plugin learns when it starts.
+
+    If the ledger was lost, the records are incomplete. So delete nothing until ``recover_devices`` is called with
+    ``complete`` set.
+    """
+
+    records: Sequence[Record] = ()
+    """Everything the ledger holds for this manager, finished or not. Empty for other plugin kinds."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ApplySettings:
+    """A change of the plugin's settings."""
+
+    old: Any
+    """The settings in force, an instance of the descriptor's settings class."""
+    new: Any
+    """The settings to switch to, of the same class."""
+    records: Sequence[Record] = ()
+    """As in ``Start``."""

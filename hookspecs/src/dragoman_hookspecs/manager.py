@@ -8,16 +8,20 @@ link had on the host before it was moved.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import enum
+import threading
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 
-from dragoman_hookspecs import requests as req
 from dragoman_hookspecs._container_edits import ContainerEdits
 from dragoman_hookspecs._markers import hook_of
-from dragoman_hookspecs.allocations import Attached, JsonObject, Metadata, Prepared
+from dragoman_hookspecs._problems import Problem
+from dragoman_hookspecs.allocations import Allocation, Attached, JsonObject, Metadata, Netns, Prepared, Record
 from dragoman_hookspecs.descriptors import DeviceManager
-from dragoman_hookspecs.devices import Inventory
+from dragoman_hookspecs.devices import Device, Inventory
 from dragoman_hookspecs.errors import InvalidConfig
-from dragoman_hookspecs.results import Recovered, Verified
+
+# --- The six hooks ----------------------------------------------------------------------------------------------------
 
 
 @hook_of(DeviceManager, required=True)
@@ -32,44 +36,8 @@ def discover_devices() -> Inventory:  # type: ignore[empty-body]
     """
 
 
-@hook_of(DeviceManager)
-def watch_devices(request: req.WatchDevices) -> None:
-    """Call ``request.changed()`` whenever a new scan is needed. Optional.
-
-    When: after ``start``, on its own thread.
-    How often: once; restarted with backoff if it returns early or raises.
-    May already be true: devices changed before the watch began. Core scans after starting it.
-    Never: keep running for more than a second after ``request.stopped`` is set.
-    Raises: any error is logged.
-    """
-
-
-@hook_of(DeviceManager)
-def check_config(request: req.CheckConfig) -> InvalidConfig | None:
-    """Validate the parameters for a device; return None if they are fine. Optional.
-
-    When: during prepare, for every device of the claim, before any side effect.
-    How often: any number of times. The same request must get the same result.
-    May already be true: nothing.
-    Never: read or change the state of the node.
-    Raises: ``InvalidConfig``, raised or returned, fails the claim and is shown to the user.
-    """
-
-
-@hook_of(DeviceManager)
-def plan_device(request: req.PlanDevice) -> JsonObject:  # type: ignore[empty-body]
-    """Return what setup will do and what is needed to undo it, such as the previous settings. Optional.
-
-    When: after validation. The plan is stored durably before ``setup_device`` runs.
-    How often: once per prepare attempt.
-    May already be true: allocations in ``request.others`` are planned but not set up, so the kernel does not show them.
-    Never: change anything.
-    Raises: any error fails the claim.
-    """
-
-
 @hook_of(DeviceManager, required=True)
-def setup_device(request: req.SetupDevice) -> Prepared:  # type: ignore[empty-body]
+def setup_device(request: SetupDevice) -> Prepared:  # type: ignore[empty-body]
     """Make the device ready for this allocation, and return what to attach.
 
     When: during prepare, in the order of the allocation results.
@@ -80,47 +48,8 @@ def setup_device(request: req.SetupDevice) -> Prepared:  # type: ignore[empty-bo
     """
 
 
-@hook_of(DeviceManager)
-def attach_device(request: req.AttachDevice) -> Attached:  # type: ignore[empty-body]
-    """Make the prepared device available in the pod's network namespace, and configure it.
-
-    When: the pod's sandbox starts, or is found without its device. A moved link's snapshot is already stored.
-    How often: once per sandbox; again after ``detach_device`` if an attempt failed.
-    May already be true: an interrupted attempt moved or renamed the link.
-    Never: move a link whose identity differs from the record.
-    Raises: after ``LinkMissing``, core recovers the device and retries. After ``AttachPending`` it leaves the device in
-    the pod and repeats the call every second. After any other error it detaches and retries. The pod's containers wait
-    meanwhile.
-    """
-
-
-@hook_of(DeviceManager)
-def detach_device(request: req.DetachDevice) -> JsonObject:  # type: ignore[empty-body]
-    """Return the device to the host as the snapshot describes it, and return its new state.
-
-    When: the sandbox stops, an attach failed or was interrupted, or the claim is unprepared while attached.
-    ``request.netns`` is None if the namespace is gone.
-    How often: until it succeeds.
-    May already be true: the link is back, was never moved, or was destroyed with the namespace.
-    Never: touch a link with another identity, or raise because the link is gone for good.
-    Raises: after any error the record and its snapshot stay for a retry. The device is not freed until that succeeds.
-    """
-
-
 @hook_of(DeviceManager, required=True)
-def free_device(request: req.FreeDevice) -> None:
-    """Undo ``setup_device``: restore the previous settings and delete created links.
-
-    When: at unprepare, and after a failed or interrupted prepare.
-    How often: until it succeeds.
-    May already be true: setup did not run or finish (``record.prepared`` is None), or the device is free or gone.
-    Never: delete a link that is not tagged as created for this allocation.
-    Raises: any error keeps the record for a retry.
-    """
-
-
-@hook_of(DeviceManager, required=True)
-def recover_devices(request: req.RecoverDevices) -> Sequence[Recovered]:  # type: ignore[empty-body]
+def recover_devices(request: RecoverDevices) -> Sequence[Recovered]:  # type: ignore[empty-body]
     """Check each record, recreate its device if needed, and return the outcomes in the same order.
 
     When: after ``start`` with all prepared records, and with single records when a device is lost or has drifted. Only
@@ -134,8 +63,99 @@ def recover_devices(request: req.RecoverDevices) -> Sequence[Recovered]:  # type
     """
 
 
+@hook_of(DeviceManager, required=True)
+def free_device(request: FreeDevice) -> None:
+    """Undo ``setup_device``: restore the previous settings and delete created links.
+
+    When: at unprepare, and after a failed or interrupted prepare.
+    How often: until it succeeds.
+    May already be true: setup did not run or finish (``record.prepared`` is None), or the device is free or gone.
+    Never: delete a link that is not tagged as created for this allocation.
+    Raises: any error keeps the record for a retry.
+    """
+
+
 @hook_of(DeviceManager)
-def verify_devices(request: req.VerifyDevices) -> Sequence[Verified]:  # type: ignore[empty-body]
+def watch_health(request: WatchHealth) -> None:
+    """Report device health, and repeat each report before its timeout. Optional: without it, scans decide health.
+
+    When: after ``start``, on its own thread. Its reports replace core's check of the links in ``depends_on``, unless
+    the descriptor has ``health_from_scans``.
+    How often: once; restarted with backoff if it returns early or raises.
+    May already be true: devices are in pods.
+    Never: repeat old results while a probe hangs, or run for more than a second after ``request.stopped`` is set.
+    Raises: any error makes the health of this manager's devices unknown.
+    """
+
+
+@hook_of(DeviceManager)
+def device_metadata(request: DescribeDevice) -> Metadata:  # type: ignore[empty-body]
+    """Return what the workload can read about the device besides its published attributes. Optional.
+
+    When: at prepare, and after attach with ``record.attached`` set.
+    How often: any number of times. The same record must get the same result.
+    May already be true: the settings have changed since the device was prepared.
+    Never: change the node, or read the settings instead of the record.
+    Raises: any error fails the claim.
+    """
+
+
+# --- Further hooks, all optional --------------------------------------------------------------------------------------
+
+
+@hook_of(DeviceManager)
+def check_config(request: CheckConfig) -> InvalidConfig | None:
+    """Validate the parameters for a device; return None if they are fine. Optional.
+
+    When: during prepare, for every device of the claim, before any side effect.
+    How often: any number of times. The same request must get the same result.
+    May already be true: nothing.
+    Never: read or change the state of the node.
+    Raises: ``InvalidConfig``, raised or returned, fails the claim and is shown to the user.
+    """
+
+
+@hook_of(DeviceManager)
+def plan_device(request: PlanDevice) -> JsonObject:  # type: ignore[empty-body]
+    """Return what setup will do and what is needed to undo it, such as the previous settings. Optional.
+
+    When: after validation. The plan is stored durably before ``setup_device`` runs.
+    How often: once per prepare attempt.
+    May already be true: allocations in ``request.others`` are planned but not set up, so the kernel does not show them.
+    Never: change anything.
+    Raises: any error fails the claim.
+    """
+
+
+@hook_of(DeviceManager)
+def attach_device(request: AttachDevice) -> Attached:  # type: ignore[empty-body]
+    """Make the prepared device available in the pod's network namespace, and configure it.
+
+    When: the pod's sandbox starts, or is found without its device. A moved link's snapshot is already stored.
+    How often: once per sandbox; again after ``detach_device`` if an attempt failed.
+    May already be true: an interrupted attempt moved or renamed the link.
+    Never: move a link whose identity differs from the record.
+    Raises: after ``LinkMissing``, core recovers the device and retries. After ``AttachPending`` it leaves the device in
+    the pod and repeats the call every second. After any other error it detaches and retries. The pod's containers wait
+    meanwhile.
+    """
+
+
+@hook_of(DeviceManager)
+def detach_device(request: DetachDevice) -> JsonObject:  # type: ignore[empty-body]
+    """Return the device to the host as the snapshot describes it, and return its new state.
+
+    When: the sandbox stops, an attach failed or was interrupted, or the claim is unprepared while attached.
+    ``request.netns`` is None if the namespace is gone.
+    How often: until it succeeds.
+    May already be true: the link is back, was never moved, or was destroyed with the namespace.
+    Never: touch a link with another identity, or raise because the link is gone for good.
+    Raises: after any error the record and its snapshot stay for a retry. The device is not freed until that succeeds.
+    """
+
+
+@hook_of(DeviceManager)
+def verify_devices(request: VerifyDevices) -> Sequence[Verified]:  # type: ignore[empty-body]
     """Compare each record with the host, and return the results in the same order. Optional.
 
     When: every few seconds with all prepared records, and with single records before and after a repair. Core itself
@@ -150,32 +170,19 @@ def verify_devices(request: req.VerifyDevices) -> Sequence[Verified]:  # type: i
 
 
 @hook_of(DeviceManager)
-def watch_health(request: req.WatchHealth) -> None:
-    """Report device health, and repeat each report before its timeout. Optional: without it, scans decide health.
+def watch_devices(request: WatchDevices) -> None:
+    """Call ``request.changed()`` whenever a new scan is needed. Optional.
 
-    When: after ``start``, on its own thread. Its reports replace core's check of the links in ``depends_on``, unless
-    the descriptor has ``health_from_scans``.
+    When: after ``start``, on its own thread.
     How often: once; restarted with backoff if it returns early or raises.
-    May already be true: devices are in pods.
-    Never: repeat old results while a probe hangs, or run for more than a second after ``request.stopped`` is set.
-    Raises: any error makes the health of this manager's devices unknown.
+    May already be true: devices changed before the watch began. Core scans after starting it.
+    Never: keep running for more than a second after ``request.stopped`` is set.
+    Raises: any error is logged.
     """
 
 
 @hook_of(DeviceManager)
-def device_metadata(request: req.DescribeDevice) -> Metadata:  # type: ignore[empty-body]
-    """Return what the workload can read about the device besides its published attributes. Optional.
-
-    When: at prepare, and after attach with ``record.attached`` set.
-    How often: any number of times. The same record must get the same result.
-    May already be true: the settings have changed since the device was prepared.
-    Never: change the node, or read the settings instead of the record.
-    Raises: any error fails the claim.
-    """
-
-
-@hook_of(DeviceManager)
-def container_edits(request: req.DescribeDevice) -> ContainerEdits:  # type: ignore[empty-body]
+def container_edits(request: DescribeDevice) -> ContainerEdits:  # type: ignore[empty-body]
     """Return the device nodes, environment variables and mounts for the container. Optional.
 
     When: whenever the device's CDI spec is written, at prepare and later.
@@ -184,3 +191,185 @@ def container_edits(request: req.DescribeDevice) -> ContainerEdits:  # type: ign
     Never: change the node, or read the settings instead of the record.
     Raises: any error fails the claim.
     """
+
+
+# --- Requests and results of the six hooks ----------------------------------------------------------------------------
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetupDevice:
+    """The allocation to set up."""
+
+    allocation: Allocation
+    """The device, with its claim and parameters."""
+    plan: JsonObject
+    """The result of ``plan_device``; empty without that hook."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecoverDevices:
+    """The devices to check, and to recreate if needed."""
+
+    records: Sequence[Record]
+    """Prepared records of this manager."""
+    complete: bool = False
+    """Whether these are all its records. Only then may it delete what it has created and no record names."""
+
+
+class Recovery(enum.Enum):
+    """The outcome of recovering a prepared device."""
+
+    INTACT = "intact"
+    """It matches the record."""
+    RESTORED = "restored"
+    """It was recreated for the same allocation; ``prepared`` holds the new state."""
+    LOST = "lost"
+    """It cannot be restored; ``message`` says why."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Recovered:
+    """Result of ``recover_devices`` for one record. Results are in the order of the records."""
+
+    outcome: Recovery
+    prepared: Prepared | None = None
+    message: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FreeDevice:
+    """The device to free."""
+
+    record: Record
+    """The device, as the ledger has it. ``record.prepared`` is None if setup did not finish."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WatchHealth:
+    """How a manager's watch reports health, and learns when to stop."""
+
+    report: Callable[[Sequence[HealthReport]], None]
+    """Takes the health of one or more devices. Any thread may call it."""
+    stopped: threading.Event
+    """Set when the watch is to end. Return soon after that."""
+
+
+class Health(enum.Enum):
+    """Health of a device as the kubelet shows it (DRAResourceHealth)."""
+
+    HEALTHY = "Healthy"
+    UNHEALTHY = "Unhealthy"
+    UNKNOWN = "Unknown"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HealthReport:
+    """Health of one device."""
+
+    device: str
+    """Its ``Device.name``."""
+    health: Health
+    """Whether it is healthy, unhealthy or unknown."""
+    message: str = ""
+    """Why it has that health, for people to read."""
+    timeout: float = 30.0
+    """The health becomes unknown after this many seconds without a new report."""
+    cause: Problem | None = None
+    """The reason, facts and advice behind the ``message`` of an unhealthy device."""
+    missed_outages: int = 0
+    """How many outages began and ended since the last report, so that no report shows them. A device that fails often
+    is reported as flapping, and these outages count towards that."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DescribeDevice:
+    """The record to describe."""
+
+    record: Record
+
+
+# --- Requests and results of the further hooks ------------------------------------------------------------------------
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckConfig:
+    """The allocation to check."""
+
+    device: Device
+    """The allocated device."""
+    allocation: Allocation
+    """Its ``parameters`` are the configuration to check."""
+    siblings: Sequence[Allocation] = ()
+    """The claim's other devices of this driver, whichever manager they have. Those with admin access are left out."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PlanDevice:
+    """The allocation to plan for."""
+
+    allocation: Allocation
+    """The device, with its claim and parameters."""
+    others: Sequence[Record] = ()
+    """This manager's other allocations. In those that are only planned so far, ``prepared`` is None. A manager plans
+    one allocation at a time, so a resource that is in none of these plans is free."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttachDevice:
+    """A device and the pod that gets it.
+
+    If another device of the claim (``record.siblings``) must be attached first, raise ``AttachPending``.
+    """
+
+    record: Record
+    """The device. ``record.snapshot`` has the link's state on the host, from before the move."""
+    netns: Netns
+    """The pod's network namespace."""
+    pod_name: str = ""
+    """The pod's name."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DetachDevice:
+    """A device and the pod that it leaves."""
+
+    record: Record
+    """The device, as the ledger has it."""
+    netns: Netns | None
+    """The pod's network namespace, or None once it is gone."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VerifyDevices:
+    """The devices to compare with the host."""
+
+    records: Sequence[Record]
+    """Prepared records of this manager, attached or not."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Verified:
+    """Result of ``verify_devices`` for one record. With all fields empty, the device matches the record."""
+
+    lost: str = ""
+    """Why the device is no longer what was prepared or attached. For example, it is gone, has another driver or other
+    device nodes, or its DHCP lease has ended. Core then keeps new containers of the pod from starting, while it
+    detaches the device, recovers it and attaches it again."""
+    drift: tuple[str, ...] = ()
+    """The host-side settings that differ from the parameters, such as ``vlan is 0, not 100``. Core then calls
+    ``recover_devices`` without detaching the device, verifies again, and reports the differences that remain."""
+    attached: Attached | None = None
+    """What the pod sees now, if the manager has changed it since the attach, as a new DHCP lease does."""
+    problems: tuple[Problem, ...] = ()
+    """What is wrong although the device works, such as a bond's member without carrier. Each becomes an event of the
+    pod, and shows in ``dragoman status`` for as long as it is returned."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WatchDevices:
+    """How a manager's watch asks for a scan, and learns when to stop."""
+
+    changed: Callable[[], None]
+    """Call it from any thread to request a scan."""
+    stopped: threading.Event
+    """Set when the watch is to end. Return soon after that."""

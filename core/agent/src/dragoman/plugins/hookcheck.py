@@ -37,6 +37,11 @@ KINDS: Mapping[type[Descriptor], str] = {
 }
 _TOGETHER = frozenset({"attach_device", "detach_device"})
 """Hooks of which a plugin must have both or neither."""
+_LISTED_FIRST = (
+    *("start", "stop", "apply_settings", "discover_devices", "watch_devices", "check_config", "plan_device"),
+    *("setup_device", "attach_device", "detach_device", "free_device", "recover_devices", "verify_devices"),
+)
+"""Hooks in the order of a device's life, as ``dragoman plugins`` lists them. The others follow as specified."""
 
 
 def hook_errors(plugin: object, kind: str) -> Sequence[str]:
@@ -53,9 +58,9 @@ def hook_errors(plugin: object, kind: str) -> Sequence[str]:
 
 
 def implemented(plugin: object) -> tuple[str, ...]:
-    """List the hooks of a checked plugin, in the order of the specification."""
+    """List the hooks of a checked plugin."""
     marked = dict(_marked(plugin))
-    return tuple(name for name in HOOKS if name in marked)
+    return tuple(name for name in dict.fromkeys([*_LISTED_FIRST, *HOOKS]) if name in marked)
 
 
 def _kinds_of(hook: str) -> set[str]:
