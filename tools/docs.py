@@ -82,7 +82,7 @@ def hook_chapters() -> str:
     parts = []
     for module, group in itertools.groupby(specs(), inspect.getmodule):
         title, _, introduction = (inspect.getdoc(module) or "").partition(".\n\n")
-        parts += [f"## {title}\n\n{one_line(introduction)}\n", *map(chapter, group)]
+        parts += [f"## {title}\n\n{introduction.replace('``', '`')}\n", *map(chapter, group)]
     return "\n".join(parts)
 
 

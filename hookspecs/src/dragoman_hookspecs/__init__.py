@@ -2,8 +2,10 @@
 
 A plugin is a distribution whose entry point in the group ``dragoman.plugins`` names a descriptor: ``DeviceManager``,
 ``LinkPlugin``, ``AddressProvider``, ``Writer``, ``NodeService``, ``Controller`` or ``Commands``.
-Import all types from this package. The hooks are specified in ``dragoman_hookspecs.hooks``. Where a docstring says
-"core", it means Dragoman itself, as opposed to its plugins.
+Import all types from this package. Where a docstring says "core", it means Dragoman itself, as opposed to its plugins.
+
+Each kind of plugin has one module with its hooks and their requests: ``manager``, ``link_plugin``,
+``address_provider``, ``writer``, ``controller`` and ``commands``. ``lifecycle`` has the hooks that all kinds share.
 """
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector

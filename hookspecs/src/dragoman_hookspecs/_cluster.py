@@ -1,4 +1,4 @@
-"""The interface through which plugins reach the Kubernetes API server, and the argument of ``run_controller``."""
+"""The interface through which plugins reach the Kubernetes API server."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ class Connect(Protocol):
 
 
 class NoCluster:
-    """A ``Cluster`` whose API server never answers. A plugin has to handle that error anyway."""
+    """The default of ``Context.cluster`` outside the agent. Every call fails, as if the API server did not answer."""
 
     def _fail(self, *_arguments: object, **_keywords: object) -> NoReturn:
         raise DragomanError(

@@ -1,8 +1,10 @@
 """Hooks of an address provider.
 
-An ``AddressProvider`` needs ``recover_addresses``, ``assign_addresses`` and ``release_addresses``. A *lease* stands for
-the addresses of one allocated device, and is stored in the ledger. Under "May already be true", each hook lists the
-situations that an implementation must expect.
+An ``AddressProvider`` is a source of IP addresses for the parameter ``addressFrom``. It needs ``recover_addresses``,
+``assign_addresses`` and ``release_addresses``.
+
+A *lease* (``AddressLease``) stands for the addresses of one allocated device. Core stores it in the ledger, and passes
+it to the hooks from the assignment of the addresses until their release.
 """
 
 from __future__ import annotations
@@ -32,7 +34,7 @@ def recover_addresses(request: RecoverAddresses) -> None:
 
 
 @hook_of(AddressProvider, required=True)
-def assign_addresses(request: AssignAddresses) -> AssignedAddresses:  # type: ignore[empty-body]
+def assign_addresses(request: AssignAddresses) -> AssignedAddresses:
     """Choose the addresses and routes of one device.
 
     When: during prepare, after the ledger row is durable and before ``setup_device``.
@@ -69,7 +71,7 @@ def check_addresses(request: CheckAddresses) -> None:
 
 
 @hook_of(AddressProvider)
-def attach_addresses(request: AttachAddresses) -> AssignedAddresses:  # type: ignore[empty-body]
+def attach_addresses(request: AttachAddresses) -> AssignedAddresses:
     """Obtain addresses over the link in the pod, configure them there and return them. Optional.
 
     When: after ``attach_device`` and before containers start, if ``assign_addresses`` set ``needs_link``.
@@ -93,7 +95,7 @@ def detach_addresses(request: DetachAddresses) -> None:
 
 
 @hook_of(AddressProvider)
-def check_standby(request: CheckStandby) -> bool:  # type: ignore[empty-body]
+def check_standby(request: CheckStandby) -> bool:
     """Return whether another link still serves the same addresses. Optional.
 
     When: before ``attach_device``, if ``assign_addresses`` set ``shared``. Core mutes this link for as long as the

@@ -1,7 +1,7 @@
 """Hooks of a command plugin.
 
-A ``Commands`` plugin needs one of these. Each hook only registers functions, which the ``dragoman`` program calls
-later.
+A ``Commands`` plugin extends the ``dragoman`` program, and needs one of these hooks. Each is called once, and only
+registers functions, which the program calls later.
 """
 
 from __future__ import annotations

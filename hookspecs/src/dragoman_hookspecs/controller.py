@@ -1,6 +1,6 @@
 """Hooks of a controller.
 
-A ``Controller`` needs ``run_controller``.
+A ``Controller`` is a loop for the whole cluster, which ``dragoman controller`` runs. It needs ``run_controller``.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Hooks of every plugin.
 
-All are optional, except that a ``NodeService`` needs ``start`` and ``stop``. Under "May already be true", each hook
-lists the situations that an implementation must expect.
+They start a plugin, stop it, and change its settings. All are optional, except that a ``NodeService`` needs ``start``
+and ``stop``.
 """
 
 from __future__ import annotations

@@ -1,8 +1,11 @@
 """Hooks of a link plugin.
 
-A ``LinkPlugin`` needs ``before_attach`` or ``after_attach``. These two are its *steps*, which ``after_detach`` and
-``before_detach`` undo. If ``verify_links`` finds that the work of the steps is missing, core runs them again on the
-link in the pod. That is a *repair*.
+A ``LinkPlugin`` acts on the links of any manager as they enter and leave pods, for example to filter their traffic. It
+needs ``before_attach`` or ``after_attach``. These two are its *steps*, which ``after_detach`` and ``before_detach``
+undo. If ``verify_links`` finds that the work of the steps is missing, core runs them again on the link in the pod. That
+is a *repair*.
+
+Most requests have an ``Attachment``, which describes one link in one pod.
 """
 
 from __future__ import annotations
@@ -46,7 +49,7 @@ def admit_device(request: AdmitDevice) -> None:
 
 
 @hook_of(LinkPlugin)
-def plan_link(request: AttachLink) -> JsonObject:  # type: ignore[empty-body]
+def plan_link(request: AttachLink) -> JsonObject:
     """Return what is needed to undo the steps, such as the link's present settings. Optional.
 
     When: before any plugin's ``before_attach``, with the link on the host. The plan is stored before the steps run.
@@ -85,7 +88,7 @@ def after_attach(request: AttachLink) -> None:
 
 
 @hook_of(LinkPlugin)
-def describe_claim(request: DescribeClaim) -> Sequence[DeviceDescription]:  # type: ignore[empty-body]
+def describe_claim(request: DescribeClaim) -> Sequence[DeviceDescription]:
     """Return, for each device in order, further metadata and variables for its containers. Optional.
 
     When: whenever a claim's files are written: at prepare, after an attach or a change of addresses, and at start. It
@@ -124,7 +127,7 @@ def after_detach(request: DetachLink) -> None:
 
 
 @hook_of(LinkPlugin)
-def verify_links(request: VerifyLinks) -> Sequence[str]:  # type: ignore[empty-body]
+def verify_links(request: VerifyLinks) -> Sequence[str]:
     """Return, for each link in order, what differs from the plugin's work, or "" if nothing does. Optional.
 
     When: every few seconds with all attached links, and with single links before and after a repair. A repair calls

@@ -1,9 +1,21 @@
 """Hooks of a device manager.
 
-A ``DeviceManager`` needs ``discover_devices``, ``setup_device``, ``free_device`` and ``recover_devices``. It may have
-``attach_device`` and ``detach_device`` only as a pair. A *scan* is a call of ``discover_devices``. A *record* is what
-the ledger holds about an allocated device, including the results of earlier hooks. Its *snapshot* is the state that a
-link had on the host before it was moved.
+A ``DeviceManager`` adds a kind of device, such as macvlan links or SR-IOV VFs. Six hooks cover a device's life:
+
+1. ``discover_devices`` lists the node's devices, which the agent publishes for the scheduler. Required.
+2. ``setup_device`` makes an allocated device ready for its claim. Required.
+3. ``recover_devices`` checks or recreates the prepared devices after a restart. Required.
+4. ``free_device`` undoes the setup. Required.
+5. ``watch_health`` reports broken devices to the kubelet and the scheduler. Optional.
+6. ``device_metadata`` describes a device to its workload. Optional.
+
+Further hooks follow those. A manager whose setup returns a link for the pod needs two of them, ``attach_device`` and
+``detach_device``. The kit's ``NetdevManager`` implements that pair, and all of the six but health.
+
+Each hook is a blocking method marked ``@hookimpl``, which *core*, the agent, calls. A *scan* is a call of
+``discover_devices``. A *record* is what the agent's ledger holds about an allocated device, including the results of
+earlier hooks. Its *snapshot* is the state that a link had on the host before it was moved. "May already be true" lists
+the situations that an implementation must expect.
 """
 
 from __future__ import annotations
@@ -25,7 +37,7 @@ from dragoman_hookspecs.errors import InvalidConfig
 
 
 @hook_of(DeviceManager, required=True)
-def discover_devices() -> Inventory:  # type: ignore[empty-body]
+def discover_devices() -> Inventory:
     """Return all devices that this manager has now.
 
     When: at start, on a timer, after a hint from ``watch_devices``, and after a settings change.
@@ -37,7 +49,7 @@ def discover_devices() -> Inventory:  # type: ignore[empty-body]
 
 
 @hook_of(DeviceManager, required=True)
-def setup_device(request: SetupDevice) -> Prepared:  # type: ignore[empty-body]
+def setup_device(request: SetupDevice) -> Prepared:
     """Make the device ready for this allocation, and return what to attach.
 
     When: during prepare, in the order of the allocation results.
@@ -49,7 +61,7 @@ def setup_device(request: SetupDevice) -> Prepared:  # type: ignore[empty-body]
 
 
 @hook_of(DeviceManager, required=True)
-def recover_devices(request: RecoverDevices) -> Sequence[Recovered]:  # type: ignore[empty-body]
+def recover_devices(request: RecoverDevices) -> Sequence[Recovered]:
     """Check each record, recreate its device if needed, and return the outcomes in the same order.
 
     When: after ``start`` with all prepared records, and with single records when a device is lost or has drifted. Only
@@ -89,7 +101,7 @@ def watch_health(request: WatchHealth) -> None:
 
 
 @hook_of(DeviceManager)
-def device_metadata(request: DescribeDevice) -> Metadata:  # type: ignore[empty-body]
+def device_metadata(request: DescribeDevice) -> Metadata:
     """Return what the workload can read about the device besides its published attributes. Optional.
 
     When: at prepare, and after attach with ``record.attached`` set.
@@ -100,7 +112,7 @@ def device_metadata(request: DescribeDevice) -> Metadata:  # type: ignore[empty-
     """
 
 
-# --- Further hooks, all optional --------------------------------------------------------------------------------------
+# --- Optional hooks ---------------------------------------------------------------------------------------------------
 
 
 @hook_of(DeviceManager)
@@ -116,7 +128,7 @@ def check_config(request: CheckConfig) -> InvalidConfig | None:
 
 
 @hook_of(DeviceManager)
-def plan_device(request: PlanDevice) -> JsonObject:  # type: ignore[empty-body]
+def plan_device(request: PlanDevice) -> JsonObject:
     """Return what setup will do and what is needed to undo it, such as the previous settings. Optional.
 
     When: after validation. The plan is stored durably before ``setup_device`` runs.
@@ -128,8 +140,8 @@ def plan_device(request: PlanDevice) -> JsonObject:  # type: ignore[empty-body]
 
 
 @hook_of(DeviceManager)
-def attach_device(request: AttachDevice) -> Attached:  # type: ignore[empty-body]
-    """Make the prepared device available in the pod's network namespace, and configure it.
+def attach_device(request: AttachDevice) -> Attached:
+    """Make the prepared device available in the pod's network namespace, and configure it. Optional.
 
     When: the pod's sandbox starts, or is found without its device. A moved link's snapshot is already stored.
     How often: once per sandbox; again after ``detach_device`` if an attempt failed.
@@ -142,8 +154,8 @@ def attach_device(request: AttachDevice) -> Attached:  # type: ignore[empty-body
 
 
 @hook_of(DeviceManager)
-def detach_device(request: DetachDevice) -> JsonObject:  # type: ignore[empty-body]
-    """Return the device to the host as the snapshot describes it, and return its new state.
+def detach_device(request: DetachDevice) -> JsonObject:
+    """Return the device to the host as the snapshot describes it, and return its new state. Optional.
 
     When: the sandbox stops, an attach failed or was interrupted, or the claim is unprepared while attached.
     ``request.netns`` is None if the namespace is gone.
@@ -155,7 +167,7 @@ def detach_device(request: DetachDevice) -> JsonObject:  # type: ignore[empty-bo
 
 
 @hook_of(DeviceManager)
-def verify_devices(request: VerifyDevices) -> Sequence[Verified]:  # type: ignore[empty-body]
+def verify_devices(request: VerifyDevices) -> Sequence[Verified]:
     """Compare each record with the host, and return the results in the same order. Optional.
 
     When: every few seconds with all prepared records, and with single records before and after a repair. Core itself
@@ -182,7 +194,7 @@ def watch_devices(request: WatchDevices) -> None:
 
 
 @hook_of(DeviceManager)
-def container_edits(request: DescribeDevice) -> ContainerEdits:  # type: ignore[empty-body]
+def container_edits(request: DescribeDevice) -> ContainerEdits:
     """Return the device nodes, environment variables and mounts for the container. Optional.
 
     When: whenever the device's CDI spec is written, at prepare and later.
@@ -288,7 +300,7 @@ class DescribeDevice:
     record: Record
 
 
-# --- Requests and results of the further hooks ------------------------------------------------------------------------
+# --- Requests and results of the optional hooks -----------------------------------------------------------------------
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,6 +1,7 @@
 """Hooks of a writer.
 
-A ``Writer`` needs ``write_metadata`` and ``remove_metadata``, unless ``report_pod`` is its only hook of this group.
+A ``Writer`` writes files for each prepared claim, or reports a pod's networks. It needs ``write_metadata`` and
+``remove_metadata``, unless ``report_pod`` is its only hook of this group.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from dragoman_hookspecs.descriptors import Writer
 
 
 @hook_of(Writer, required=True)
-def write_metadata(request: WriteMetadata) -> WrittenMetadata:  # type: ignore[empty-body]
+def write_metadata(request: WriteMetadata) -> WrittenMetadata:
     """Write files for the claim, and return the CDI devices or edits that expose them.
 
     When: at the end of prepare, after each attach or repair, and at start for prepared claims.
