@@ -109,7 +109,8 @@ def _lists() -> Iterator[tuple[Path, str, str]]:
     path = WORKSPACE / ".importlinter"
     packages = "".join(f"    {member.package}\n" for member in distributions.members())
     yield path, r"^(root_packages|ancestors) =\n(?:    dragoman\w*\n)+", rf"\1 =\n{packages}"
-    plugins = " | ".join(member.package for member in distributions.plugins().values())
+    # A plugin that requires the agent has a layer of its own.
+    plugins = " | ".join(member.package for member in distributions.plugins().values() if not member.pins_agent)
     yield path, r"^    dragoman \| .*", f"    dragoman | {plugins}"
 
 
@@ -124,12 +125,14 @@ def _standard_plugins() -> str:
 
 
 def _packages() -> dict[str, str]:
-    """Return the package of each standard plugin, by every name under which settings or parameters can refer to it."""
+    """Return the package of each standard plugin, by its commands and by every name that settings or parameters use."""
     packages = {}
     for entry, owner in _entry_points():
         for descriptor in descriptors.installed([entry]):
             for name in _names(descriptor):
                 packages[name] = owner.name
+        commands, _ = command_plugins.commands(taken=(), entries=[entry])
+        packages |= {f"commands.{path}": owner.name for path in commands}
         packages[f"requiredPlugins.{entry.name}"] = owner.name
     return packages
 

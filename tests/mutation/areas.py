@@ -30,7 +30,7 @@ AREAS = {
                 f"core/agent/tests/model/test_{name}.py"
                 for name in ("parameters", "tenant_policy", "link_plugin_parameters")
             ),
-            "core/agent/tests/cli/test_check_unenforced.py",
+            "plugins/check/tests/integration/test_check_unenforced.py",
         ),
         # Six are in a cached function, which mutmut never runs again. The others are equivalent, are stricter, or
         # change only which error a refused claim gets.

@@ -12,9 +12,9 @@ import pytest
 ROOT = Path(__file__).parents[2]
 
 FOREIGN_TEXT = {
-    "dragoman/cli/check/files.py": "the user, in a file that is not valid YAML",
-    "dragoman/cli/check/patches.py": "the user, in a kustomization",
-    "dragoman/cli/check/unrelated.py": "the user, in the settings of another program",
+    "dragoman_check/_check/files.py": "the user, in a file that is not valid YAML",
+    "dragoman_check/_check/patches.py": "the user, in a kustomization",
+    "dragoman_check/_check/unrelated.py": "the user, in the settings of another program",
     "dragoman/settings/environment.py": "the kubelet's variables for a Service",
     "dragoman/kube/client/credentials.py": "an HTTP header",
     "dragoman/kube/client/exec_plugin.py": "the Kubernetes client",

@@ -3,5 +3,5 @@ deviceManagerConfigs: [bond, bridge, dummy, ipvlan, macvlan, netdev, nodeTag, rx
 managerTypes: [bond, bridge, dummy, ipvlan, macvlan, netdev, nodeTag, rxQueue, sr-iov, vlan]
 pluginConfigs: [addressController, addressPools, clusterConfig, cniIpam, endpoints, metadata, multus, multusStatus, network,
   nodeAccess, numa, policy, policyController, poolStatus, rdma, sourceCheck]
-plugins: [addresses, bond, bridge, cluster-config, connectivity, dummy, endpoints, explain, ipvlan, macvlan, metadata, multus,
-  netdev, network, node-access, numa, policy, pool-status, rdma, rxqueue, sriov, vlan]
+plugins: [addresses, bond, bridge, check, cluster-config, connectivity, dummy, endpoints, explain, ipvlan, macvlan, metadata,
+  multus, netdev, network, node-access, numa, policy, pool-status, rdma, rxqueue, sriov, vlan]

@@ -4,8 +4,8 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
-from core.agent.tests.cli.edited_objects import SPECS, written
 from dragoman.cli.main import main
+from plugins.check.tests.integration.edited_objects import SPECS, written
 from tests.cluster.harness.nodes import parts
 from tests.cluster.harness.nodes.cluster import run_helm
 from tests.cluster.harness.nodes.node import fresh

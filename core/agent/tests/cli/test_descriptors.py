@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 from dragoman.cli import command_plugins, descriptors
-from dragoman.cli.check.files import check_paths
 from dragoman.settings.installed import Installed, section_schemas
+from dragoman_check._check.files import check_paths
 
 Install = Callable[..., list[EntryPoint]]
 

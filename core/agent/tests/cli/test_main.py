@@ -83,7 +83,7 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
         "import sys\n"
         "from dragoman.cli.main import main\n"
         "main(['--help'], standalone_mode=False)\n"
-        "assert not [name for name in sys.modules if name.startswith(('dragoman.cli.commands.check', 'dynaconf'))]\n"
+        "assert not [name for name in sys.modules if name.startswith(('dragoman_check._check.command', 'dynaconf'))]\n"
     )
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True)
     for command in main.declared(click.Context(main)).values():
@@ -92,7 +92,7 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
 
 @pytest.mark.variation
 @pytest.mark.parametrize(
-    "module", ["dragoman.cli.main", "dragoman.cli.commands.check", "dragoman.plugins", "dragoman.settings"]
+    "module", ["dragoman.cli.main", "dragoman_check._check.command", "dragoman.plugins", "dragoman.settings"]
 )
 def test_light_commands_do_not_import_the_heavy_libraries(module: str) -> None:
     script = f"import sys, {module};sys.exit(' '.join({{'grpc', 'kubernetes', 'pyroute2.netlink'}} & set(sys.modules)))"

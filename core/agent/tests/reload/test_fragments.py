@@ -9,7 +9,6 @@ import yaml
 import dragoman_ipvlan
 import dragoman_macvlan
 import dragoman_netdev
-from dragoman.cli.check.files import check_paths
 from dragoman.devices.inventory import merge
 from dragoman.devices.publication import Publishing, publication
 from dragoman.model.devices.host_links import Topology
@@ -19,6 +18,7 @@ from dragoman.reload.fragments.fragment import essentials, parse
 from dragoman.reload.fragments.placement import Placement
 from dragoman.settings import Settings
 from dragoman.settings.installed import Installed
+from dragoman_check._check.files import check_paths
 from dragoman_hookspecs import Device, DeviceManager, InvalidConfig, Inventory
 from dragoman_kit import schema
 

@@ -7,13 +7,13 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
-from core.agent.tests.cli.config_objects import config, config_map, helm_release, network, rendered
-from core.agent.tests.cli.manifests import DRIVER, device_class, dra, entry, template
 from dragoman.cli import command_plugins, descriptors
-from dragoman.cli.check.files import check_paths
 from dragoman.cli.main import main
 from dragoman.settings.installed import Installed
+from dragoman_check._check.files import check_paths
 from dragoman_hookspecs import DeviceManager
+from plugins.check.tests.integration.config_objects import config, config_map, helm_release, network, rendered
+from plugins.check.tests.integration.manifests import DRIVER, device_class, dra, entry, template
 
 ROOT = Path(__file__).parents[4]
 

@@ -5,11 +5,12 @@ from pathlib import Path
 import pytest
 import yaml
 
-from core.agent.tests.cli.acme import ACME
-from core.agent.tests.cli.config_objects import BACKUP, config, config_map, helm_release, network
-from dragoman.cli import chart, descriptors
-from dragoman.cli.check.files import check_paths
+from dragoman.cli import descriptors
 from dragoman.settings.installed import Installed
+from dragoman_check import _chart as chart
+from dragoman_check._check.files import check_paths
+from plugins.check.tests.integration.acme import ACME
+from plugins.check.tests.integration.config_objects import BACKUP, config, config_map, helm_release, network
 
 ROOT = Path(__file__).parents[4]
 

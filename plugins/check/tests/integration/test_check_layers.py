@@ -5,11 +5,11 @@ from importlib.metadata import entry_points
 import pytest
 import yaml
 
-from core.agent.tests.cli.acme import ACME
 from dragoman.builtin_registry import PACKAGES
-from dragoman.cli.check import files
 from dragoman.settings.installed import Installed
+from dragoman_check._check import files
 from dragoman_hookspecs import DeviceManager
+from plugins.check.tests.integration.acme import ACME
 
 VXLAN = DeviceManager(type="vxlan", settings_key="vxlan", create=object)
 INSTALLED = Installed([ACME, VXLAN], {"acme": [ACME], "vxlan": [VXLAN], "wlan": []})

@@ -9,11 +9,11 @@ from click.testing import CliRunner
 import dragoman_addresses
 import dragoman_netdev
 import dragoman_sriov
-from core.agent.tests.cli.manifests import device_class, dra, entry, pod, request, template
-from dragoman.cli.check import files
 from dragoman.cli.main import main
 from dragoman.settings.installed import Installed
+from dragoman_check._check import files
 from dragoman_hookspecs import AddressProvider, DeviceManager, Fault
+from plugins.check.tests.integration.manifests import device_class, dra, entry, pod, request, template
 from tests.objects.addresses import address_pool
 
 LINK = DeviceManager(type="link", settings_key="link", create=object)

@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 import yaml
 
-from core.agent.tests.cli.config_objects import network
-from core.agent.tests.cli.edited_objects import written
 from dragoman.cli import command_plugins, descriptors
-from dragoman.cli.check.files import check_files
+from dragoman_check._check.files import check_files
 from dragoman_kit.commands.manifests import File
+from plugins.check.tests.integration.config_objects import network
+from plugins.check.tests.integration.edited_objects import written
 
 ROOT = Path(__file__).parents[4]
 EXAMPLES = [

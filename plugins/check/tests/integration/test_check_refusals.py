@@ -6,9 +6,9 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
-from core.agent.tests.cli.config_objects import helm_release
-from core.agent.tests.cli.manifests import device_class, entry, pod, template
 from dragoman.cli.main import main
+from plugins.check.tests.integration.config_objects import helm_release
+from plugins.check.tests.integration.manifests import device_class, entry, pod, template
 
 pytestmark = pytest.mark.variation
 MAC = "02:00:00:00:00:11"

@@ -6,8 +6,8 @@ import yaml
 import dragoman_bond
 import dragoman_macvlan
 import dragoman_sriov
-from dragoman.cli.check import files
 from dragoman.settings.installed import Installed
+from dragoman_check._check import files
 from tests.e2e import objects
 
 INSTALLED = Installed([dragoman_bond.plugin, dragoman_macvlan.plugin, dragoman_sriov.plugin])

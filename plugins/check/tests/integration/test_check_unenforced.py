@@ -10,11 +10,11 @@ import dragoman_bridge
 import dragoman_macvlan
 import dragoman_netdev
 import dragoman_sriov
-from dragoman.cli.check import files
-from dragoman.cli.check.candidates import Candidates
+from dragoman.cli.parameter_check.candidates import Candidates
 from dragoman.model.allocations.plan import Known, UnusableClaim, plan_claim
 from dragoman.model.claims.claim import AllocationResult, Claim, OpaqueConfig, StatusEntry
 from dragoman.settings.installed import Installed
+from dragoman_check._check import files
 from dragoman_hookspecs import Device
 from tests.e2e import objects
 from tests.e2e.objects import DRIVER

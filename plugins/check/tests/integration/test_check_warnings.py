@@ -4,9 +4,9 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
-from core.agent.tests.cli.manifests import DRIVER, device_class, entry, pod, request, template
-from dragoman.cli.check import for_plugins
 from dragoman.cli.main import main
+from dragoman.cli.parameter_check import for_plugins
+from plugins.check.tests.integration.manifests import DRIVER, device_class, entry, pod, request, template
 
 
 def warnings(*objects):

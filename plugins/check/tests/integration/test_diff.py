@@ -8,12 +8,20 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
-from core.agent.tests.cli.config_objects import BACKUP, KINDS, config, config_map, helm_release, network, rendered
-from core.agent.tests.cli.edited_objects import EDITS, written
 from core.agent.tests.cli.large_cluster import DRIVER, cluster, put
 from dragoman.cli.main import main
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
+from plugins.check.tests.integration.config_objects import (
+    BACKUP,
+    KINDS,
+    config,
+    config_map,
+    helm_release,
+    network,
+    rendered,
+)
+from plugins.check.tests.integration.edited_objects import EDITS, written
 
 STORAGE = network("storage", "eth1")
 RACK = {"matchLabels": {"rack": "1"}}

@@ -5,8 +5,8 @@ import json
 import pytest
 from click.testing import CliRunner
 
-from core.agent.tests.cli.manifests import DRIVER, device_class, dra, entry, request, template
 from dragoman.cli.main import main
+from plugins.check.tests.integration.manifests import DRIVER, device_class, dra, entry, request, template
 
 ONE = {"limits": {"example.com/nic": 1}}
 SIDECAR = {"name": "proxy", "image": "i", "restartPolicy": "Always", "resources": ONE}

@@ -41,6 +41,9 @@ from dragoman_hookspecs import (
     rules,
 )
 
+_SHARED_GROUP = "config"
+"""The group of the program to which plugins can add commands."""
+
 Collect = Callable[[Cluster, str], Sequence[JsonObject]]
 """A plugin's function that returns the objects for one file of the support bundle."""
 
@@ -104,25 +107,34 @@ PluginCheck = KindCheck | ReferenceFinder | SettingsReader | AddressPreview | St
 
 
 def commands(
-    taken: Collection[str], entries: Iterable[EntryPoint] | None = None, **services: Any
+    taken: Collection[str], entries: Iterable[EntryPoint] | None = None, *, until: str = "", **services: Any
 ) -> tuple[Mapping[str, click.Command], list[str]]:
-    """Return the plugins' commands by name, and a warning for each that is left out.
+    """Return the plugins' commands by path, such as ``config check``, and a warning for each that is left out.
 
-    ``taken`` are the names of Dragoman's own commands. ``entries`` are the plugins' entry points, by default all that
-    are installed, as in the other functions here. ``services`` are fields of ``RegisterCommands``.
+    ``taken`` are the paths of Dragoman's own commands. ``entries`` are the plugins' entry points, by default all that
+    are installed, as in the other functions here. The search ends at the command ``until``. ``services`` are fields of
+    ``RegisterCommands``.
     """
-    by_name: dict[str, click.Command] = {}
+    by_path: dict[str, click.Command] = {}
     problems: list[str] = []
     owners = dict.fromkeys(taken, "dragoman itself")
     registered = _registered("register_commands", lambda add: RegisterCommands(add=add, **services), entries, problems)
-    for owner, command in registered:
-        if not isinstance(command, click.Command) or not command.name:
-            problems.append(f"{owner} registered {command!r}, which is not a named click command")
-        elif (other := owners.setdefault(command.name, owner)) != owner:
-            problems.append(f"command {command.name} of {owner} is left out: {other} has one of that name")
-        else:
-            by_name[command.name] = command
-    return by_name, problems
+    for owner, added in registered:
+        if not isinstance(added, click.Command) or not added.name:
+            problems.append(f"{owner} registered {added!r}, which is not a named click command")
+            continue
+
+        paths = {added.name: added}
+        if isinstance(added, click.Group) and added.name == _SHARED_GROUP:
+            paths = {f"{added.name} {name}": command for name, command in added.commands.items()}
+        for path, command in paths.items():
+            if (other := owners.setdefault(path, owner)) != owner:
+                problems.append(f"command {path} of {owner} is left out: {other} has one of that name")
+            else:
+                by_path[path] = command
+        if until in by_path:
+            break
+    return by_path, problems
 
 
 def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[PluginCheck], list[str]]:

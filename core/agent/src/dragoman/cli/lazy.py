@@ -16,11 +16,21 @@ class Command(NamedTuple):
     """A command that is declared here and imported later."""
 
     path: str
-    """The words after ``dragoman``, such as ``config check``."""
+    """The words after ``dragoman``, such as ``config show``."""
     target: str
-    """``module:attribute``, relative to ``dragoman.cli.commands``."""
+    """``module:attribute``, where a module with a leading dot is in ``dragoman.cli.commands``."""
     help: str
     """The command's line in ``--help``."""
+
+    def load(self) -> click.Command:
+        """Import the command. Raises ``ClickException`` if that fails."""
+        module, _, name = self.target.partition(":")
+        try:
+            command: click.Command = getattr(importlib.import_module(module, "dragoman.cli.commands"), name)
+        except (ImportError, AttributeError) as error:
+            message = f"command {self.path} is not available in this installation: {error}"
+            raise click.ClickException(" ".join(message.split())) from error
+        return command
 
 
 COMMANDS = (
@@ -30,8 +40,6 @@ COMMANDS = (
     Command("allocations", ".allocations:allocations", "Show what is prepared and attached, and release it."),
     Command("allocations release", ".release:release", "Free the devices of a claim."),
     Command("config", ".config:config", "Show and check settings and parameters."),
-    Command("config check", ".check:check", "Check settings and manifests without a cluster."),
-    Command("config diff", ".diff:diff", "Show what a change of settings would do to the cluster."),
     Command("config show", ".config:show_config", "Show every setting and its layer."),
     Command("controller", ".controller:controller", "Run the cluster controllers of the installed plugins."),
     Command("devices", ".devices:devices", "Show the devices of this node."),
@@ -42,14 +50,26 @@ COMMANDS = (
 )
 
 
+class LazyCommand(click.Command):
+    """A placeholder that a plugin registers for a command that is slow to import."""
+
+    def __init__(self, declared: Command) -> None:
+        super().__init__(declared.path.split()[-1], short_help=declared.help)
+        self.load = declared.load
+
+
 class LazyGroup(click.Group):
     """A click group that also offers the commands in ``own`` whose path is directly below the group's."""
 
     own: Sequence[Command] = COMMANDS
 
+    def paths(self) -> list[str]:
+        """Return the paths of all commands in ``own``, also those of other groups."""
+        return [command.path for command in self.own]
+
     def declared(self, ctx: click.Context) -> Mapping[str, Command]:
         """Return the commands of this group that are not imported yet, by name."""
-        path = _words(ctx)
+        path = words_of(ctx)
         by_name = {}
         for command in self.own:
             words = command.path.split()
@@ -65,13 +85,7 @@ class LazyGroup(click.Group):
         """Import one command. Raises ``ClickException`` if that fails."""
         if (declared := self.declared(ctx).get(cmd_name)) is None:
             return super().get_command(ctx, cmd_name)
-        module, _, name = declared.target.partition(":")
-        try:
-            command: click.Command = getattr(importlib.import_module(module, "dragoman.cli.commands"), name)
-        except (ImportError, AttributeError) as error:
-            message = f"command {declared.path} is not available in this installation: {error}"
-            raise click.ClickException(" ".join(message.split())) from error
-        return command
+        return declared.load()
 
     def resolve_command(
         self, ctx: click.Context, args: list[str]
@@ -93,6 +107,6 @@ class LazyGroup(click.Group):
             formatter.write_dl(sorted(self.help_lines(ctx).items()))
 
 
-def _words(ctx: click.Context) -> list[str]:
+def words_of(ctx: click.Context) -> list[str]:
     """Return the words after ``dragoman`` that lead to the context's command."""
-    return [*_words(ctx.parent), ctx.command.name or ""] if ctx.parent else []
+    return [*words_of(ctx.parent), ctx.command.name or ""] if ctx.parent else []

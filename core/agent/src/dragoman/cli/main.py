@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-import shlex
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -12,18 +11,14 @@ import click
 
 from dragoman import logs
 from dragoman.cli import hints
-from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
 from dragoman.cli.output import WRITE_ERRNOS, reporting_write_errors
-from dragoman.model.packages import package_note
-from dragoman.standard.plugins import COMMAND_FOLDERS
+from dragoman.cli.plugin_group import PluginGroup
 from dragoman_hookspecs import DragomanError
 from dragoman_kit.commands.terminal import printable
 
 _WORDS = f"{__name__}.words"
 """The key under which the context has the command line."""
-_PLUGINS = f"{__name__}.plugins"
-"""The key under which it has the plugins' commands, so that each plugin is loaded, and warned of, once."""
 
 
 class OneLineError(click.ClickException):
@@ -33,24 +28,8 @@ class OneLineError(click.ClickException):
         super().__init__(" ".join(message.split()))
 
 
-class Program(LazyGroup):
-    """The top-level command group. It loads plugins only for help, or for a command that is not built in."""
-
-    def list_commands(self, ctx: click.Context) -> list[str]:
-        """Return the names of all commands."""
-        return sorted({*super().list_commands(ctx), *self._of_plugins(ctx)})
-
-    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
-        """Return a built-in or a plugin's command. For a missing standard command, fail with how to install it."""
-        command = super().get_command(ctx, cmd_name) or self._of_plugins(ctx).get(cmd_name)
-        if command is None and cmd_name in COMMAND_FOLDERS and not ctx.resilient_parsing:
-            ctx.fail(
-                f"No such command {cmd_name!r}{package_note('pluginConfigs', cmd_name)}. "
-                "Install its plugin from a checkout of this release: "
-                f"pip install {shlex.join(COMMAND_FOLDERS[cmd_name])} (in its root folder). "
-                "If it is installed, dragoman plugins shows why it is not loaded."
-            )
-        return command
+class Program(PluginGroup):
+    """The top-level command group."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Add a hint for an option that kubectl accepts before the command."""
@@ -72,11 +51,6 @@ class Program(LazyGroup):
             if hint := hints.for_command(args):
                 ctx.fail(f"{error.message} {hint}")
             raise
-
-    def help_lines(self, ctx: click.Context) -> dict[str, str]:
-        """Add the commands of plugins."""
-        of_plugins = {name: command.get_short_help_str(limit=120) for name, command in self._of_plugins(ctx).items()}
-        return super().help_lines(ctx) | of_plugins
 
     def main(self, *args: Any, **kwargs: Any) -> Any:
         """Run the program; output that cannot be written is an error."""
@@ -108,15 +82,11 @@ class Program(LazyGroup):
             description = f"{type(error).__name__}: {error}".rstrip(": ")
             raise OneLineError(f"unexpected {description} (dragoman --debug … shows where)") from error
 
-    def _of_plugins(self, ctx: click.Context) -> Mapping[str, click.Command]:
+    def of_plugins(self, ctx: click.Context) -> Mapping[str, click.Command]:
+        """Set up logging first."""
         # click resolves commands before the group's callback runs.
         _configure_logs(debug=bool(ctx.params.get("debug")))
-        from dragoman.cli import plugin_commands  # noqa: PLC0415 - the program's own commands start without it
-
-        if _PLUGINS not in ctx.meta:
-            ctx.meta[_PLUGINS] = plugin_commands.discover_commands(ctx, taken=self.declared(ctx))
-        commands: Mapping[str, click.Command] = ctx.meta[_PLUGINS]
-        return commands
+        return super().of_plugins(ctx)
 
 
 def _configure_logs(*, debug: bool) -> None:

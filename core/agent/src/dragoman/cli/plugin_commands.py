@@ -16,16 +16,25 @@ from dragoman_hookspecs import DeviceManager, Explainer, ParameterFindings
 
 
 def discover_commands(ctx: click.Context, taken: Collection[str]) -> Mapping[str, click.Command]:
-    """Return the commands, and warn about those that are left out."""
-    commands, problems = command_plugins.commands(
-        taken,
-        connect=partial(_connect, ctx),
-        check_parameters=check_parameters,
-        explainers=_explainers,
-        managers=_managers,
-    )
+    """Return the commands by path, and warn about those that are left out."""
+    commands, problems = command_plugins.commands(taken, **_services(ctx))
     _warn(problems)
     return commands
+
+
+def find_command(ctx: click.Context, path: str, taken: Collection[str]) -> click.Command | None:
+    """Return one command, without asking further plugins for theirs, and without warnings."""
+    commands, _ = command_plugins.commands(taken, until=path, **_services(ctx))
+    return commands.get(path)
+
+
+def _services(ctx: click.Context) -> dict[str, Any]:
+    return {
+        "connect": partial(_connect, ctx),
+        "check_parameters": check_parameters,
+        "explainers": _explainers,
+        "managers": _managers,
+    }
 
 
 def _explainers() -> list[Explainer]:
@@ -51,6 +60,6 @@ def _connect(*arguments: Any, **keywords: Any) -> Any:
 
 def check_parameters(*arguments: Any, **keywords: Any) -> ParameterFindings:
     """Implement ``CheckParameters``."""
-    from dragoman.cli.check.for_plugins import check  # noqa: PLC0415 - too slow for --help
+    from dragoman.cli.parameter_check.for_plugins import check  # noqa: PLC0415 - too slow for --help
 
     return check(*arguments, **keywords)

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from dragoman.cli.check.candidates import ANY_DEVICE
 from dragoman.cli.command_plugins import AddressPreview
+from dragoman.cli.parameter_check.candidates import ANY_DEVICE
 from dragoman.model.claims.addresses import with_addresses
 from dragoman.model.claims.parameters import applicable, decode
 from dragoman_hookspecs import (

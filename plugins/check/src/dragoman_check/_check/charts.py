@@ -14,18 +14,18 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
-from dragoman.cli import chart
-from dragoman.cli.check import empty_values
-from dragoman.cli.check.declared import Declared
-from dragoman.cli.check.objects import Objects
-from dragoman.cli.check.references import References
-from dragoman.cli.check.results import Results
-from dragoman.cli.check.settings import SettingsInputs
-from dragoman.cli.check.variables import has_variable
 from dragoman.model.spelling import near_miss
 from dragoman.settings import LayeredFault, Settings, SettingsError, files
 from dragoman.settings.installed import PLUGIN_PART, Installed
 from dragoman.settings.layers import Layer, Stack
+from dragoman_check import _chart as chart
+from dragoman_check._check import empty_values
+from dragoman_check._check.declared import Declared
+from dragoman_check._check.objects import Objects
+from dragoman_check._check.references import References
+from dragoman_check._check.results import Results
+from dragoman_check._check.settings import SettingsInputs
+from dragoman_check._check.variables import has_variable
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests

@@ -8,8 +8,8 @@ from typing import Final
 
 import msgspec
 
-from dragoman.cli import chart
 from dragoman.settings.kinds import CLUSTER_CONFIGS, NODE_CONFIGS, SOURCE_ANNOTATION
+from dragoman_check import _chart as chart
 from dragoman_hookspecs import Cluster, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import File, Manifest

@@ -10,11 +10,11 @@ from typing import Any
 import click
 
 from dragoman.cli import command_plugins, descriptors
-from dragoman.cli.check import cluster, findings
-from dragoman.cli.check.files import check_paths
-from dragoman.cli.check.results import Results
 from dragoman.cli.formats import dump, output_option
 from dragoman.cli.scope import Scope, access_options
+from dragoman_check._check import cluster, findings
+from dragoman_check._check.files import check_paths
+from dragoman_check._check.results import Results
 from dragoman_hookspecs import Fault
 from dragoman_kit.commands.terminal import printable
 

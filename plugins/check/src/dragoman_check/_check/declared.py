@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Final
 
-from dragoman.cli.check.candidates import Plugins
+from dragoman.cli.parameter_check.candidates import Plugins
 from dragoman.model.claims import policy
 from dragoman.model.claims.parameters import COMMON_KEYS
 from dragoman.settings.installed import Installed

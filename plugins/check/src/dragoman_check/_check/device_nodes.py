@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from dragoman.cli.check.requests import Request
+from dragoman.cli.parameter_check.requests import Request
 from dragoman_hookspecs import ConfigWarning, JsonObject
 from dragoman_kit import device_nodes
 

@@ -17,16 +17,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from dragoman.cli.check import node_reports, patches, unrelated, values
-from dragoman.cli.check.candidates import Plugins
-from dragoman.cli.check.charts import Charts, seems_our_values
-from dragoman.cli.check.objects import Objects
-from dragoman.cli.check.plugin_kinds import PluginKinds
-from dragoman.cli.check.references import References
-from dragoman.cli.check.results import Results
-from dragoman.cli.check.settings import SettingsInputs
-from dragoman.cli.check.variables import has_variable
 from dragoman.cli.command_plugins import PluginCheck
+from dragoman.cli.parameter_check.candidates import Plugins
 from dragoman.reload.fragments import fragment
 from dragoman.settings import LayeredFault, Settings, SettingsError, files
 from dragoman.settings.documents import is_cluster_object
@@ -34,6 +26,14 @@ from dragoman.settings.installed import Installed
 from dragoman.settings.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman_allocator.validation.manifests import DRA_KINDS
 from dragoman_allocator.validation.unknown_fields import closest
+from dragoman_check._check import node_reports, patches, unrelated, values
+from dragoman_check._check.charts import Charts, seems_our_values
+from dragoman_check._check.objects import Objects
+from dragoman_check._check.plugin_kinds import PluginKinds
+from dragoman_check._check.references import References
+from dragoman_check._check.results import Results
+from dragoman_check._check.settings import SettingsInputs
+from dragoman_check._check.variables import has_variable
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands import manifests, workloads
 from dragoman_kit.commands.kinds import NODE_REPORTS

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Literal
 
-from dragoman.cli.check.results import Results
 from dragoman.settings import LayeredFault
+from dragoman_check._check.results import Results
 from dragoman_kit.commands.manifests import title
 
 Severity = Literal["error", "warning", "note"]

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from dragoman.cli.check.results import Results
 from dragoman.model.packages import package_note
 from dragoman.reload.fragments.composition import compose
 from dragoman.reload.fragments.fragment import Fragment, essentials, of_drop_in, parse
@@ -17,6 +16,7 @@ from dragoman.settings import Settings
 from dragoman.settings.documents import header_errors
 from dragoman.settings.installed import MANAGER_PART, Installed
 from dragoman.settings.layers import Layer
+from dragoman_check._check.results import Results
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
 from dragoman_kit.labels import LabelSelector

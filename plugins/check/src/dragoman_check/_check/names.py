@@ -9,13 +9,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from dragoman.cli.check.candidates import Plugins, selection_of
-from dragoman.cli.check.references import ATTRIBUTES
+from dragoman.cli.parameter_check.candidates import Plugins, selection_of
 from dragoman.model.spelling import near_miss
 from dragoman.settings.spelling import misspelt_manager
 from dragoman_allocator.cel import CompileError
 from dragoman_allocator.cel.reads import reads
 from dragoman_allocator.objects import DeviceSelector, DeviceSubRequest, ExactRequest
+from dragoman_check._check.references import ATTRIBUTES
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, Reference
 from dragoman_kit.commands.workloads import PodTemplate
 from dragoman_kit.json_access import objects_at, text_at

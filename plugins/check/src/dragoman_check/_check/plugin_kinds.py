@@ -12,10 +12,6 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from dragoman.cli.check import addresses
-from dragoman.cli.check.references import References
-from dragoman.cli.check.results import Results
-from dragoman.cli.check.static_addresses import StaticAddresses
 from dragoman.cli.command_plugins import (
     AddressPreview,
     KindCheck,
@@ -29,6 +25,10 @@ from dragoman.model.spelling import is_typo, near_miss
 from dragoman.settings.installed import PLUGIN_PART
 from dragoman.settings.sections import is_disabled
 from dragoman_allocator.validation.manifests import header_problem
+from dragoman_check._check import addresses
+from dragoman_check._check.references import References
+from dragoman_check._check.results import Results
+from dragoman_check._check.static_addresses import StaticAddresses
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import BUILT_IN, pod_templates

@@ -16,15 +16,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
-from dragoman.cli.check import device_nodes, resource_limits
-from dragoman.cli.check.requests import Request
-from dragoman.cli.check.results import Results
+from dragoman.cli.parameter_check.requests import Request
 from dragoman.model.claims import runtimes
 from dragoman.model.claims.parameters import COMMON_KEYS
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Pod
 from dragoman_allocator.objects.pods import PodSpec
 from dragoman_allocator.validation.manifests import completed, pod_problems
+from dragoman_check._check import device_nodes, resource_limits
+from dragoman_check._check.results import Results
 from dragoman_hookspecs import ConfigWarning, Fault, link_names
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import PodTemplate

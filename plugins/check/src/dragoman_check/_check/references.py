@@ -14,10 +14,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from dragoman.cli.check.results import Results
-from dragoman.cli.check.variables import has_variable
 from dragoman.model.spelling import is_typo
 from dragoman.settings.installed import MANAGER_PART
+from dragoman_check._check.results import Results
+from dragoman_check._check.variables import has_variable
 from dragoman_hookspecs import ConfigWarning, JsonObject, Reference
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import Manifest

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 
-from dragoman.cli.check import patches
-from dragoman.cli.check.variables import is_in_variable_text, is_variable
 from dragoman.settings import LayeredFault
+from dragoman_check._check import patches
+from dragoman_check._check.variables import is_in_variable_text, is_variable
 from dragoman_hookspecs import ConfigWarning, Fault
 from dragoman_kit.commands.manifests import Manifest, title
 from dragoman_kit.schema import below

@@ -20,9 +20,6 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from dragoman.cli.check import fragments, overlaps, values
-from dragoman.cli.check.references import References
-from dragoman.cli.check.results import Results
 from dragoman.plugins.blocked import block_effects, ineffective_blocks
 from dragoman.reload.fragments import fragment
 from dragoman.settings import DEFAULT_FILE, LayeredFault, Settings, SettingsError, Source, controller_sections, files
@@ -34,6 +31,9 @@ from dragoman.settings.layers import Layer
 from dragoman.settings.loading import Files, layer_name
 from dragoman.settings.sections import is_disabled
 from dragoman.settings.verdict import many_devices
+from dragoman_check._check import fragments, overlaps, values
+from dragoman_check._check.references import References
+from dragoman_check._check.results import Results
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests

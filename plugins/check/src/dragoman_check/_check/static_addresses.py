@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
-from dragoman.cli.check.requests import Request
+from dragoman.cli.parameter_check.requests import Request
 from dragoman.model.claims.static_addresses import WIRE_ATTRIBUTES, link_of, status_of, unapproved
 from dragoman_hookspecs import CheckAddresses, Fault, NetworkLink
 from dragoman_kit.claims import reported_devices

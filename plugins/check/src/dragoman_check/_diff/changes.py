@@ -13,14 +13,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from dragoman.cli.diff.nodes import Merged
-from dragoman.cli.diff.report import Group, Overridden, Setting
 from dragoman.settings import list_items
 from dragoman.settings.environment import LAYER_PREFIX
 from dragoman.settings.installed import MANAGER_PART
 from dragoman.settings.kinds import NODE_CONFIG
 from dragoman.settings.layers import DEFAULTS, Path, Stack
 from dragoman.settings.loading import merged
+from dragoman_check._diff.nodes import Merged
+from dragoman_check._diff.report import Group, Overridden, Setting
 from dragoman_hookspecs import JsonObject, json_key
 from dragoman_kit import schema
 from dragoman_kit.json_access import object_at

@@ -9,12 +9,12 @@ from typing import Any, Final
 import click
 
 from dragoman.cli import command_plugins, descriptors
-from dragoman.cli.check.files import check_files, find_files
-from dragoman.cli.diff import proposal, release, report
-from dragoman.cli.diff.forecast import Forecast
 from dragoman.cli.formats import dump, output_option, plain
 from dragoman.cli.scope import Scope, access_options
 from dragoman.settings.installed import Installed
+from dragoman_check._check.files import check_files, find_files
+from dragoman_check._diff import proposal, release, report
+from dragoman_check._diff.forecast import Forecast
 from dragoman_hookspecs import DragomanError, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import File

@@ -8,11 +8,11 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
-from dragoman.cli.diff.release import CONTROLLER, Release
 from dragoman.settings import Settings, SettingsError
 from dragoman.settings.documents import check_document
 from dragoman.settings.installed import Installed
 from dragoman.settings.sections import decode_section
+from dragoman_check._diff.release import CONTROLLER, Release
 from dragoman_hookspecs import (
     Consequence,
     Controller,

@@ -24,13 +24,13 @@ from dataclasses import dataclass, fields, replace
 from enum import Enum, auto
 from typing import Any, Final, NamedTuple
 
-from dragoman.cli.diff.nodes import Labels, Merged
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
 from dragoman.model.slices.attribute_json import attribute_json
 from dragoman.reload.fragments.composition import is_usable
 from dragoman.reload.fragments.placement import DEFAULT_POOL
 from dragoman.settings.installed import MANAGER_PART, Installed
 from dragoman.settings.sections import decode_section
+from dragoman_check._diff.nodes import Labels, Merged
 from dragoman_hookspecs import Device, DeviceManager, InvalidConfig, JsonObject, json_key
 from dragoman_kit.entries import ATTRIBUTE as ENTRY
 from dragoman_kit.json_access import object_at, objects_at, text_at

@@ -10,12 +10,12 @@ import json
 from collections.abc import Iterator
 from typing import Any, Final
 
-from dragoman.cli.diff.report import Field
 from dragoman_allocator import quantity
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.features import NEWEST, Features
 from dragoman_allocator.validation import normal, reading
 from dragoman_allocator.validation.instants import Instant
+from dragoman_check._diff.report import Field
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import object_at
 from dragoman_kit.redaction import redact

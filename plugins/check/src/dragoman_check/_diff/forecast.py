@@ -14,19 +14,19 @@ from collections.abc import Iterator, Mapping, Sequence
 
 import msgspec
 
-from dragoman.cli import chart
 from dragoman.cli.cluster_objects import decode_claims, list_slices
-from dragoman.cli.diff import changes, controllers, mtus, usage, workloads
-from dragoman.cli.diff.devices import Transition
-from dragoman.cli.diff.nodes import Labels, Layers, State
-from dragoman.cli.diff.proposal import CONFIG_KINDS, Inputs, Proposed, by_name, required
-from dragoman.cli.diff.release import AGENT, CONTROLLER, SETTINGS, Parts, Release, installed_parts, prunes
-from dragoman.cli.diff.report import EmptiedClass, Group, Report
-from dragoman.cli.diff.usage import Classes, Impact
 from dragoman.settings import Source
 from dragoman.settings.installed import MANAGER_PART, Installed
 from dragoman.settings.loading import Files
 from dragoman.settings.verdict import evaluate
+from dragoman_check import _chart as chart
+from dragoman_check._diff import changes, controllers, mtus, usage, workloads
+from dragoman_check._diff.devices import Transition
+from dragoman_check._diff.nodes import Labels, Layers, State
+from dragoman_check._diff.proposal import CONFIG_KINDS, Inputs, Proposed, by_name, required
+from dragoman_check._diff.release import AGENT, CONTROLLER, SETTINGS, Parts, Release, installed_parts, prunes
+from dragoman_check._diff.report import EmptiedClass, Group, Report
+from dragoman_check._diff.usage import Classes, Impact
 from dragoman_hookspecs import DragomanError, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader

@@ -11,8 +11,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from dragoman.cli.diff.devices import attribute
-from dragoman.cli.diff.usage import Classes, Shapes
+from dragoman_check._diff.devices import attribute
+from dragoman_check._diff.usage import Classes, Shapes
 from dragoman_hookspecs import JsonObject, merge_parameters, values
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.wording import some

@@ -12,8 +12,6 @@ from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from dragoman.builtin_registry import is_blocked
-from dragoman.cli.diff.proposal import by_name
-from dragoman.cli.diff.release import AGENT, Release
 from dragoman.reload.fragments.composition import Composition, compose
 from dragoman.reload.fragments.fragment import Fragment, essentials, of_drop_in, parse
 from dragoman.settings import Loaded
@@ -22,6 +20,8 @@ from dragoman.settings.kinds import NODE_CONFIG, NODE_CONFIGS
 from dragoman.settings.layers import Stack
 from dragoman.settings.loading import Files, merged
 from dragoman.settings.verdict import evaluate, only
+from dragoman_check._diff.proposal import by_name
+from dragoman_check._diff.release import AGENT, Release
 from dragoman_hookspecs import JsonObject, ObjectReader, PlannedNodeConfig
 from dragoman_kit.commands import kinds
 

@@ -10,13 +10,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
-from dragoman.cli import chart
-from dragoman.cli.diff import fields
-from dragoman.cli.diff.report import Field
 from dragoman.settings import files
 from dragoman.settings.installed import MANAGER_PART, Installed
 from dragoman.settings.kinds import API_VERSION, CLUSTER_CONFIGS, NODE_CONFIGS
 from dragoman.settings.layers import Layer
+from dragoman_check import _chart as chart
+from dragoman_check._diff import fields
+from dragoman_check._diff.report import Field
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind, ObjectReader
 from dragoman_kit.commands import kinds, manifests
 from dragoman_kit.json_access import object_at, objects_at, text_at

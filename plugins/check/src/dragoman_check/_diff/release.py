@@ -11,12 +11,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Final
 
-from dragoman.cli import chart
-from dragoman.cli.diff.proposal import required
 from dragoman.settings import DEFAULT_FILE, Source
 from dragoman.settings.installed import Installed, section_schemas
 from dragoman.settings.layers import Layer
 from dragoman.settings.loading import Files
+from dragoman_check import _chart as chart
+from dragoman_check._diff.proposal import required
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader

@@ -16,8 +16,6 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from dragoman.cli.diff.devices import READ_ATTRIBUTES, Transition, attribute
-from dragoman.cli.diff.nodes import Labels
 from dragoman.model.claims.claim import AllocationResult, Claim
 from dragoman.model.claims.parameters import merge
 from dragoman_allocator.cel import CompileError, Environment, EvaluationError
@@ -25,6 +23,8 @@ from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.decode import read as read_struct
 from dragoman_allocator.features import NEWEST, Features
 from dragoman_allocator.objects import Device
+from dragoman_check._diff.devices import READ_ATTRIBUTES, Transition, attribute
+from dragoman_check._diff.nodes import Labels
 from dragoman_hookspecs import Consequence, InvalidConfig, JsonObject
 from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import object_at, objects_at, text_at

@@ -11,10 +11,10 @@ from __future__ import annotations
 
 from typing import Final
 
-from dragoman.cli import chart
-from dragoman.cli.diff import fields
-from dragoman.cli.diff.release import AGENT, CONTROLLER, SETTINGS, Release, checksums
-from dragoman.cli.diff.report import Report
+from dragoman_check import _chart as chart
+from dragoman_check._diff import fields
+from dragoman_check._diff.release import AGENT, CONTROLLER, SETTINGS, Release, checksums
+from dragoman_check._diff.report import Report
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.commands.manifests import title
 from dragoman_kit.json_access import object_at, objects_at, text_at

@@ -17,8 +17,8 @@ import click
 from dragoman.cli import descriptors
 from dragoman.cli.agent_client import ask, on_a_node
 from dragoman.cli.formats import output_option, show
-from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
+from dragoman.cli.plugin_group import PluginGroup
 from dragoman.reload.fragments.composition import compose
 from dragoman.reload.fragments.fragment import of_drop_in, parse
 from dragoman.settings import Loaded, SettingsError
@@ -50,7 +50,7 @@ _Leaves = Mapping[Path, _Setting]
 """The settings by path. An object with keys appears only as those keys."""
 
 
-@click.group(cls=LazyGroup)
+@click.group(cls=PluginGroup)
 def config() -> None:
     """Show and check settings and parameters."""
 

@@ -90,5 +90,5 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
 
 def _without_commands(shown: Collection[str]) -> Sequence[str]:
     """Return warnings about plugins' commands that are left out, unless the table has ``shown`` their reason."""
-    _, problems = command_plugins.commands(taken=main.declared(click.Context(main)))
+    _, problems = command_plugins.commands(taken=main.paths())
     return [problem for problem in problems if not any(reason and reason in problem for reason in shown)]

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field, replace
 from keyword import iskeyword
 from typing import Any, Final, cast
 
-from dragoman.cli.check.published import PublishedDevices
+from dragoman.cli.parameter_check.published import PublishedDevices
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, key_of
 from dragoman.model.packages import package_note
 from dragoman.model.spelling import near_miss

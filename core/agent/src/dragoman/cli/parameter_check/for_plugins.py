@@ -14,10 +14,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from dragoman.cli import descriptors
-from dragoman.cli.check import requests
-from dragoman.cli.check.candidates import ANY_DEVICE, Candidates, Plugins
-from dragoman.cli.check.objects import opaque_configs
-from dragoman.cli.check.parameters import entry_errors
+from dragoman.cli.parameter_check import requests
+from dragoman.cli.parameter_check.candidates import ANY_DEVICE, Candidates, Plugins
+from dragoman.cli.parameter_check.parameters import entry_errors, opaque_configs
 from dragoman.model.claims import link_plugins, policy
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import covers

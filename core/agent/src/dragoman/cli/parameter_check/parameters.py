@@ -11,11 +11,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from dragoman.cli.check.candidates import ANY_DEVICE, Candidates, Plugins
+from dragoman.cli.parameter_check.candidates import ANY_DEVICE, Candidates, Plugins
 from dragoman.model.claims import binding, policy, unenforced
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective, key_of, merge
 from dragoman.model.spelling import near_miss
+from dragoman_allocator.objects.claims import ClaimConfig
 from dragoman_hookspecs import (
     ConfigWarning,
     Fault,
@@ -28,6 +29,19 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.json_access import list_at
 from dragoman_kit.schema import MISSING_KEY, close_keys, unknown_key
+
+
+def opaque_configs(configs: Sequence[ClaimConfig] | None, source: str) -> Iterator[tuple[str, OpaqueConfig]]:
+    """Yield (path of the parameters, entry) for each entry that has parameters.
+
+    ``source`` is Kubernetes' word for their origin, ``FromClass`` or ``FromClaim``, or "" where that does not matter.
+    """
+    for index, entry in enumerate(configs or ()):
+        opaque = entry.opaque
+        if opaque is not None and isinstance(opaque.parameters, dict):
+            named = tuple(entry.requests or ())
+            config = OpaqueConfig(source=source, driver=opaque.driver, parameters=opaque.parameters, requests=named)
+            yield f"config[{index}].opaque.parameters", config
 
 
 def entry_errors(config: OpaqueConfig, candidates: Candidates, plugins: Plugins) -> list[Fault]:

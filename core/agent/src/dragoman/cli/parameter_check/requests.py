@@ -14,8 +14,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from dragoman.cli.check.candidates import Candidates, Plugins, selection_of
-from dragoman.cli.check.parameters import best_kinds, request_errors
+from dragoman.cli.parameter_check.candidates import Candidates, Plugins, selection_of
+from dragoman.cli.parameter_check.parameters import best_kinds, request_errors
 from dragoman.model.claims import binding, unenforced
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman.model.claims.parameters import Kind, covers, key_of, merge
