@@ -11,13 +11,14 @@ import argparse
 import ast
 import dataclasses
 import enum
+import functools
 import inspect
-import itertools
 import re
 import sys
 import textwrap
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
+from types import ModuleType
 from typing import Any
 
 import chart_files
@@ -40,6 +41,8 @@ _PART = re.compile(r"(<!-- generated: (?P<name>[\w./-]+) -->\n)(?P<text>.*?)(<!-
 """A generated part. Group 1 is its opening marker, and group 4 its closing one."""
 _QUESTIONS = ("When", "How often", "May already be true", "Never", "Raises")
 """The labelled paragraphs of a hook's docstring, such as ``When: …``."""
+HOOK_MODULES = {sys.modules[hook.spec.__module__] for hook in hooks.HOOKS.values()}
+"""The modules of specifications, each of which has a page in ``docs/extend/hooks``."""
 Transitions = Mapping[Any, frozenset[Any]]
 
 
@@ -77,40 +80,46 @@ def content(name: str) -> str:
     return f"```{path.suffix.removeprefix('.').replace('py', 'python')}\n{path.read_text('utf-8')}```\n"
 
 
-def hook_chapters() -> str:
-    """Describe the hooks, in one section for each module of specifications."""
-    parts = []
-    for module, group in itertools.groupby(specs(), inspect.getmodule):
-        title, _, introduction = (inspect.getdoc(module) or "").partition(".\n\n")
-        parts += [f"## {title}\n\n{introduction.replace('``', '`')}\n", *map(chapter, group)]
+def hooks_page(module: ModuleType) -> str:
+    """Describe a module of specifications: its hooks with their requests, and then its other types."""
+    _title, _, introduction = (inspect.getdoc(module) or "").partition(".\n\n")
+    specs = [hook.spec for hook in hooks.HOOKS.values() if inspect.getmodule(hook.spec) is module]
+    requests = {request_of(spec) for spec in specs}
+    others = [kind for kind in value_types() if inspect.getmodule(kind) is module and kind not in requests]
+    file = Path(inspect.getfile(module)).relative_to(WORKSPACE)
+
+    parts = [
+        introduction.replace("``", "`") + "\n",
+        f"The source is [`{file.name}`](../../../{file}). All hooks follow [the same rules](../hooks.md), "
+        "and share [these types](types.md).\n",
+        *map(chapter, specs),
+    ]
+    if others:
+        parts += ["## Types\n", *(f"### `{kind.__name__}`\n\n{field_tables.describe(kind)}" for kind in others)]
     return "\n".join(parts)
 
 
-def specs() -> list[Callable[..., Any]]:
-    """Return the hook specifications."""
-    return [hook.spec for hook in hooks.HOOKS.values()]
+def request_of(spec: Callable[..., Any]) -> type | None:
+    """Return the class of a hook's request, or None if it takes none."""
+    parameter = inspect.signature(spec).parameters.get("request")
+    return getattr(dragoman_hookspecs, parameter.annotation) if parameter else None
 
 
-def chapter(hook: Callable[..., Any]) -> str:
+def chapter(spec: Callable[..., Any]) -> str:
     """Describe one hook: its signature, what it does, its answers to the ``_QUESTIONS``, and its request."""
-    signature = inspect.signature(hook)
-    # The specifications import the request classes' module as ``req``, a prefix that readers should not see.
-    result = str(signature.return_annotation).replace("req.", "")
-    parameters = "self"
-    for parameter in signature.parameters.values():
-        parameters += f", {parameter.name}: {str(parameter.annotation).replace('req.', '')}"
-    purpose, answers = answers_of(inspect.getdoc(hook) or "")
+    request = request_of(spec)
+    parameters = f"self, request: {request.__name__}" if request else "self"
+    purpose, answers = answers_of(inspect.getdoc(spec) or "")
 
     lines = [
-        f"### `{hook.__name__}`\n",
+        f"## `{spec.__name__}`\n",
         "```python",
-        f"def {hook.__name__}({parameters}) -> {result}",
+        f"def {spec.__name__}({parameters}) -> {inspect.signature(spec).return_annotation}: ...",
         "```\n",
     ]
     lines += [f"{purpose}\n", *(f"- *{question}*: {answer}" for question, answer in answers), ""]
-    for parameter in signature.parameters.values():
-        request_class = getattr(dragoman_hookspecs, str(parameter.annotation).removeprefix("req."))
-        lines.append(field_tables.describe(request_class))
+    if request:
+        lines.append(field_tables.describe(request))
     return "\n".join(lines)
 
 
@@ -123,12 +132,16 @@ def answers_of(docstring: str) -> tuple[str, list[tuple[str, str]]]:
     return one_line(purpose), [(question, one_line(answer)) for question, answer in pairs]
 
 
-def values() -> str:
-    """Describe what hooks take and return beside their requests, in alphabetical order."""
-    arguments = (parameter for hook in specs() for parameter in inspect.signature(hook).parameters.values())
-    requests = {str(parameter.annotation).removeprefix("req.") for parameter in arguments}
-    kinds = (getattr(dragoman_hookspecs, name) for name in sorted(set(dragoman_hookspecs.__all__) - requests))
-    return "\n".join(f"### `{kind.__name__}`\n\n{field_tables.describe(kind)}" for kind in kinds if is_value(kind))
+def shared_types() -> str:
+    """Describe the types that belong to no module of specifications."""
+    kinds = (kind for kind in value_types() if inspect.getmodule(kind) not in HOOK_MODULES)
+    return "\n".join(f"## `{kind.__name__}`\n\n{field_tables.describe(kind)}" for kind in kinds)
+
+
+def value_types() -> list[type]:
+    """Return the dataclasses of the plugin API, in alphabetical order."""
+    public = (getattr(dragoman_hookspecs, name) for name in sorted(dragoman_hookspecs.__all__))
+    return list(filter(is_value, public))
 
 
 def is_value(kind: object) -> bool:
@@ -212,8 +225,8 @@ PARTS: Mapping[str, Callable[[], str]] = {
     "plugins": workspace_files.plugin_table,
     "metrics": agent_metrics,
     "blocked": blocked_builtins,
-    "hooks": hook_chapters,
-    "values": values,
+    **{module.__name__: functools.partial(hooks_page, module) for module in HOOK_MODULES},
+    "types": shared_types,
     "steps": steps,
     "allocations": lambda: machine(states.AllocationState, states.ALLOCATION_TRANSITIONS),
     "attachments": lambda: machine(states.AttachmentState, states.ATTACHMENT_TRANSITIONS),

@@ -1,4 +1,4 @@
-"""Renders a dataclass of the plugin API as its docstring and a table of its fields, for ``docs/extend/hooks.md``.
+"""Renders a dataclass of the plugin API as its docstring and a table of its fields, for ``docs/extend/hooks``.
 
 A field's meaning is the docstring that follows the field. A class describes every field or none.
 """
@@ -69,7 +69,7 @@ def _meanings(kind: type) -> dict[str, str]:
 
     if kind is Parameters:
         for field in dataclasses.fields(kind):
-            meanings.setdefault(field.name, f"[`{json_key(field.name)}`](../reference/parameters.md)")
+            meanings.setdefault(field.name, f"[`{json_key(field.name)}`](../../reference/parameters.md)")
     return meanings
 
 

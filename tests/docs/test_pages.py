@@ -19,6 +19,7 @@ PAGES = (
     "*.md",
     "docs/*.md",
     "docs/*/*.md",
+    "docs/extend/hooks/*.md",
     "hookspecs/*.md",
     "tests/README.md",
     "core/*/*.md",
@@ -182,7 +183,7 @@ def test_every_command_is_on_the_page_of_commands(program):
     assert set(program.commands) <= {each.split()[0] for each in commands("docs/reference/commands.md")}
 
 
-@pytest.mark.parametrize("page", [page for page in TEXT if blocks(page, "python") and page != "docs/extend/hooks.md"])
+@pytest.mark.parametrize("page", [page for page in TEXT if blocks(page, "python")])
 def test_python_on_a_page_compiles(page):
     for number, block in enumerate(blocks(page, "python")):
         compile(block, f"{page}, block {number}", "exec")
