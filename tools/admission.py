@@ -26,9 +26,9 @@ import yaml
 from dragoman.model.claims import binding, link_plugins
 from dragoman.model.claims.policy import Policy
 from dragoman_hookspecs import Descriptor, DeviceManager, JsonObject, LinkPlugin, Parameters, json_key, rules, values
-from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES, MAX_RATE, MIN_RATE
-from dragoman_hookspecs.sysctl_rules import POD_SYSCTL
+from dragoman_kit.parameter_rules import MAX_ADDRESSES, MAX_RATE, MIN_RATE
 from dragoman_kit.schema import annotations_at, field_types, format_of, types_at
+from dragoman_kit.sysctl_rules import POD_SYSCTL
 
 WORKSPACE = Path(__file__).resolve().parents[1]
 TARGET = WORKSPACE / "deploy" / "chart" / "files" / "parameters.yaml"

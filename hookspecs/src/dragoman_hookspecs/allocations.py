@@ -113,7 +113,7 @@ class Parameters:
     JSON names are camelCase (``podIfName``, ``interfaceSysctlIPv4``). Values have their normal form (see ``values``).
 
     From ``setup_device`` on, two fields are completed. ``pod_if_name`` is the final name, with the number that tells
-    several links apart (see ``link_names``). With ``keep_cluster_routes`` or ``confine_routes``, ``cluster_networks``
+    several links apart. With ``keep_cluster_routes`` or ``confine_routes``, ``cluster_networks``
     also has the networks that the agent has found.
     """
 

@@ -10,7 +10,7 @@ import pytest
 
 from dragoman_bridge import BridgeEntry, BridgeParameters, BridgeSettings, plugin
 from dragoman_hookspecs import CheckConfig, DeviceError, InvalidConfig, Parameters, Recovery
-from dragoman_hookspecs.parameter_rules import MAX_ENTRIES
+from dragoman_kit.parameter_rules import MAX_ENTRIES
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate, host_links
 from dragoman_testkit.contract import ManagerContract, reconfigure_link

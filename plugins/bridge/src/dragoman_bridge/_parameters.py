@@ -8,8 +8,8 @@ from ipaddress import ip_interface
 
 from dragoman_bridge._settings import vlan_faults
 from dragoman_hookspecs import Fault, InvalidConfig, Parameters, json_key
-from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES, MAX_ENTRIES
 from dragoman_hookspecs.values import InterfaceAddress
+from dragoman_kit.parameter_rules import MAX_ADDRESSES, MAX_ENTRIES
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,8 +12,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final
 
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, parameter_rules, rules, values
-from dragoman_kit import entries, generated, schema
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules, values
+from dragoman_kit import entries, generated, parameter_rules, schema
 from dragoman_kit.json_access import text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION, network_fragment_name
 from dragoman_network import _addresses, _entries

@@ -39,10 +39,10 @@ from dragoman_hookspecs import (
     VerifyDevices,
     hookimpl,
 )
-from dragoman_hookspecs.parameter_rules import check_parameters
 from dragoman_kit.hardware.pci_drivers import is_vfio
 from dragoman_kit.host import identity, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.parameter_rules import check_parameters
 from dragoman_kit.pod import Leases, _autoconfigured, _links, _mtu, delete_inside
 from dragoman_kit.pod._created import OpenPod, open_pod
 from dragoman_kit.pod._dhcp.problems import lease_problems

@@ -49,13 +49,13 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_hookspecs.parameter_rules import check_parameters
 from dragoman_kit.host import created_links, host_links, identity, tags
 from dragoman_kit.host._snapshot import take_snapshot
 from dragoman_kit.managers import _host_link
 from dragoman_kit.managers._companions import Companions, Mover
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 from dragoman_kit.netlink._link_snapshot import as_snapshot
+from dragoman_kit.parameter_rules import check_parameters
 from dragoman_kit.pod import Leases, _autoconfigured, _links, _mtu, move_back, move_in
 from dragoman_kit.pod._dhcp.problems import lease_problems
 from dragoman_kit.pod._withheld_routes import route_problems

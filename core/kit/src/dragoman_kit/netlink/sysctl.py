@@ -14,7 +14,7 @@ from pathlib import Path
 from stat import S_IWUSR
 
 from dragoman_hookspecs import DeviceError, rules
-from dragoman_hookspecs.sysctl_rules import KNOWN_SYSCTLS, check_pod_sysctl
+from dragoman_kit.sysctl_rules import KNOWN_SYSCTLS, check_pod_sysctl
 
 __all__ = ["differing", "write", "write_existing"]
 

@@ -10,9 +10,9 @@ from dataclasses import replace
 from pathlib import Path
 
 from dragoman_hookspecs import Attached, Record
-from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
+from dragoman_kit.parameter_rules import MAX_ADDRESSES
 from dragoman_kit.pod._routing import changes
 
 # This is read for every link every few seconds, and costs a fraction of a netlink dump.

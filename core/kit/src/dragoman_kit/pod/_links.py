@@ -28,12 +28,12 @@ from dragoman_hookspecs import (
     Record,
     rules,
 )
-from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
 from dragoman_kit import netns
 from dragoman_kit.host import _host_routes, _lifetimes, identity
 from dragoman_kit.host._snapshot import find_unchanged, partial_snapshot, take_snapshot
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
+from dragoman_kit.parameter_rules import MAX_ADDRESSES
 from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._pod_link import PodLink
 from dragoman_kit.pod._restore import move_back

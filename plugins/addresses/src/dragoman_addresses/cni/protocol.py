@@ -21,7 +21,7 @@ from subprocess import PIPE
 from typing import IO
 
 from dragoman_hookspecs import AssignedAddresses, DeviceError, JsonObject, Parameters, Route
-from dragoman_hookspecs.parameter_rules import check_values
+from dragoman_kit.parameter_rules import check_values
 
 NO_NETNS = os.devnull
 """CNI_NETNS must be set even before a sandbox exists. The agent's own namespace would invite changes to the host."""

@@ -23,9 +23,9 @@ from dragoman_hookspecs import (
     Parameters,
     UnreachableGateway,
 )
-from dragoman_hookspecs.parameter_rules import check_parameters
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.json_access import text_at
+from dragoman_kit.parameter_rules import check_parameters
 from dragoman_kit.schema import below
 
 

@@ -25,7 +25,8 @@ from dragoman_allocator.objects.pods import PodSpec
 from dragoman_allocator.validation.manifests import completed, pod_problems
 from dragoman_check._check import device_nodes, resource_limits
 from dragoman_check._check.results import Results
-from dragoman_hookspecs import ConfigWarning, Fault, link_names
+from dragoman_hookspecs import ConfigWarning, Fault
+from dragoman_kit import link_names
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import PodTemplate
 from dragoman_kit.json_access import objects_at, text_at

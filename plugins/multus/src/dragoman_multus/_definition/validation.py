@@ -9,9 +9,9 @@ from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters
-from dragoman_hookspecs.parameter_rules import check_parameters
 from dragoman_kit import schema
 from dragoman_kit.hardware import vfio
+from dragoman_kit.parameter_rules import check_parameters
 
 
 def parameter_faults(parameters: JsonObject, *, complete: bool = False) -> Sequence[Fault]:

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from typing import Any, NoReturn, TypeAlias, TypeVar
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, rules, values
-from dragoman_hookspecs.parameter_rules import MAX_ENTRIES
+from dragoman_kit.parameter_rules import MAX_ENTRIES
 from dragoman_kit.schema import close_keys
 from dragoman_multus._json import syntax_faults
 from dragoman_multus._json.syntax_faults import SyntaxFault

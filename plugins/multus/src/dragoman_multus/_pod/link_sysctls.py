@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
-from dragoman_hookspecs.sysctl_rules import check_pod_sysctl
+from dragoman_kit.sysctl_rules import check_pod_sysctl
 from dragoman_multus._definition.network import Network
 from dragoman_multus._definition.sysctls import FOR_PODS, NO_EXTRA_LINKS, PARAMETERS, Sysctl, is_fixed, of_definition
 from dragoman_multus._json.go_json import Findings, Unsupported, shown

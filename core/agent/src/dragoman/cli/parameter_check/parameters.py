@@ -17,16 +17,8 @@ from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective, key_of, merge
 from dragoman.model.spelling import near_miss
 from dragoman_allocator.objects.claims import ClaimConfig
-from dragoman_hookspecs import (
-    ConfigWarning,
-    Fault,
-    InvalidConfig,
-    JsonObject,
-    UnreachableGateway,
-    link_names,
-    rules,
-    values,
-)
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, UnreachableGateway, rules, values
+from dragoman_kit import link_names
 from dragoman_kit.json_access import list_at
 from dragoman_kit.schema import MISSING_KEY, close_keys, unknown_key
 

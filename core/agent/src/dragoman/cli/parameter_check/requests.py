@@ -22,8 +22,9 @@ from dragoman.model.claims.parameters import Kind, covers, key_of, merge
 from dragoman.model.spelling import letters
 from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
-from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, link_names
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
+from dragoman_kit import link_names
 from dragoman_kit.json_access import list_at
 from dragoman_kit.schema import below
 

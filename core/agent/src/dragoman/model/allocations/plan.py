@@ -26,9 +26,9 @@ from dragoman_hookspecs import (
     LinkPlugin,
     LinkSource,
     Parameters,
-    link_names,
     rules,
 )
+from dragoman_kit import link_names
 
 
 class UnusableClaim(DragomanError):

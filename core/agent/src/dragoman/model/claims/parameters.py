@@ -25,8 +25,8 @@ from dragoman_hookspecs import (
     select_parameters,
 )
 from dragoman_hookspecs.descriptors import Schema
-from dragoman_hookspecs.parameter_rules import check_parameters, check_values
 from dragoman_kit import schema
+from dragoman_kit.parameter_rules import check_parameters, check_values
 from dragoman_kit.schema import close_keys
 
 T = TypeVar("T")

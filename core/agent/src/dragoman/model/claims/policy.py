@@ -26,11 +26,11 @@ from typing import Any, NamedTuple
 from dragoman.model.claims import link_plugins
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, Route, json_key
 from dragoman_hookspecs.rules import dns_label
-from dragoman_hookspecs.sysctl_rules import check_sysctl_name
 from dragoman_hookspecs.values import IP_ADDRESS, Network
 from dragoman_kit import schema
 from dragoman_kit.json_access import object_at
 from dragoman_kit.redaction import redact_fault
+from dragoman_kit.sysctl_rules import check_sysctl_name
 
 KEYS = frozenset({"locked", "allowed", "namespaces"})
 """The keys of the rules."""

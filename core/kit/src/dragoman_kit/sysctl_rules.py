@@ -7,6 +7,8 @@ import re
 
 from dragoman_hookspecs import rules
 
+__all__ = ["KNOWN_SYSCTLS", "POD_SYSCTL", "check_pod_sysctl", "check_sysctl", "check_sysctl_name"]
+
 # The interface sysctls of Linux 7.3. A name that resembles none of them passes, because a newer kernel may have it.
 _NAMES = {
     "IPv4": """

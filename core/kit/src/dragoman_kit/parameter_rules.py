@@ -3,8 +3,8 @@
 The agent runs these checks when it prepares a claim, and ``dragoman config check`` runs them on files. Each value is
 checked by itself first, and only valid values are checked against each other.
 
-A check of one value, here and in ``rules``, returns an error message, or None if the value is valid. A ``Fault`` is
-such a message with the path of its parameter.
+A check of one value, here and in ``dragoman_hookspecs.rules``, returns an error message, or None if the value is
+valid. A ``Fault`` is such a message with the path of its parameter.
 """
 
 from __future__ import annotations
@@ -21,7 +21,9 @@ from dragoman_hookspecs.allocations import INHERITED, SCOPES, Parameters, Route
 from dragoman_hookspecs.errors import Fault, UnreachableGateway
 from dragoman_hookspecs.interface import Ethtool, RateLimit
 from dragoman_hookspecs.naming import json_key
-from dragoman_hookspecs.sysctl_rules import check_pod_sysctl, check_sysctl
+from dragoman_kit.sysctl_rules import check_pod_sysctl, check_sysctl
+
+__all__ = ["MAX_ADDRESSES", "MAX_ENTRIES", "MAX_RATE", "MIN_RATE", "check_parameters", "check_values"]
 
 T = TypeVar("T")
 _Findings = Iterator[tuple[str, str | None]]

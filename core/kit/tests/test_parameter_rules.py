@@ -3,7 +3,7 @@
 import pytest
 
 from dragoman_hookspecs import Channels, Ethtool, Neighbour, Parameters, Rings, Route, Rule, Vrf
-from dragoman_hookspecs.parameter_rules import check_parameters
+from dragoman_kit.parameter_rules import check_parameters
 
 V4, V6 = ("192.0.2.10/24",), ("2001:db8::10/64",)
 

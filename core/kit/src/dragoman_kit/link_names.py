@@ -11,6 +11,8 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
+__all__ = ["NUMBER", "may_become", "resolve", "series"]
+
 NUMBER = "{n}"
 """In a name: the lowest number from 1 that gives a name which the pod does not have yet."""
 

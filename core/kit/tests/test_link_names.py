@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from dragoman_hookspecs import link_names
+from dragoman_kit import link_names
 
 
 @pytest.mark.parametrize(
