@@ -27,11 +27,11 @@ from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks, network_of
 from dragoman_addresses.spec import BLOCKS, read_pool
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.agent_process import spawn
 from tests.bench.process import cpu_seconds
 from tests.cluster.harness.nodes import parts
 from tests.cluster.harness.nodes.node import fresh
-from tests.e2e import objects
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.objects.addresses import NODES, address_pool, node_object

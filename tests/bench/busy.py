@@ -12,8 +12,9 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterable
 from functools import partial
 
 from dragoman_hookspecs import JsonObject
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import kernel, samples
-from dragoman_testkit.sandbox.node import DRIVER, SandboxNode, make_folder, remove_folder
+from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from tests.bench.figures import Figure, middle, spread
 
 GOAL = 1.5

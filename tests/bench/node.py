@@ -13,9 +13,10 @@ import yaml
 from dragoman.kubelet._proto import dra_v1_pb2 as dra
 from dragoman.kubelet.rpc import call
 from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.kubelet.connection import dra_channel
-from dragoman_testkit.sandbox.node import DRIVER, SandboxNode
+from dragoman_testkit.sandbox.node import SandboxNode
 from dragoman_testkit.sandbox.pods import POD_CLAIM_NAME
 from tests.bench import process
 from tests.bench.bare import Wanted

@@ -7,8 +7,9 @@ import subprocess
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import kernel, samples
-from dragoman_testkit.sandbox.node import DRIVER, SandboxNode, make_folder, remove_folder
+from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from tests.bench import process
 from tests.bench.figures import Figure, Measure
 from tools import distributions

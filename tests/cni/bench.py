@@ -15,13 +15,12 @@ import yaml
 from dragoman_hookspecs import JsonObject
 from dragoman_multus._definition import generated, translate
 from dragoman_multus._pod import annotation, claims
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, serving
-from dragoman_testkit.sandbox.node import DRIVER
+from dragoman_testkit.objects import DRIVER
 from tests.cni import intended, observe
 from tests.cni.observe import Facts, sh
 from tests.cni.reference import Plugins
-from tests.e2e import objects
 from tests.e2e.trial import Trial
 
 _LAN_MAC, _NIC_MAC = "02:00:00:00:aa:01", "02:00:00:00:aa:02"

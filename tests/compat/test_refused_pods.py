@@ -6,10 +6,10 @@ import sys
 
 import pytest
 
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods._status import pod_spec
 from dragoman_testkit.sandbox.runtime import CreateContainerError
 from tests.compat.releases import V0_1_7, each_release
-from tests.e2e import objects
 from tests.e2e.setups.boots import new_boot
 from tests.e2e.trial import eventually
 from tests.policy import packets

@@ -9,14 +9,15 @@ import pytest
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
 from tests.compat.releases import V0_1_7, each_release
-from tests.e2e import objects
 from tests.e2e.setups.boots import new_boot
 from tests.e2e.trial import UPLINK, eventually
 from tests.e2e.workplace import workplace
 from tests.iproute import ip
 from tests.objects.addresses import address_pool
+from tests.objects.selectors import spellings
 
 pytestmark = [pytest.mark.kernel, pytest.mark.asyncio(loop_scope="session"), pytest.mark.variation]
 prepare_environment()
@@ -57,7 +58,7 @@ def manifests():
     yield address_pool("open", "203.0.113.0/24", namespaces=[])
 
     def on(parent):
-        return objects.spellings("parentIfName", parent)[0]
+        return spellings("parentIfName", parent)[0]
 
     dummy, other = objects.manager_is("dummy"), {"addressFrom": {"pool": "other"}}
     for name, selector, of_class, of_claim in [

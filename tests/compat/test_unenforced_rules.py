@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from dragoman.kubelet.environment import prepare_environment
+from dragoman_testkit import objects
 from tests.compat.releases import V0_1_6, each_release
-from tests.e2e import objects
 from tests.e2e.setups.boots import new_boot
 from tests.e2e.workplace import workplace
 from tests.objects.addresses import address_pool

@@ -26,8 +26,8 @@ from dragoman_multus._definition.address_spans import overlap
 from dragoman_multus._definition.translate import translate
 from dragoman_multus._pod.annotation import parse_annotation
 from dragoman_multus._pod.claims import claim_spec
+from dragoman_testkit import objects
 from tests.cni.observe import sh
-from tests.e2e import objects
 from tests.e2e.trial import Trial
 
 PLAIN_KINDS = ("macvlan", "bridge", "bridge", "host-device")

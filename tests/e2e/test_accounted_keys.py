@@ -15,7 +15,7 @@ from typing import NamedTuple
 import pytest
 import yaml
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK
 from tests.iproute import ip
 

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK, eventually
 
 CREATE = f"ip link add br0 up type bridge; ip link set {UPLINK} master br0"

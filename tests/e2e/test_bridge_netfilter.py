@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from dragoman_kit.host.nat_exemptions import NatExemptions, through_gateway_port
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
-from tests.e2e import objects
 from tests.e2e.netfilter import SYSCTLS, filter_bridges, nft, source_seen
 from tests.e2e.setups.bridged import (
     CLIENT,

@@ -3,8 +3,8 @@
 import pytest
 
 from dragoman.control.messages import RemoteError
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.agent_process import AgentFailed
-from tests.e2e import objects
 from tests.e2e.setups.pod_network import ip_in_job
 from tests.e2e.trial import eventually
 

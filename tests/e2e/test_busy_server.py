@@ -7,8 +7,8 @@ import time
 import pytest
 
 from dragoman_multus import _sandbox as multus_sandbox
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS, KINDS
-from tests.e2e import objects
 from tests.e2e.setups.multus import definition
 from tests.e2e.trial import UPLINK
 from tests.objects.addresses import address_pool

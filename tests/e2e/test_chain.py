@@ -13,8 +13,10 @@ from dataclasses import dataclass
 
 import pytest
 
-from tests.e2e import objects, thirdparty
+from dragoman_testkit import objects
+from tests.e2e import thirdparty
 from tests.e2e.trial import UPLINK
+from tests.objects.selectors import spellings
 
 pytestmark = pytest.mark.variation
 
@@ -149,7 +151,7 @@ SLOW = [pytest.mark.soak, pytest.mark.extended]
 
 
 def ask_for(trial, manager):
-    selectors = [*objects.spellings("deviceManager", manager), *objects.spellings("pool", f"of-{manager}")]
+    selectors = [*spellings("deviceManager", manager), *spellings("pool", f"of-{manager}")]
     for number, selector in enumerate(selectors):
         name = f"{manager}-{number}"
         trial.apply(objects.device_class(name, selector, PARAMETERS[manager]))
@@ -215,12 +217,12 @@ async def test_after_publishing_come_the_selector_then_a_free_device_then_the_pa
         trial.apply(objects.device_class(f"{manager}-any", objects.manager_is(manager)))
         trial.start_pod(f"{manager}-holder", request=objects.request("net", f"{manager}-any"))
         await trial.running(f"{manager}-holder")
-        trial.apply(objects.device_class(name, objects.spellings("pool", f"{right}x")[number]))
+        trial.apply(objects.device_class(name, spellings("pool", f"{right}x")[number]))
         trial.start_pod(manager, {"mtu": "large"}, objects.request("net", name))
         (answer,) = await explained(trial, f"pod/{manager}")
         assert f'did you mean "{right}"?' in answer["text"]
 
-        corrected = objects.device_class(name, objects.spellings("pool", right)[number])
+        corrected = objects.device_class(name, spellings("pool", right)[number])
         trial.api.update(trial.api.get("deviceclasses", name) | {"spec": corrected["spec"]})
         text = (await trial.run("explain", f"pod/{manager}")).out
         assert re.search("1 (in use|full)", text.splitlines()[0])

@@ -5,9 +5,9 @@ import pytest
 from dragoman_kit.netlink import Netlink
 from dragoman_multus._definition import generated
 from dragoman_multus._definition.translate import translate
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
-from tests.e2e.objects import DRIVER
 from tests.e2e.setups.multus import SERVED, admitted, apply_converted, controller, definition, pod
 from tests.e2e.trial import UPLINK
 

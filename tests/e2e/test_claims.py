@@ -15,11 +15,10 @@ from dragoman.kubelet._proto import dra_v1_pb2 as dra
 from dragoman.kubelet.rpc import call
 from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER, config, request
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, PodSpec
 from dragoman_testkit.sandbox.kubelet.connection import dra_channel
-from dragoman_testkit.sandbox.node import DRIVER
-from tests.e2e import objects
-from tests.e2e.objects import config, request
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
 OTHER = "other.example.com"

@@ -5,7 +5,7 @@ import random
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.setups.configs import ATTRIBUTES, controller, fragment
 from tests.e2e.trial import UPLINK, eventually
 

@@ -4,10 +4,9 @@ import contextlib
 
 import pytest
 
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, Received, serving
 from dragoman_testkit.sandbox import kernel
-from tests.e2e import objects
 from tests.e2e.trial import eventually
 from tests.iproute import ip
 

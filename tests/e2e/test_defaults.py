@@ -11,9 +11,9 @@ import time
 
 import pytest
 
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import kernel
-from dragoman_testkit.sandbox.node import DRIVER
-from tests.e2e import objects
 from tests.e2e.setups.numa_tokens import FAST
 from tests.e2e.trial import UPLINK, eventually, holds
 from tests.objects.addresses import address_pool

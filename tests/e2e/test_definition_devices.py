@@ -7,7 +7,7 @@ import pytest
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._definition import generated
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK, eventually
 
 pytestmark = pytest.mark.variation

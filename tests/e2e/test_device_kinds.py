@@ -5,7 +5,8 @@ import json
 import pytest
 
 from core.agent.tests.crash.card import Hardware
-from tests.e2e import objects, thirdparty
+from dragoman_testkit import objects
+from tests.e2e import thirdparty
 
 pytestmark = pytest.mark.variation
 

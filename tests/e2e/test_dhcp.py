@@ -6,9 +6,8 @@ import sys
 
 import pytest
 
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import serving
-from tests.e2e import objects
 from tests.e2e.trial import eventually
 from tests.iproute import ip
 

@@ -10,9 +10,9 @@ import time
 import pytest
 
 from dragoman.status.ledger_monitor import PROBE_INTERVAL
-from dragoman_testkit.sandbox.node import DRIVER
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 from tests.disks import block_disk, fill, frozen, small_disk
-from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
 pytestmark = pytest.mark.variation

@@ -5,7 +5,8 @@ import signal
 
 import pytest
 
-from tests.e2e import objects, thirdparty
+from dragoman_testkit import objects
+from tests.e2e import thirdparty
 from tests.e2e.setups.configs import ATTRIBUTES, fragment
 from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK, eventually

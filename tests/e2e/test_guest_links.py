@@ -6,9 +6,8 @@ import socket
 import pytest
 
 from dragoman.status.monitoring import traffic
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, serving
-from tests.e2e import objects
 from tests.e2e.setups.multus import KEY
 from tests.e2e.trial import UPLINK
 from tests.faults.signals import node_status

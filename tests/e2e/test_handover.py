@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import Hold
 from dragoman_testkit.sandbox.runtime import NriOptions
-from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, claimed_links, eventually, holds
 
 LONG_TIMEOUT = NriOptions(request_timeout=60.0)

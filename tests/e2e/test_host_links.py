@@ -3,7 +3,7 @@
 import pytest
 
 from dragoman_kit.netlink import Netlink
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK, eventually
 from tests.iproute import ip
 

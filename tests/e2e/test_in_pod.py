@@ -8,10 +8,11 @@ import pytest
 
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
+from dragoman_testkit import objects
 from dragoman_testkit.bench import host_links
 from dragoman_testkit.contract.base import without_index
 from dragoman_testkit.netns import pod as machine
-from tests.e2e import objects, thirdparty
+from tests.e2e import thirdparty
 from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.variation

@@ -4,7 +4,7 @@ import subprocess
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 
 pytestmark = pytest.mark.variation
 

@@ -11,8 +11,8 @@ import pytest
 
 from dragoman.control.client import AgentUnreachable
 from dragoman.ledger.ledger import Ledger
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import Hold
-from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
 

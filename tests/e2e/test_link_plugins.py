@@ -7,7 +7,8 @@ import pytest_asyncio
 import yaml
 
 from dragoman_kit.netlink import Netlink
-from tests.e2e import objects, thirdparty
+from dragoman_testkit import objects
+from tests.e2e import thirdparty
 from tests.e2e.setups.pod_network import inside
 from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace

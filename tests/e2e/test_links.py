@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from dragoman_kit.netlink import Netlink
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.setups.pod_network import inside, rename
 from tests.e2e.trial import Trial, eventually
 

@@ -2,8 +2,8 @@
 
 import pytest
 
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.runtime import NriOptions
-from tests.e2e import objects
 from tests.e2e.trial import eventually, holds
 
 pytestmark = pytest.mark.variation

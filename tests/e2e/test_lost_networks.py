@@ -2,9 +2,10 @@
 
 import pytest
 
+from dragoman_testkit import objects
 from tests import forks
-from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
+from tests.objects.selectors import spellings
 
 pytestmark = pytest.mark.variation
 SELECTORS = {"pool": "storage", "parentIfName": UPLINK, "deviceManager": "macvlan"}
@@ -26,7 +27,7 @@ def cluster_config(name, settings):
 async def start(make_trial, settings):
     trial = await make_trial(monitoring={"heartbeat": 3}, **settings)
     for attribute, value in SELECTORS.items():
-        trial.apply(objects.device_class(attribute.lower(), objects.spellings(attribute, value)[0]))
+        trial.apply(objects.device_class(attribute.lower(), spellings(attribute, value)[0]))
         trial.apply(objects.claim(attribute.lower(), objects.devices([objects.request("net", attribute.lower())])))
     await trial.start()
     return trial

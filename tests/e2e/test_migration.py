@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK, eventually
 from tests.kubevirt import Namespace, take_link
 from tests.objects.addresses import address_pool

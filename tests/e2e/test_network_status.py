@@ -1,7 +1,8 @@
 """The annotation network-status with the whole agent: before the first container, and after every change."""
 
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
-from tests.e2e import objects, thirdparty
+from tests.e2e import thirdparty
 from tests.e2e.setups.multus import reported
 from tests.e2e.setups.pod_network import inside
 from tests.e2e.trial import eventually

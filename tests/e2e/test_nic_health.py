@@ -2,7 +2,7 @@
 
 import subprocess
 
-from dragoman_testkit.sandbox.node import DRIVER
+from dragoman_testkit.objects import DRIVER
 from tests.e2e.trial import UPLINK, eventually
 
 DEVICE = f"nic-{UPLINK}"

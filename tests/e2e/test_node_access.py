@@ -8,10 +8,10 @@ import pytest_asyncio
 
 from dragoman_kit import netns
 from dragoman_testkit import netns as namespaces
+from dragoman_testkit import objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
-from tests.e2e import objects
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.setups.multus import apply_converted, definition, pod
 from tests.e2e.trial import UPLINK, eventually

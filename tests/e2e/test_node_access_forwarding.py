@@ -11,7 +11,7 @@ import pytest_asyncio
 
 from dragoman_kit import netns
 from dragoman_testkit import netns as namespaces
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.trial import UPLINK, eventually
 from tests.e2e.workplace import workplace

@@ -5,8 +5,7 @@ import sys
 
 import pytest
 
-from dragoman_testkit import netns
-from tests.e2e import objects
+from dragoman_testkit import netns, objects
 from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK, eventually
 from tests.iproute import ip

@@ -16,7 +16,7 @@ import yaml
 
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import eventually
 
 PORT = 9473

@@ -19,8 +19,9 @@ import pytest
 
 import dragoman_hookspecs as api
 from dragoman_hookspecs.hooks import HOOKS
+from dragoman_testkit import objects
 from tests import forks
-from tests.e2e import objects, thirdparty
+from tests.e2e import thirdparty
 from tests.e2e.plugin_faults import rows
 from tests.e2e.plugin_faults.rows import Pods, Row
 

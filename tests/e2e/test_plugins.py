@@ -8,8 +8,9 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
-from tests.e2e import objects, thirdparty
+from tests.e2e import thirdparty
 from tests.e2e.trial import MakeTrial, Trial, borrowed, eventually
 from tests.e2e.workplace import workplace
 

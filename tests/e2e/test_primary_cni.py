@@ -6,7 +6,7 @@ import pytest
 import pytest_asyncio
 
 from dragoman_kit import netns
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.setups.primary_cni import POD_NETWORK, SHAPES
 from tests.e2e.trial import UPLINK

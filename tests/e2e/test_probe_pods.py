@@ -9,7 +9,7 @@ from dragoman_connectivity._objects import Image, Objects
 from dragoman_connectivity._probe.neighbours import asks_by_broadcast
 from dragoman_connectivity._probes import AgentReport
 from dragoman_kit import netns
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK
 from tests.ebpf import vlan_filter
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.setups.configs import controller
 from tests.e2e.trial import eventually
 from tests.iproute import ip

@@ -5,9 +5,9 @@ from contextlib import suppress
 
 import pytest
 
+from dragoman_testkit import objects
 from dragoman_testkit.rdma import SimulatedRdma
 from dragoman_testkit.sysfs import FakeSysfs, write_files
-from tests.e2e import objects
 from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.asyncio

@@ -5,7 +5,8 @@ import uuid
 
 import pytest
 
-from tests.e2e import objects, thirdparty
+from dragoman_testkit import objects
+from tests.e2e import thirdparty
 from tests.e2e.setups import reallocation
 from tests.e2e.setups.reallocation import claim, pass_on, reported_pod, start_first_pod
 from tests.e2e.trial import eventually

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.setups.pod_network import ip_in_job
 from tests.e2e.trial import eventually
 from tests.objects.addresses import address_pool

@@ -6,9 +6,9 @@ from functools import partial
 
 import pytest
 
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.runtime import FakeSandbox
-from tests.e2e import objects
 from tests.e2e.trial import Trial, eventually
 
 

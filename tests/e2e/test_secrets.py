@@ -6,7 +6,8 @@ import tarfile
 
 import pytest
 
-from tests.e2e import objects, thirdparty
+from dragoman_testkit import objects
+from tests.e2e import thirdparty
 from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.variation

@@ -9,7 +9,7 @@ import signal
 import pytest
 
 from dragoman.control.messages import RemoteError
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually, names
 from tests.forks import Output
 

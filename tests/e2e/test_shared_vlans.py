@@ -11,7 +11,7 @@ from dragoman_hookspecs import InvalidConfig
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._definition.generated import class_config
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK
 
 SETTINGS = MultusSettings(namespaces=("default",), trunks={UPLINK: ("100-399",)})

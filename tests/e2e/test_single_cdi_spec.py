@@ -4,8 +4,9 @@ import shutil
 
 import pytest
 
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import Hold
-from tests.e2e import objects, thirdparty
+from tests.e2e import thirdparty
 from tests.e2e.setups.cdi_files import metadata_file, spec_classes
 from tests.e2e.trial import eventually
 

@@ -15,8 +15,8 @@ from dragoman_kit import schema
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_testkit import netns as namespaces
+from dragoman_testkit import objects
 from dragoman_testkit._dhcp_server import Offer, serving
-from tests.e2e import objects
 from tests.e2e.setups.source_check import CLASSES, OWN4, ROUTER, STATIC, Wire, create, link_of, misjudged
 from tests.e2e.trial import UPLINK, eventually
 from tests.e2e.workplace import workplace

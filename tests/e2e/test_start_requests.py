@@ -14,7 +14,7 @@ import pytest
 
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._migration.convert import Options, convert
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.setups import multus
 from tests.e2e.trial import UPLINK
 from tests.objects.addresses import address_pool

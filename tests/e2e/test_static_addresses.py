@@ -5,10 +5,11 @@ import shutil
 
 import pytest
 
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
-from tests.e2e import objects
 from tests.e2e.trial import UPLINK
 from tests.objects.addresses import address_pool
+from tests.objects.selectors import spellings
 
 pytestmark = pytest.mark.variation
 
@@ -27,7 +28,7 @@ async def start_node(make_trial):
         ("routers", UPLINK, {"allowed": {"addresses": {"values": ["192.0.2.1"]}}}),
         ("fixed", UPLINK, {"addresses": ["192.0.2.110/24"]}),
     ]:
-        trial.apply(objects.device_class(name, objects.spellings("parentIfName", parent)[0], parameters))
+        trial.apply(objects.device_class(name, spellings("parentIfName", parent)[0], parameters))
     await trial.start()
     return trial
 

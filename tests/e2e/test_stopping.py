@@ -7,9 +7,9 @@ import signal
 
 import pytest
 
-from dragoman_testkit.sandbox.node import DRIVER
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox.pods import Hold
-from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
 

@@ -7,7 +7,8 @@ import pytest
 
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
-from tests.e2e import objects, tenants
+from dragoman_testkit import objects
+from tests.e2e import tenants
 from tests.e2e.trial import UPLINK
 
 pytestmark = pytest.mark.variation

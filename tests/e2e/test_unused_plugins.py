@@ -4,8 +4,8 @@ import json
 
 import pytest
 
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
-from tests.e2e import objects
 
 pytestmark = pytest.mark.variation
 

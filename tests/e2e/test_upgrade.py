@@ -9,7 +9,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 import pytest_asyncio
 
-from tests.e2e import objects, thirdparty
+from dragoman_testkit import objects
+from tests.e2e import thirdparty
 from tests.e2e.trial import eventually
 from tests.e2e.upgrading import NewAgent, handovers, readiness
 from tests.e2e.workplace import workplace

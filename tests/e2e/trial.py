@@ -17,6 +17,7 @@ import yaml
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.files import write_atomic
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.agent_process import AgentProcess
 from dragoman_testkit.sandbox.apiserver import ApiServer
@@ -26,7 +27,7 @@ from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folde
 from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests import forks
-from tests.e2e import objects, thirdparty
+from tests.e2e import thirdparty
 from tests.e2e.thirdparty import Script
 from tests.forks import ForkedAgent, Output
 

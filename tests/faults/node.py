@@ -11,13 +11,13 @@ from typing import Any
 import yaml
 
 from dragoman_hookspecs import JsonObject
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from dragoman_testkit.sandbox.runtime import NriOptions
 from plugins.addresses.tests.integration.whereabouts import KINDS
-from tests.e2e import objects
 from tests.e2e.trial import LIMITS, UPLINK, Trial
 from tests.e2e.workplace import private_host
 from tests.faults.processes import Daemon

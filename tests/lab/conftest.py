@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.lab import hardware, rdma
 from tests.lab.node import running_lab
 

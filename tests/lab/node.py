@@ -20,14 +20,15 @@ import yaml
 
 from dragoman.settings.model import Limits
 from dragoman_hookspecs import JsonObject, json_key
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.cdi import Edits, Unresolvable
 from dragoman_testkit.sandbox.kubelet import Timings
-from dragoman_testkit.sandbox.node import DRIVER, SandboxNode
+from dragoman_testkit.sandbox.node import SandboxNode
 from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests import forks
-from tests.e2e import objects
 from tests.e2e.trial import Condition, Trial
 from tests.forks import Output
 from tests.lab import hardware

@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from dragoman_testkit.sandbox.node import DRIVER
-from tests.e2e import objects
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 
 ADDRESSES = {"server": "192.0.2.1", "client": "192.0.2.2"}
 

@@ -10,9 +10,9 @@ import pytest
 
 from dragoman_bridge import BridgeEntry, BridgeParameters, BridgeSettings, plugin
 from dragoman_hookspecs import Parameters, Record
+from dragoman_testkit import objects
 from dragoman_testkit.bench import Bench, allocate
 from dragoman_testkit.crashes import crash_after
-from tests.e2e import objects
 from tests.e2e.netfilter import nft
 from tests.e2e.setups.bridged import NODE_RULES, Site, check_gateway
 from tests.lab.hardware import sh

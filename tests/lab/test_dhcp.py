@@ -8,8 +8,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman_hookspecs import DeviceError, Route
-from dragoman_testkit import netns
-from tests.e2e import objects
+from dragoman_testkit import netns, objects
 from tests.lab import daemons
 from tests.lab.daemons import dnsmasq
 from tests.lab.hardware import sh

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.lab.hardware import sh, vfio_node
 from tests.lab.node import USER, eventually
 from tests.lab.sriov import vfs

@@ -18,8 +18,7 @@ from dragoman_policy._nftables import Nftables
 from dragoman_policy._node.kernel import KernelSupport
 from dragoman_policy._settings import PolicySettings
 from dragoman_policy._source_check import kernel as source_check
-from dragoman_testkit import netns
-from tests.e2e import objects
+from dragoman_testkit import netns, objects
 from tests.e2e.netfilter import SYSCTLS, nft, source_seen
 from tests.e2e.setups import bridged
 from tests.lab import hardware

@@ -10,9 +10,8 @@ from dragoman_hookspecs import DeviceError, Parameters, Verified
 from dragoman_kit.hardware.rdma import RdmaMover
 from dragoman_netdev import plugin
 from dragoman_netdev.settings import NetdevSettings, Selector
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit.bench import Bench, allocate
-from tests.e2e import objects
 from tests.lab.features import RXE_MOVES, needs
 from tests.lab.hardware import NICS, rename, sh
 from tests.lab.nics import PF0, PF2, VIRT0, configured, selecting

@@ -10,9 +10,8 @@ from dragoman_hookspecs import DeviceError, Parameters, Recovery, Verified
 from dragoman_netdev import plugin
 from dragoman_netdev.parameters import NetdevParameters
 from dragoman_netdev.settings import NetdevSettings, Selector
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit.bench import Bench, allocate
-from tests.e2e import objects
 from tests.lab.hardware import NICS, ip, sh
 from tests.lab.nics import PF0, configured, selecting
 from tests.lab.node import eventually

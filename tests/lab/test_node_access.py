@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.lab.network import link_names
 from tests.lab.node import eventually
 

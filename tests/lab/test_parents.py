@@ -12,8 +12,8 @@ from dragoman_kit.host import Selector
 from dragoman_kit.managers import StackedParameters
 from dragoman_macvlan import plugin
 from dragoman_macvlan.settings import Iface, MacvlanSettings
+from dragoman_testkit import objects
 from dragoman_testkit.bench import Bench, allocate
-from tests.e2e import objects
 from tests.lab.hardware import NICS, ip, reload_driver, rename, sh
 from tests.lab.network import link_names
 from tests.lab.node import eventually

@@ -7,7 +7,7 @@ import struct
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import eventually
 from tests.lab.bond import bonded
 from tests.lab.sriov import vfs

@@ -7,7 +7,7 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from dragoman_kit.hardware import LinuxKernel, VfCounters
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.lab import rdma
 from tests.lab.features import RXE_IN_PODS, RXE_MOVES, needs
 from tests.lab.hardware import NICS, sh

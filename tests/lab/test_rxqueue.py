@@ -17,10 +17,9 @@ from dragoman_rxqueue import plugin
 from dragoman_rxqueue._rss import RssCheck
 from dragoman_rxqueue.nic import Nic
 from dragoman_rxqueue.settings import Iface, RxQueueSettings
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit.bench import Bench, allocate
 from dragoman_testkit.contract import ManagerContract, ObservedDevice
-from tests.e2e import objects
 from tests.lab.features import QUEUE_LEASES, needs
 from tests.lab.hardware import add_netdevsim, ip, reload_driver, reset, sh
 from tests.lab.netkit_pods import SETTINGS, netkit, replace_interface, switch_to_netkit

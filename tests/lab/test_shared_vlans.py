@@ -6,7 +6,7 @@ import pytest
 
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
-from tests.e2e import objects
+from dragoman_testkit import objects
 
 pytestmark = pytest.mark.extended
 

@@ -5,7 +5,7 @@ from functools import partial
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.lab.bond import bonded
 from tests.lab.features import EGRESS_HOOK, needs
 from tests.lab.node import eventually

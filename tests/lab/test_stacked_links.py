@@ -11,12 +11,12 @@ import pytest
 import dragoman_ipvlan
 import dragoman_vlan
 from dragoman_hookspecs import DeviceError, Parameters, Record
+from dragoman_testkit import objects
 from dragoman_testkit.bench import allocate
 from dragoman_testkit.contract._attach import AttachTests
 from dragoman_testkit.contract._prepare import PrepareTests
 from dragoman_testkit.contract.inventory import InventoryTests
 from dragoman_testkit.crashes import crash_after
-from tests.e2e import objects
 from tests.lab.hardware import sh
 from tests.lab.network import link_names, network, pings, run
 

@@ -24,8 +24,8 @@ from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._definition.generated import class_config
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate
+from dragoman_testkit.objects import DRIVER
 from tests.cni.observe import sh
-from tests.e2e.objects import DRIVER
 from tests.policy.frames import EXPERIMENT, word
 from tests.policy.packets import inside
 

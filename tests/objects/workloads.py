@@ -1,6 +1,6 @@
 """Pods and claims as the API server returns them.
 
-For manifests that a node must be able to run, see ``tests/e2e/objects.py`` and ``tests/cluster/harness/objects.py``.
+For manifests that a node can run, see ``dragoman_testkit.objects`` and ``tests/cluster/harness/objects.py``.
 """
 
 

@@ -10,14 +10,13 @@ import sys
 import time
 
 from dragoman_policy import _sandbox
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.apiserver.resources import Resource
-from dragoman_testkit.sandbox.node import DRIVER
 from tests import forks
-from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
 from tests.e2e.workplace import workplace
 from tests.policy import packets

@@ -30,8 +30,8 @@ from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_policy._plugin import source_check
 from dragoman_policy._policy import Direction, read_policy
-from tests.e2e import objects
-from tests.e2e.objects import DRIVER
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 from tests.empty_values import is_refused, wider
 
 pytestmark = pytest.mark.variation

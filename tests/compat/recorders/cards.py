@@ -5,8 +5,8 @@ import json
 import subprocess
 import sys
 
+from dragoman_testkit import objects
 from tests.compat.recorders import copy_ledger
-from tests.e2e import objects
 from tests.lab.bond import bonded
 from tests.lab.conftest import lab, session_lab  # noqa: F401 - fixtures
 from tests.lab.hardware import NICS, add_netdevsim, reset

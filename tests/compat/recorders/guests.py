@@ -3,9 +3,9 @@
 import pytest
 
 from dragoman.kubelet.environment import prepare_environment
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.compat.recorders import KINDS, OUTPUT, PLURALS, save_node
-from tests.e2e import objects
 from tests.e2e.workplace import workplace
 from tests.objects.addresses import address_pool
 

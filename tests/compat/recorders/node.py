@@ -13,10 +13,11 @@ import pytest
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_kit import netns
 from dragoman_multus._pod.admission import admit
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from tests.compat.recorders import KINDS, OUTPUT, PLURALS, save_node
-from tests.e2e import objects, thirdparty
+from tests.e2e import thirdparty
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.trial import LIMITS, UPLINK, Trial
 from tests.e2e.upgrading import NewAgent

@@ -7,11 +7,10 @@ from contextlib import asynccontextmanager
 import pytest
 
 from dragoman.kubelet.environment import prepare_environment
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit.sysfs import write_files
 from plugins.rdma.tests import simulated_node
 from tests.compat.recorders import OUTPUT, save_node
-from tests.e2e import objects
 from tests.e2e.setups import numa_tokens
 from tests.e2e.setups.source_check import CLASSES, Wire, create
 from tests.e2e.trial import UPLINK, eventually

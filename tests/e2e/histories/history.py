@@ -4,7 +4,7 @@ import itertools
 import random
 from dataclasses import dataclass
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.histories import observed
 from tests.e2e.histories.network import Network
 from tests.e2e.setups import multus

@@ -3,10 +3,11 @@
 from dataclasses import dataclass, replace
 from ipaddress import ip_address, ip_interface, ip_network
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.histories.observed import Shape
 from tests.e2e.setups.multus import definition
 from tests.objects.addresses import address_pool
+from tests.objects.selectors import spellings
 
 _ROUTED = "203.0.113.0/24"
 _POOL_SIZE = 8
@@ -93,7 +94,7 @@ class Network:
             found["addresspools", pool] = address_pool(pool, *self._ranges(), routes=routes, stable=self.stable)
         if self.exists:
             parameters = {"podIfName": "net1", "addressFrom": {"pool": pool}} | ({"mtu": self.mtu} if self.mtu else {})
-            selector = objects.spellings("entry", self.full(self.entry))[0]
+            selector = spellings("entry", self.full(self.entry))[0]
             found["deviceclasses", name] = objects.device_class(name, selector, parameters)
         return found
 

@@ -3,7 +3,7 @@
 import json
 
 from dragoman_metadata.model import BASE, SUFFIX
-from dragoman_testkit.sandbox.node import DRIVER
+from dragoman_testkit.objects import DRIVER
 
 
 def spec_classes(trial, pod):

@@ -9,7 +9,7 @@ from dragoman.plugins import contexts
 from dragoman.plugins.loading import load_descriptors
 from dragoman_cluster_config import plugin
 from dragoman_hookspecs import Context
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK
 
 ATTRIBUTES = f'device.attributes["{objects.DRIVER}"]'

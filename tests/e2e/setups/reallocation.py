@@ -4,7 +4,7 @@ import asyncio
 import copy
 import uuid
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 
 
 async def start_first_pod(trial, device_class, parameters=None):

@@ -4,7 +4,7 @@ import json
 import socket
 import struct
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK
 from tests.iproute import ip
 from tests.policy import frames, packets

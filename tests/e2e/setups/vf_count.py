@@ -2,7 +2,7 @@
 
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._migration.convert import Options, convert
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.setups.multus import RESOURCE, definition
 
 NICS = ("nic0", "nic1", "nic2", "nic3")

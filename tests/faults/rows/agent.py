@@ -6,7 +6,7 @@ import time
 from contextlib import closing
 
 from dragoman.status.ledger_monitor import FIRST_HOLD
-from dragoman_testkit.sandbox.node import DRIVER
+from dragoman_testkit.objects import DRIVER
 from tests.disks import fill, small_disk
 from tests.faults import containerd
 from tests.faults.fault import cleared, fault

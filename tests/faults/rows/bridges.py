@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.e2e.netfilter import SYSCTLS, filter_bridges, nft, source_seen
 from tests.faults.fault import fault
 from tests.iproute import ip

@@ -5,9 +5,10 @@ import shutil
 import uuid
 
 from dragoman_kit.hardware.vf_settings import VfSettings
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import no_delay
 from dragoman_testkit.sysfs import write_files
-from tests.e2e import objects, thirdparty
+from tests.e2e import thirdparty
 from tests.e2e.trial import eventually
 from tests.faults import card
 from tests.faults.fault import fault

@@ -5,10 +5,9 @@ from functools import partial
 
 from dragoman_kit.netns import entered, identify, opened
 from dragoman_multus._pod.admission import admit
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sysfs import add_symlink
-from tests.e2e import objects
 from tests.e2e.setups import reallocation
 from tests.e2e.setups.configs import fragment
 from tests.e2e.trial import UPLINK

@@ -8,8 +8,8 @@ from contextlib import asynccontextmanager
 from itertools import pairwise
 from pathlib import Path
 
-from dragoman_testkit.sandbox.node import DRIVER
-from tests.e2e import objects
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 from tests.lab.node import eventually
 from tests.lab.sriov import vfs
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.lab import hardware
 from tests.lab.bond import bonded
 from tests.lab.bond.bonded import PEER, PFS, members

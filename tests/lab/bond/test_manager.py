@@ -10,9 +10,10 @@ from dragoman_bond._settings import BondEntry, BondSettings
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.schema import decode
+from dragoman_testkit import objects
 from dragoman_testkit.bench import allocate
 from dragoman_testkit.contract import ManagerContract, reconfigure_link
-from tests.e2e import objects, thirdparty
+from tests.e2e import thirdparty
 from tests.lab import hardware
 from tests.lab.bond import bonded
 from tests.lab.features import GRO_SIZE, needs

@@ -7,8 +7,8 @@ import pytest
 
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._migration.convert import Options, convert
-from dragoman_testkit.sandbox.node import DRIVER
-from tests.e2e import objects
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 from tests.lab import hardware
 from tests.lab.bond import bonded
 

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from tests.e2e import objects
+from dragoman_testkit import objects
 from tests.lab.hardware import vfio_node
 from tests.lab.sriov import vfs
 

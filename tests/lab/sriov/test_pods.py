@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from dragoman_testkit.sandbox.node import DRIVER
-from tests.e2e import objects
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 from tests.lab.hardware import rename, vfio_node
 from tests.lab.node import eventually
 from tests.lab.sriov import crash, vfs

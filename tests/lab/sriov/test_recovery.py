@@ -4,8 +4,8 @@ import asyncio
 
 import pytest
 
-from dragoman_testkit.sandbox.node import DRIVER
-from tests.e2e import objects
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 from tests.lab import daemons, hardware
 from tests.lab.hardware import NICS, vfio_node
 from tests.lab.node import eventually

@@ -9,7 +9,7 @@ from dragoman_hookspecs import Parameters
 from dragoman_sriov import SriovParameters, SriovSettings, plugin
 from dragoman_sriov.settings import Iface
 from dragoman_testkit.bench import Bench
-from dragoman_testkit.sandbox.node import DRIVER
+from dragoman_testkit.objects import DRIVER
 from tests.lab.hardware import NICS, ip, sh
 
 MAC = "02:00:00:00:aa:01"

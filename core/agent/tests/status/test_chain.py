@@ -20,7 +20,8 @@ from dragoman.status.manager_progress import ManagerFacts
 from dragoman.status.overview.packages import changed_packages
 from dragoman_explain.command import command
 from dragoman_hookspecs import Device, Inventory, Problem
-from tests.e2e import objects
+from dragoman_testkit import objects
+from tests.objects.selectors import spellings
 
 NOW = dt.datetime(2030, 1, 1, tzinfo=dt.UTC)
 NIC = f'device.attributes["{objects.DRIVER}"]'
@@ -107,7 +108,7 @@ def explain(tmp_path):
     ],
 )
 def test_the_first_sentence_follows_the_nodes_facts_in_every_spelling(explain, attribute, value, of_node, words):
-    for selector in objects.spellings(attribute, value):
+    for selector in spellings(attribute, value):
         first, *rest = explain(selector, a=of_node)
         assert words in first, selector
         assert "did you mean" not in "".join(rest)

@@ -8,10 +8,10 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import CORE, RESOURCES, Resource
 from plugins.check.tests.integration.config_objects import KINDS, config, config_map, network
-from tests.e2e import objects
 from tests.objects import workloads
 from tests.objects.addresses import address_pool
 

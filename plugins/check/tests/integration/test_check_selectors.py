@@ -8,11 +8,12 @@ import dragoman_macvlan
 import dragoman_sriov
 from dragoman.settings.installed import Installed
 from dragoman_check._check import files
-from tests.e2e import objects
+from dragoman_testkit import objects
+from tests.objects.selectors import spellings
 
 INSTALLED = Installed([dragoman_bond.plugin, dragoman_macvlan.plugin, dragoman_sriov.plugin])
 NIC = f'device.attributes["{objects.DRIVER}"]'
-spellings = pytest.mark.parametrize("spelling", range(len(objects.spellings("", ""))))
+spellings = pytest.mark.parametrize("spelling", range(len(spellings("", ""))))
 
 
 @pytest.fixture
@@ -25,7 +26,7 @@ def check(tmp_path):
 
 
 def class_of(manager, spelling=0, parameters=None):
-    return objects.device_class(manager, objects.spellings("deviceManager", manager)[spelling], parameters)
+    return objects.device_class(manager, spellings("deviceManager", manager)[spelling], parameters)
 
 
 def template(parameters, *classes):

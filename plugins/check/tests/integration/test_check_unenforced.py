@@ -16,8 +16,8 @@ from dragoman.model.claims.claim import AllocationResult, Claim, OpaqueConfig, S
 from dragoman.settings.installed import Installed
 from dragoman_check._check import files
 from dragoman_hookspecs import Device
-from tests.e2e import objects
-from tests.e2e.objects import DRIVER
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.sandbox.node import DRIVER
+from dragoman_testkit.objects import DRIVER
 
 UPLINKS = ("uplink0", "uplink1")
 ANY = "any"

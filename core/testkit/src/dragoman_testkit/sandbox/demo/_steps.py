@@ -11,9 +11,9 @@ import asyncio
 import sys
 
 from dragoman_hookspecs import JsonObject
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import samples
 from dragoman_testkit.sandbox.demo._scene import Scene, host_links, lines
-from dragoman_testkit.sandbox.node import DRIVER
 
 # Two programs with which one pod sends a UDP packet to another, and gets an answer.
 _LISTEN = """

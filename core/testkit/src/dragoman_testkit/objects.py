@@ -6,8 +6,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.sandbox.node import DRIVER
 
+DRIVER = "net.dragoman.dev"
+"""Dragoman's default driver name."""
 CLASS = "devices"
 """Class of all devices of the driver."""
 
@@ -24,20 +25,6 @@ def device_class(name: str = CLASS, expression: str = "", parameters: Mapping[st
 def manager_is(type_: str) -> str:
     """Return a selector for the devices of one manager."""
     return f'device.attributes["{DRIVER}"].deviceManager == "{type_}"'
-
-
-def spellings(attribute: str, value: str) -> list[str]:
-    """Return equivalent selectors for the devices that have this value."""
-    nic = f'device.attributes["{DRIVER}"]'
-    has = f"has({nic}.{attribute})"
-    return [
-        f'{has} && {nic}.{attribute} == "{value}"',
-        f'"{attribute}" in {nic} && {nic}["{attribute}"] in ["{value}"]',
-        f'{nic}.?{attribute}.orValue("") == "{value}" && (has({nic}.mtu) || !has({nic}.mtu))',
-        f'!(!{has} || "{value}" != {nic}.{attribute})',
-        f'cel.bind(a, {nic}, has(a.{attribute}) ? a.{attribute} == "{value}" : false)',
-        f'{has} && {nic}.{attribute} == "{value}" // || {nic}.deviceManager == "sriov"',
-    ]
 
 
 def request(name: str = "net", device_class_name: str = CLASS, **exactly: Any) -> JsonObject:
