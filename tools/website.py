@@ -124,6 +124,8 @@ def api_modules() -> list[str]:
             "cluster",
             "crashes",
             "netns",
+            "objects",
+            "waiting",
             "sysfs",
             "sriov",
             "rdma",

@@ -4,9 +4,9 @@ import sys
 
 import pytest
 
+from dragoman_testkit.waiting import eventually
 from tests.bench.figures import Figure, write_table
 from tests.bench.process import cpu_seconds, memory
-from tests.e2e.trial import eventually
 from tests.policy import blocks, packets
 from tests.policy.sites import flows, make_site, pod, policy
 

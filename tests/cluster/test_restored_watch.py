@@ -11,11 +11,11 @@ from dragoman.kube.client.collection import SYNCED, follow
 from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.client.reflector import MAX_DELAY_UNREACHABLE, RELIST_WINDOW
 from dragoman.kube.client.rest import KubeClient
+from dragoman_testkit.waiting import eventually
 from tests.cluster.harness.driver.kubeconfig import access
 from tests.cluster.harness.nodes import etcd
 from tests.cluster.harness.nodes.node import fresh
 from tests.cluster.harness.session import require_root
-from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.extended
 

@@ -6,11 +6,11 @@ import contextlib
 import socket
 import subprocess
 import tempfile
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from dragoman_testkit import netns
+from dragoman_testkit.waiting import until
 from tests.cni.flows.topology import Machines, ip
 from tests.cni.flows.workload import TUNNEL
 
@@ -26,10 +26,7 @@ _ANNOUNCED = "203.0.113.0/24"
 
 
 def wait_until(condition: Callable[[], object], what: str) -> None:
-    deadline = time.monotonic() + 90
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.2)
+    until(condition, what, limit=90, pause=0.2)
 
 
 def connects(client: netns.Pod, server: netns.Pod, address: str) -> bool:

@@ -2,10 +2,10 @@
 
 import pytest
 
+from dragoman_testkit.waiting import eventually
 from tests.compat.releases import LAST, V0_1_6, each_release
 from tests.e2e.setups import reallocation
 from tests.e2e.setups.reallocation import pass_on, reported_pod, start_first_pod
-from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loop_scope="session")]

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_testkit.sysfs import write_files
+from dragoman_testkit.waiting import eventually
 from plugins.rdma.tests import simulated_node
 from tests.compat.recorders.options import OPTIONS, PODS, run_pods, wired_node
 from tests.compat.releases import LAST, V0_1_3, V0_1_4, V0_1_5, V0_1_6, each_release
@@ -16,7 +17,6 @@ from tests.compat.stored import TRAFFIC_CLASSES, WITH_OPTIONS, edited_copy, rest
 from tests.e2e.setups import numa_tokens
 from tests.e2e.setups.cdi_files import metadata_file, spec_classes
 from tests.e2e.setups.source_check import misjudged
-from tests.e2e.trial import eventually
 from tests.policy import packets
 
 

@@ -11,9 +11,10 @@ from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
+from dragoman_testkit.waiting import eventually
 from tests.compat.releases import V0_1_7, each_release
 from tests.e2e.setups.boots import new_boot
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.iproute import ip
 from tests.objects.addresses import address_pool

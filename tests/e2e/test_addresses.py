@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 from tests.objects.addresses import address_pool
 
 POOLED = {"podIfName": "net1", "addressFrom": {"pool": "storage"}}

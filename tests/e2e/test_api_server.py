@@ -10,8 +10,9 @@ from dragoman.kube.client.continuity import LONG_OUTAGE, SETTLE_SECONDS
 from dragoman.kube.client.reflector import MAX_DELAY_UNREACHABLE
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import Hold
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.multus import reported
-from tests.e2e.trial import MakeTrial, Trial, eventually, holds
+from tests.e2e.trial import MakeTrial, Trial, holds
 
 pytestmark = pytest.mark.variation
 

@@ -6,7 +6,8 @@ import subprocess
 import pytest
 
 from dragoman_testkit import objects
-from tests.e2e.trial import UPLINK, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import UPLINK
 
 CREATE = f"ip link add br0 up type bridge; ip link set {UPLINK} master br0"
 

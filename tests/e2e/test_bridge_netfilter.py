@@ -12,6 +12,7 @@ from dragoman_kit.host.nat_exemptions import NatExemptions, through_gateway_port
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
+from dragoman_testkit.waiting import eventually
 from tests.e2e.netfilter import SYSCTLS, filter_bridges, nft, source_seen
 from tests.e2e.setups.bridged import (
     CLIENT,
@@ -26,7 +27,6 @@ from tests.e2e.setups.bridged import (
     sources_seen,
     with_prefix,
 )
-from tests.e2e.trial import eventually
 from tests.iproute import ip
 
 pytestmark = [pytest.mark.nftables, pytest.mark.skipif(not SYSCTLS.exists(), reason="br_netfilter is not loaded")]

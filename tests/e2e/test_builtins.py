@@ -5,8 +5,8 @@ import pytest
 from dragoman.control.messages import RemoteError
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.agent_process import AgentFailed
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.pod_network import ip_in_job
-from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.variation
 

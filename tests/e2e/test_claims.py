@@ -19,7 +19,8 @@ from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER, config, request
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, PodSpec
 from dragoman_testkit.sandbox.kubelet.connection import dra_channel
-from tests.e2e.trial import MakeTrial, Trial, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import MakeTrial, Trial
 
 OTHER = "other.example.com"
 

@@ -6,8 +6,9 @@ import random
 import pytest
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.configs import ATTRIBUTES, controller, fragment
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 
 pytestmark = pytest.mark.variation
 

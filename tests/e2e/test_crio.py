@@ -7,7 +7,7 @@ import pytest
 from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, Received, serving
 from dragoman_testkit.sandbox import kernel
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 from tests.iproute import ip
 
 pytestmark = pytest.mark.variation

@@ -14,8 +14,9 @@ import pytest
 from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import kernel
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.numa_tokens import FAST
-from tests.e2e.trial import UPLINK, eventually, holds
+from tests.e2e.trial import UPLINK, holds
 from tests.objects.addresses import address_pool
 
 NET1 = {"podIfName": "net1"}

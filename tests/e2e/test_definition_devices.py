@@ -8,7 +8,8 @@ from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._definition import generated
 from dragoman_testkit import objects
-from tests.e2e.trial import UPLINK, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import UPLINK
 
 pytestmark = pytest.mark.variation
 

@@ -8,7 +8,7 @@ import pytest
 
 from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import serving
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 from tests.iproute import ip
 
 pytestmark = pytest.mark.variation

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 
 pytestmark = pytest.mark.variation
 

@@ -6,10 +6,11 @@ import signal
 import pytest
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
 from tests.e2e.setups.configs import ATTRIBUTES, fragment
 from tests.e2e.setups.node_object import change_node
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 
 pytestmark = pytest.mark.variation
 

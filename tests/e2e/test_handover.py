@@ -12,7 +12,8 @@ import pytest
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import Hold
 from dragoman_testkit.sandbox.runtime import NriOptions
-from tests.e2e.trial import MakeTrial, Trial, claimed_links, eventually, holds
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import MakeTrial, Trial, claimed_links, holds
 
 LONG_TIMEOUT = NriOptions(request_timeout=60.0)
 """A runtime that waits long enough for a new agent process to start."""

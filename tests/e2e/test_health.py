@@ -9,7 +9,8 @@ import pytest_asyncio
 
 from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER
-from tests.e2e.trial import Trial, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import Trial
 from tests.e2e.workplace import workplace
 
 pytestmark = pytest.mark.variation

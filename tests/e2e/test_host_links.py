@@ -4,7 +4,8 @@ import pytest
 
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import objects
-from tests.e2e.trial import UPLINK, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import UPLINK
 from tests.iproute import ip
 
 

@@ -12,8 +12,8 @@ from dragoman_testkit import objects
 from dragoman_testkit.bench import host_links
 from dragoman_testkit.contract.base import without_index
 from dragoman_testkit.netns import pod as machine
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
-from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.variation
 

@@ -13,7 +13,8 @@ from dragoman.control.client import AgentUnreachable
 from dragoman.ledger.ledger import Ledger
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import Hold
-from tests.e2e.trial import MakeTrial, Trial, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import MakeTrial, Trial
 
 
 def damage(trial: Trial) -> None:

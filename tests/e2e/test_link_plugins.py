@@ -8,9 +8,9 @@ import yaml
 
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
 from tests.e2e.setups.pod_network import inside
-from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace
 
 MANIFEST = thirdparty.LINK_GROUP / "pod.yaml"

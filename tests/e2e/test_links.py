@@ -6,8 +6,9 @@ import pytest
 
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.pod_network import inside, rename
-from tests.e2e.trial import Trial, eventually
+from tests.e2e.trial import Trial
 
 pytestmark = pytest.mark.variation
 

@@ -4,7 +4,8 @@ import pytest
 
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.runtime import NriOptions
-from tests.e2e.trial import eventually, holds
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import holds
 
 pytestmark = pytest.mark.variation
 

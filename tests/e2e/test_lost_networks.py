@@ -3,8 +3,9 @@
 import pytest
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests import forks
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 from tests.objects.selectors import spellings
 
 pytestmark = pytest.mark.variation

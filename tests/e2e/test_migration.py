@@ -8,7 +8,8 @@ import subprocess
 import pytest
 
 from dragoman_testkit import objects
-from tests.e2e.trial import UPLINK, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import UPLINK
 from tests.kubevirt import Namespace, take_link
 from tests.objects.addresses import address_pool
 

@@ -2,10 +2,10 @@
 
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
 from tests.e2e.setups.multus import reported
 from tests.e2e.setups.pod_network import inside
-from tests.e2e.trial import eventually
 
 CARD = """
 from dataclasses import replace

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import samples
 from tests.e2e.setups.terminal import terminal
 
@@ -97,7 +98,7 @@ def test_a_claim_can_use_the_class_but_not_change_it_or_take_its_device_through_
     node.apply(network("lan", **LAN, namespaces=["default"]))
     node.until(lambda: "True" in row(node))
     thief = samples.template("thief", "any", {})
-    selector = f'device.attributes["{samples.DRIVER}"].?entry.orValue("").startsWith("network-")'
+    selector = f'device.attributes["{DRIVER}"].?entry.orValue("").startsWith("network-")'
     thief["spec"]["spec"]["devices"]["requests"][0]["exactly"]["selectors"] = [{"cel": {"expression": selector}}]
     templates = {"plain": samples.template("plain", "lan", {}), "thief": thief}
     templates["spoof"] = samples.template("spoof", "lan", {"mac": "02:00:00:00:00:01"})

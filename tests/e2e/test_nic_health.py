@@ -3,7 +3,8 @@
 import subprocess
 
 from dragoman_testkit.objects import DRIVER
-from tests.e2e.trial import UPLINK, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import UPLINK
 
 DEVICE = f"nic-{UPLINK}"
 CAUSE = f"link net1 ({UPLINK} on the node) has no carrier"

@@ -12,9 +12,10 @@ from dragoman_testkit import objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
+from dragoman_testkit.waiting import eventually
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.setups.multus import apply_converted, definition, pod
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.iproute import ip
 

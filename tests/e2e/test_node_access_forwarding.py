@@ -12,8 +12,9 @@ import pytest_asyncio
 from dragoman_kit import netns
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e.netfilter import nft, source_seen
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.iproute import ip
 

@@ -6,8 +6,9 @@ import sys
 import pytest
 
 from dragoman_testkit import netns, objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.node_object import change_node
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 from tests.iproute import ip
 
 pytestmark = pytest.mark.variation

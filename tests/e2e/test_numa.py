@@ -8,8 +8,8 @@ import pytest
 from dragoman_numa._proto import kubelet_pb2 as messages
 from dragoman_testkit import objects
 from dragoman_testkit.sysfs import write_files
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.numa_tokens import FAST, LIMIT, sockets
-from tests.e2e.trial import eventually
 
 
 def pool(numa_node, **filter_):

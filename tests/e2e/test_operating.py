@@ -17,7 +17,7 @@ import yaml
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import objects
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 
 PORT = 9473
 

@@ -5,7 +5,7 @@ import signal
 
 import pytest
 
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 
 pytestmark = pytest.mark.variation
 

@@ -2,8 +2,8 @@
 
 import pytest
 
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
-from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.variation
 

@@ -8,8 +8,8 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.plugin_images.__main__ import main
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
-from tests.e2e.trial import eventually
 from tests.e2e.upgrading import NewAgent, handovers, readiness
 from tests.e2e.wheels import write_plugin, write_wheel
 from tests.e2e.workplace import workplace

@@ -10,8 +10,9 @@ import pytest_asyncio
 
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
-from tests.e2e.trial import MakeTrial, Trial, borrowed, eventually
+from tests.e2e.trial import MakeTrial, Trial, borrowed
 from tests.e2e.workplace import workplace
 
 LIMITS = dict.fromkeys(("setupDevice", "attachDevice", "detachDevice", "freeDevice", "discoverDevices"), 2.0)

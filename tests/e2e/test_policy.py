@@ -8,8 +8,8 @@ import pytest
 
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sandbox.cdi import Unresolvable
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.policy_pods import DB, OTHER, OUTSIDE, WEB, on_ports
-from tests.e2e.trial import eventually
 from tests.policy import packets
 from tests.policy.connections import connection, delivered
 from tests.policy.reference import Pod

@@ -7,8 +7,8 @@ import struct
 
 import pytest
 
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.policy_pods import DB, OTHER, OUTSIDE, WEB, on_ports
-from tests.e2e.trial import eventually
 from tests.policy import blocks, packets
 from tests.policy.connections import connection, delivered
 from tests.policy.reference import Flow

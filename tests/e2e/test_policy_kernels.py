@@ -4,7 +4,7 @@ import uuid
 
 import pytest
 
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 from tests.e2e.upgrading import NewAgent, handovers, readiness
 from tests.policy.kernels import OPTIONAL, install_nft
 from tests.policy.sites import flows, make_site, pod, policy

@@ -11,8 +11,9 @@ import shutil
 
 import pytest
 
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.policy_pods import DB, NEEDS_API, OTHER, OUTSIDE, STRANGER, WEB, prepare
-from tests.e2e.trial import eventually, holds
+from tests.e2e.trial import holds
 from tests.policy import packets
 from tests.policy.sites import KINDS, POLICIES, addresses, app, flows, make_site, pod, policy
 

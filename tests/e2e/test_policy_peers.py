@@ -11,7 +11,7 @@ import pytest_asyncio
 from click.testing import CliRunner
 
 from dragoman_policy._commands.plugin import command
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 from tests.policy import packets
 from tests.policy.reference import Flow, Pod
 from tests.policy.sites import ADMIN, LAN, POLICIES, WAN, addresses, app, make_site, policy

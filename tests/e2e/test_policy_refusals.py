@@ -2,8 +2,8 @@
 
 import pytest
 
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.policy_pods import DB, OTHER, OUTSIDE, WEB, on_ports
-from tests.e2e.trial import eventually
 from tests.policy import packets
 from tests.policy.sites import POLICIES, app, flows, make_site, pod, policy
 

@@ -7,8 +7,8 @@ import pytest
 import yaml
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.configs import controller
-from tests.e2e.trial import eventually
 from tests.iproute import ip
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loop_scope="session")]

@@ -8,7 +8,7 @@ import pytest
 from dragoman_testkit import objects
 from dragoman_testkit.rdma import SimulatedRdma
 from dragoman_testkit.sysfs import FakeSysfs, write_files
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 
 pytestmark = pytest.mark.asyncio
 

@@ -6,10 +6,10 @@ import uuid
 import pytest
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
 from tests.e2e.setups import reallocation
 from tests.e2e.setups.reallocation import claim, pass_on, reported_pod, start_first_pod
-from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.variation
 

@@ -3,8 +3,8 @@
 import pytest
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.pod_network import inside, rename
-from tests.e2e.trial import eventually
 
 
 async def test_a_deleted_link_comes_back_and_a_changed_one_is_left_alone(trial):

@@ -3,8 +3,8 @@
 import pytest
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.pod_network import ip_in_job
-from tests.e2e.trial import eventually
 from tests.objects.addresses import address_pool
 
 pytestmark = pytest.mark.variation

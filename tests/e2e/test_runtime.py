@@ -9,7 +9,8 @@ import pytest
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.runtime import FakeSandbox
-from tests.e2e.trial import Trial, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import Trial
 
 
 async def state(trial: Trial) -> dict[str, object]:

@@ -7,8 +7,8 @@ import tarfile
 import pytest
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
-from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.variation
 

@@ -10,7 +10,8 @@ import pytest
 
 from dragoman.control.messages import RemoteError
 from dragoman_testkit import objects
-from tests.e2e.trial import MakeTrial, Trial, eventually, names
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import MakeTrial, Trial, names
 from tests.forks import Output
 
 POOLS = [{"name": "all", "filter": {"deviceManagers": ["dummy"]}}]

@@ -10,10 +10,11 @@ import pytest
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
 from tests.e2e.setups.configs import populate
 from tests.e2e.thirdparty import Script
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 
 pytestmark = pytest.mark.variation
 

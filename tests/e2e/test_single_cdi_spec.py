@@ -6,9 +6,9 @@ import pytest
 
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import Hold
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
 from tests.e2e.setups.cdi_files import metadata_file, spec_classes
-from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.variation
 

@@ -17,8 +17,9 @@ from dragoman_multus._controller.settings import MultusSettings
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit import objects
 from dragoman_testkit._dhcp_server import Offer, serving
+from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.source_check import CLASSES, OWN4, ROUTER, STATIC, Wire, create, link_of, misjudged
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.policy import frames, packets
 from tests.policy.frames import arrivals, xdp_socket

@@ -10,7 +10,8 @@ import pytest
 from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox.pods import Hold
-from tests.e2e.trial import MakeTrial, Trial, eventually
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import MakeTrial, Trial
 
 
 def files(trial: Trial) -> dict[str, bytes]:

@@ -10,8 +10,8 @@ import pytest
 import pytest_asyncio
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
-from tests.e2e.trial import eventually
 from tests.e2e.upgrading import NewAgent, handovers, readiness
 from tests.e2e.workplace import workplace
 from tests.forks import ForkedAgent

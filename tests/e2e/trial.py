@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import inspect
 import json
 import signal
 import time
@@ -26,6 +25,7 @@ from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
+from dragoman_testkit.waiting import eventually
 from tests import forks
 from tests.e2e import thirdparty
 from tests.e2e.thirdparty import Script
@@ -44,7 +44,6 @@ _HOOKS = (
 LIMITS = dict.fromkeys(_HOOKS, 300)
 """Hooks take as long as a busy machine has them take, and as long as a test holds them."""
 
-Condition = Callable[[], bool | Awaitable[bool]]
 MakeTrial = Callable[..., Awaitable["Trial"]]
 """Makes a node; ``nri`` and ``api`` are its NRI and API server, other keyword arguments are settings of the agent.
 
@@ -339,19 +338,6 @@ def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
         return trial
 
     return make
-
-
-async def eventually(condition: Condition, what: str, limit: float = 60.0, pause: float = _LOOK) -> None:
-    """Wait until a condition holds that nobody announces."""
-    try:
-        async with asyncio.timeout(limit):
-            while True:
-                held = condition()
-                if await held if inspect.isawaitable(held) else held:
-                    return
-                await asyncio.sleep(pause)
-    except TimeoutError as error:
-        raise AssertionError(f"not within {limit:g} s: {what}") from error
 
 
 async def holds(condition: Callable[[], bool], what: str, seconds: float) -> None:

@@ -6,7 +6,7 @@ import sys
 import uuid
 
 from dragoman.status.monitoring import probe
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 
 
 class NewAgent:

@@ -28,8 +28,9 @@ from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode
 from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
+from dragoman_testkit.waiting import Condition
 from tests import forks
-from tests.e2e.trial import Condition, Trial
+from tests.e2e.trial import Trial
 from tests.forks import Output
 from tests.lab import hardware
 from tests.policy.sites import KINDS as POLICY_KINDS

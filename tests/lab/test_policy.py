@@ -8,7 +8,7 @@ import struct
 import pytest
 
 from dragoman_testkit import objects
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 from tests.lab.bond import bonded
 from tests.lab.sriov import vfs
 from tests.policy import packets

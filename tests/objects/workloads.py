@@ -3,6 +3,8 @@
 For manifests that a node can run, see ``dragoman_testkit.objects`` and ``tests/cluster/harness/objects.py``.
 """
 
+from dragoman_testkit import objects
+
 
 def pod(name="pod", namespace="ns", *, labels=None, **spec):
     """Return a pod, by default with one container. Its UID is ``uid-<name>``."""
@@ -20,13 +22,8 @@ def running_pod(name, namespace, app, **spec):
 
 def claim(name, namespace="ns", *, request="r", device_class="c", **devices):
     """Return a pending claim with one request. Its UID is ``uid-<name>``."""
-    requests = [{"name": request, "exactly": {"deviceClassName": device_class}}]
-    return {
-        "apiVersion": "resource.k8s.io/v1",
-        "kind": "ResourceClaim",
-        "metadata": _metadata(name, namespace),
-        "spec": {"devices": {"requests": requests} | devices},
-    }
+    spec = {"devices": {"requests": [objects.request(request, device_class)]} | devices}
+    return objects.claim(name, spec) | {"metadata": _metadata(name, namespace)}
 
 
 def allocated_claim(name, *results, **status):

@@ -16,8 +16,9 @@ from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.apiserver.resources import Resource
+from dragoman_testkit.waiting import eventually
 from tests import forks
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.policy import packets
 from tests.policy.reference import POLICY_FOR, Cluster, Flow, Pod

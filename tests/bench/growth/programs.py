@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from dragoman_testkit.waiting import until
 from tests.bench import process
 
 _TIMEOUT = 600
@@ -45,11 +46,7 @@ def measure(command: Sequence[object], output: Path, *, code: int = 0, env: dict
 
 
 def wait_until(condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + _TIMEOUT
-    while not condition():
-        if time.monotonic() > deadline:
-            raise RuntimeError(f"the sandbox did not get there in {_TIMEOUT} s")
-        time.sleep(0.5)
+    until(condition, "the sandbox gets there", _TIMEOUT, pause=0.5)
 
 
 @dataclass(frozen=True, slots=True)

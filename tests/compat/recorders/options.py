@@ -9,11 +9,12 @@ import pytest
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_testkit import netns, objects
 from dragoman_testkit.sysfs import write_files
+from dragoman_testkit.waiting import eventually
 from plugins.rdma.tests import simulated_node
 from tests.compat.recorders import OUTPUT, save_node
 from tests.e2e.setups import numa_tokens
 from tests.e2e.setups.source_check import CLASSES, Wire, create
-from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 
 MANAGERS = {

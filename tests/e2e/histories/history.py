@@ -5,10 +5,10 @@ import random
 from dataclasses import dataclass
 
 from dragoman_testkit import objects
+from dragoman_testkit.waiting import eventually
 from tests.e2e.histories import observed
 from tests.e2e.histories.network import Network
 from tests.e2e.setups import multus
-from tests.e2e.trial import eventually
 from tests.iproute import ip
 
 PATIENCE = 300

@@ -8,8 +8,8 @@ from dragoman_kit.hardware.vf_settings import VfSettings
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import no_delay
 from dragoman_testkit.sysfs import write_files
+from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
-from tests.e2e.trial import eventually
 from tests.faults import card
 from tests.faults.fault import fault
 from tests.faults.node import add_nics

@@ -11,7 +11,7 @@ from dragoman.kube.client.collection import SYNCED, follow
 from dragoman.kube.client.continuity import LONG_OUTAGE, SETTLE_SECONDS, Continuity
 from dragoman.kube.client.reflector import RELIST_WINDOW
 from dragoman.kube.client.rest import KubeClient
-from tests.e2e.trial import eventually
+from dragoman_testkit.waiting import eventually
 
 PODS, NODES = "/api/v1/pods", "/api/v1/nodes"
 

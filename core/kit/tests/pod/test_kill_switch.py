@@ -2,7 +2,6 @@
 
 import contextlib
 import logging
-import time
 
 import pytest
 
@@ -22,6 +21,7 @@ from core.kit.tests.pod.routed_site import (
 from dragoman_kit.pod import Leases
 from dragoman_testkit import netns
 from dragoman_testkit._dhcp_server import Offer, serving
+from dragoman_testkit.waiting import until
 
 pytestmark = pytest.mark.kernel
 
@@ -74,25 +74,18 @@ def leases(tmp_path, server):
     started.stop()
 
 
-def wait_until(condition):
-    deadline = time.monotonic() + 60
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
-
-
 def let_lease_lapse(site, server, seconds):
     """Return once the client has ended the lease, and looks for a server."""
     change_lease(server, seconds=seconds)
     server.offer = None
     seen = len(server.received)
-    wait_until(lambda: any(message.type == "DISCOVER" for message in server.received[seen:]))
+    until(lambda: any(message.type == "DISCOVER" for message in server.received[seen:]))
     assert "192.0.2.50" not in ip(site.pod, "address show net1")
 
 
 def restore_lease(site, server):
     server.offer = OFFER
-    wait_until(lambda: "192.0.2.50" in ip(site.pod, "address show net1"))
+    until(lambda: "192.0.2.50" in ip(site.pod, "address show net1"))
     change_lease(server)
 
 
@@ -175,7 +168,7 @@ def test_a_lease_that_ends_without_an_agent_does_not_pass_the_kill_switch(site, 
     leases.stop()
     create_tunnel(site)
     ip(site.pod, TUNNEL_AS_DEFAULT, TUNNEL_DOWN)
-    wait_until(lambda: "192.0.2.50" not in ip(site.pod, "address show net1"))
+    until(lambda: "192.0.2.50" not in ip(site.pod, "address show net1"))
 
     leases.resume()
     restore_lease(site, server)

@@ -16,19 +16,13 @@ from dragoman_kit.pod import Leases, _links, move_back, snapshot
 from dragoman_testkit import netns
 from dragoman_testkit._dhcp_server import Offer, Received, serving
 from dragoman_testkit.bench import allocate
+from dragoman_testkit.waiting import until
 
 pytestmark = pytest.mark.kernel
 
 NIC = Link(name="eth1", identity="mac:02:00:00:00:00:01")
 OLD = [("10.1.0.0/16", "192.0.2.7"), ("10.2.0.0/16", "192.0.2.7"), ("10.3.0.0/16", "0.0.0.0")]
 NEW = [("10.2.0.0/16", "192.0.2.8"), ("10.4.0.0/16", "192.0.2.7")]
-
-
-def until(condition):
-    deadline = time.monotonic() + 60
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
 
 
 @pytest.fixture

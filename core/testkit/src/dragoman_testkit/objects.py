@@ -1,4 +1,11 @@
-"""Objects of the API as users write them: classes, claims, templates, pods."""
+"""Builds Kubernetes objects as users write them: device classes, claims, templates and pods.
+
+A pod with one link of the dummy manager needs these three::
+
+    device_class("lab", manager_is("dummy"))
+    template("nic", devices([request("net", "lab")], [config({"mtu": 1400})]))
+    pod("web", templates={"nic": "nic"})
+"""
 
 from __future__ import annotations
 
@@ -10,7 +17,7 @@ from dragoman_hookspecs import JsonObject
 DRIVER = "net.dragoman.dev"
 """Dragoman's default driver name."""
 CLASS = "devices"
-"""Class of all devices of the driver."""
+"""The name of the class of all devices of the driver, which ``device_class()`` returns."""
 
 
 def device_class(name: str = CLASS, expression: str = "", parameters: Mapping[str, Any] | None = None) -> JsonObject:
@@ -43,20 +50,15 @@ def devices(requests: Sequence[JsonObject], configs: Sequence[JsonObject] = ()) 
     return {"devices": {"requests": list(requests), **({"config": list(configs)} if configs else {})}}
 
 
-def claim(name: str, spec: JsonObject) -> JsonObject:
-    """Return a claim that no template makes."""
-    metadata = {"name": name, "namespace": "default"}
+def claim(name: str, spec: JsonObject, namespace: str = "default") -> JsonObject:
+    """Return a ResourceClaim. ``devices`` builds its spec."""
+    metadata = {"name": name, "namespace": namespace}
     return {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceClaim", "metadata": metadata, "spec": spec}
 
 
-def template(name: str, spec: JsonObject) -> JsonObject:
-    """Return a template for claims."""
-    return {
-        "apiVersion": "resource.k8s.io/v1",
-        "kind": "ResourceClaimTemplate",
-        "metadata": {"name": name, "namespace": "default"},
-        "spec": {"spec": spec},
-    }
+def template(name: str, spec: JsonObject, namespace: str = "default") -> JsonObject:
+    """Return a ResourceClaimTemplate for claims with this spec."""
+    return claim(name, {"spec": spec}, namespace) | {"kind": "ResourceClaimTemplate"}
 
 
 def pod(
@@ -66,15 +68,20 @@ def pod(
     templates: Mapping[str, str] | None = None,
     containers: Mapping[str, Sequence[JsonObject]] | None = None,
     host_network: bool = False,
+    namespace: str = "default",
 ) -> JsonObject:
-    """Give a pod: its claims by their names in the pod, and of each container what it uses; one uses all by default."""
+    """Return a Pod.
+
+    ``claims`` and ``templates`` map a claim's name in the pod to the name of the object. ``containers`` maps each
+    container's name to its ``resources.claims``. By default, the one container ``app`` uses all claims.
+    """
     entries = [{"name": key, "resourceClaimName": value} for key, value in (claims or {}).items()]
     entries += [{"name": key, "resourceClaimTemplateName": value} for key, value in (templates or {}).items()]
     used = containers or {"app": [{"name": entry["name"]} for entry in entries]}
     return {
         "apiVersion": "v1",
         "kind": "Pod",
-        "metadata": {"name": name, "namespace": "default"},
+        "metadata": {"name": name, "namespace": namespace},
         "spec": {
             "containers": [
                 {"name": container, "image": "any", "resources": {"claims": list(uses)}}

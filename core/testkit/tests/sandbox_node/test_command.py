@@ -8,7 +8,6 @@ import signal
 import socket
 import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -17,6 +16,7 @@ from click.testing import CliRunner
 
 from dragoman.cli.options import Options
 from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_testkit import waiting
 from dragoman_testkit.sandbox.command import NoSandbox, _settings, sandbox
 from dragoman_testkit.sandbox.command._view import render
 
@@ -129,10 +129,7 @@ def test_a_pod_is_applied_inspected_and_deleted_and_ctrl_c_removes_everything(te
 
 
 def until(condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + 120
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.1)
+    waiting.until(condition, limit=120, pause=0.1)
 
 
 LAB = """

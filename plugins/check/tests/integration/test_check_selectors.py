@@ -9,11 +9,11 @@ import dragoman_sriov
 from dragoman.settings.installed import Installed
 from dragoman_check._check import files
 from dragoman_testkit import objects
-from tests.objects.selectors import spellings
+from tests.objects import selectors
 
 INSTALLED = Installed([dragoman_bond.plugin, dragoman_macvlan.plugin, dragoman_sriov.plugin])
 NIC = f'device.attributes["{objects.DRIVER}"]'
-spellings = pytest.mark.parametrize("spelling", range(len(spellings("", ""))))
+spellings = pytest.mark.parametrize("spelling", range(len(selectors.spellings("", ""))))
 
 
 @pytest.fixture
@@ -26,7 +26,7 @@ def check(tmp_path):
 
 
 def class_of(manager, spelling=0, parameters=None):
-    return objects.device_class(manager, spellings("deviceManager", manager)[spelling], parameters)
+    return objects.device_class(manager, selectors.spellings("deviceManager", manager)[spelling], parameters)
 
 
 def template(parameters, *classes):

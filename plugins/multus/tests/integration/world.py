@@ -13,6 +13,7 @@ from dragoman_multus._controller import loop
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._pod.admission import admit
 from dragoman_testkit.sandbox.pods._claims import ClaimMissing, PodClaims
+from dragoman_testkit.waiting import eventually
 
 DRIVER, DEFINITIONS, TEMPLATES = "net.dragoman.dev", "network-attachment-definitions", "resourceclaimtemplates"
 LAN = {"type": "macvlan", "master": "eth1", "ipam": {"type": "whereabouts", "range": "192.0.2.0/24"}}
@@ -42,10 +43,7 @@ class World:
         self.problems = [each.message for each in problems]
 
     async def until(self, condition):
-        async with asyncio.timeout(60):
-            while not (found := condition()):  # noqa: ASYNC110  # problems are no change in the API server
-                await asyncio.sleep(0.02)
-        return found
+        return await eventually(condition)  # polls, because problems are no change in the API server
 
     def define(self, config, name="lan", namespace="default", **annotations):
         metadata = {"name": name, "namespace": namespace, "annotations": annotations}

@@ -17,6 +17,7 @@ from dragoman_kit import generated
 from dragoman_network import _controller
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
+from dragoman_testkit.waiting import eventually
 
 DRIVER = "net.dragoman.dev"
 LAN = {"type": "macvlan", "parent": "eth1", "ranges": ["192.0.2.0/24"]}
@@ -43,9 +44,7 @@ class World:
         self.problems = [each.message for each in problems]
 
     async def until(self, condition):
-        async with asyncio.timeout(60):
-            while not condition():  # noqa: ASYNC110  # problems are no change in the API server
-                await asyncio.sleep(0.02)
+        await eventually(condition)  # polls, because problems are no change in the API server
 
     def define(self, spec):
         body = {"apiVersion": generated.API_VERSION, "kind": "Network", "metadata": {"name": "lan"}, "spec": spec}

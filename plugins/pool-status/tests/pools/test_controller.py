@@ -23,6 +23,7 @@ from dragoman_kit.timestamps import format_time, parse_time
 from dragoman_pool_status import PoolStatusSettings
 from dragoman_pool_status.controller import PoolStatusController
 from dragoman_pool_status.kinds import BUILT_IN, CLAIMS, OWN, RULES, SLICES
+from dragoman_testkit.waiting import until
 
 from .memorycluster import MemoryCluster
 from .poolcontroller import answered, devices, running
@@ -137,14 +138,6 @@ def test_two_controllers_side_by_side_give_each_request_one_answer(cluster: Memo
         found = [cluster.wait_for(OWN.of(f"q{number}"), answered) for number in range(20)]
     assert [body["status"]["pools"][0]["totalDevices"] for body in found if body] == [2] * 20
     assert [cluster.get(OWN.of(f"q{number}")) for number in range(20)] == found
-
-
-def until(condition: Callable[[], bool]) -> None:
-    """Wait for what another thread does."""
-    end, moment = time.monotonic() + 60, threading.Event()
-    while not condition():
-        assert time.monotonic() < end
-        moment.wait(0.001)
 
 
 class TestKeepsTo:

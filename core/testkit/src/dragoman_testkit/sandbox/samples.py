@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.objects import DRIVER
+from dragoman_testkit import objects
 
 UPLINKS = ("uplink0", "uplink1")
 ANY = "any"
@@ -41,48 +41,18 @@ def settings(link_kind: str) -> JsonObject:
 
 def device_class(pool: str, parameters: Mapping[str, Any] | None = None) -> JsonObject:
     """Return a class named after a pool, which selects its devices. ``any`` selects all devices."""
-    expression = f'device.driver == "{DRIVER}"'
-    if pool != ANY:
-        expression += f' && device.attributes["{DRIVER}"].pool == "{pool}"'
-    spec: JsonObject = {"selectors": [{"cel": {"expression": expression}}]}
-    if parameters:
-        spec["config"] = [{"opaque": {"driver": DRIVER, "parameters": dict(parameters)}}]
-    return {
-        "apiVersion": "resource.k8s.io/v1",
-        "kind": "DeviceClass",
-        "metadata": {"name": pool},
-        "spec": spec,
-    }
+    selector = "" if pool == ANY else f'device.attributes["{objects.DRIVER}"].pool == "{pool}"'
+    return objects.device_class(pool, selector, parameters or None)
 
 
 def template(name: str, pool: str, parameters: Mapping[str, Any]) -> JsonObject:
     """Return a template for claims of one device, request ``net``."""
-    return {
-        "apiVersion": "resource.k8s.io/v1",
-        "kind": "ResourceClaimTemplate",
-        "metadata": {"name": name, "namespace": "default"},
-        "spec": {
-            "spec": {
-                "devices": {
-                    "requests": [{"name": "net", "exactly": {"deviceClassName": pool}}],
-                    "config": [{"requests": ["net"], "opaque": {"driver": DRIVER, "parameters": dict(parameters)}}],
-                }
-            }
-        },
-    }
+    return objects.template(name, objects.devices([objects.request("net", pool)], [objects.config(parameters, "net")]))
 
 
 def pod(name: str, template_name: str, command: Sequence[str] = ()) -> JsonObject:
     """Return a pod with one container that uses one claim, ``nic``, made from a template."""
-    container: JsonObject = {"name": "app", "image": "any", "resources": {"claims": [{"name": "nic"}]}}
+    body = objects.pod(name, templates={"nic": template_name})
     if command:
-        container["command"] = list(command)
-    return {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {"name": name, "namespace": "default"},
-        "spec": {
-            "containers": [container],
-            "resourceClaims": [{"name": "nic", "resourceClaimTemplateName": template_name}],
-        },
-    }
+        body["spec"]["containers"][0]["command"] = list(command)
+    return body
