@@ -14,9 +14,11 @@ from dragoman.standard.plugins import PACKAGES
 AGENT = Path(__file__).parents[2] / "core/agent/src/dragoman"
 ABOVE_THE_CORE = {"cli", "builtin", "controller"}
 
-COMMON_WORDS = {"addresses", "cni", "endpoints", "metadata", "network", "policy", "pool", "pools", "sandbox"}
+COMMON_WORDS = {"addresses", "check", "cni", "endpoints", "metadata", "network", "policy", "pool", "pools", "sandbox"}
 """Names of plugins that are also words of Kubernetes or of the core's own records."""
-NAMES = {place.partition(".")[2] for place in PACKAGES}.union(PACKAGES.values()) - COMMON_WORDS
+NAMES = {place.partition(".")[2] for place in PACKAGES if not place.startswith("commands.")}.union(
+    PACKAGES.values()
+) - COMMON_WORDS
 NAME = re.compile(rf"(?<![\w-])(?:(?i:multus)|{'|'.join(map(re.escape, sorted(NAMES)))}|builtin[.-]\w+)(?![\w-])")
 KIT_MODULE_FOR_MULTUS = "dragoman_kit.networks"
 

@@ -86,7 +86,8 @@ class RegisterCommands:
     """The function with which a plugin adds commands, and the services that these commands can use."""
 
     add: Callable[[Any], None]
-    """``add(command)`` adds one ``click.Command`` to the ``dragoman`` program."""
+    """``add(command)`` adds one ``click.Command`` to the ``dragoman`` program. The commands of a ``click.Group`` named
+    ``config`` are added to ``dragoman config``."""
     connect: Connect = _nowhere
     """``connect(kubeconfig, context)`` is a context manager that yields a ``Connection``. If both are None, it uses the
     settings, the environment or the pod's service account, and raises ``DragomanError`` if none is usable. Its

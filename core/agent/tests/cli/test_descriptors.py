@@ -86,6 +86,14 @@ def test_command_of_the_program_itself_cannot_be_replaced(install: Install) -> N
     assert "dragoman itself" in problem
 
 
+def test_a_group_named_config_adds_its_commands_to_that_of_the_program(install: Install) -> None:
+    body = "request.add(click.Group('config', [click.Command('lint'), click.Command('show')]))"
+    entries = install(linter=COMMANDS.replace("BODY", body))
+    commands, [problem] = command_plugins.commands(("config", "config show"), entries)
+    assert list(commands) == ["config lint"]
+    assert problem.startswith("command config show of plugin linter")
+
+
 @pytest.mark.parametrize(
     "body",
     [

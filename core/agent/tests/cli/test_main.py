@@ -83,7 +83,7 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
         "import sys\n"
         "from dragoman.cli.main import main\n"
         "main(['--help'], standalone_mode=False)\n"
-        "assert not [name for name in sys.modules if name.startswith(('dragoman_check._check.command', 'dynaconf'))]\n"
+        "assert not [name for name in sys.modules if name.startswith(('dragoman_check._', 'dynaconf'))]\n"
     )
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True)
     for command in main.declared(click.Context(main)).values():

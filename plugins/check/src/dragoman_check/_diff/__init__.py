@@ -7,5 +7,5 @@
 4. ``devices`` follows each published device into the new settings, and ``usage`` finds the classes and pods concerned.
    ``mtus`` compares the parameter ``mtu`` with the devices' parents.
 
-``forecast`` runs these steps, and ``report`` has the result.
+``forecast`` runs these steps, ``report`` has the result, and ``command`` the options and exit codes.
 """
