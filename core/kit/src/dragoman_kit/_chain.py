@@ -20,6 +20,7 @@ from collections.abc import Collection, Sequence
 import msgspec
 
 from dragoman_hookspecs import JsonObject, Problem
+from dragoman_kit._problems import converted
 from dragoman_kit.wording import some
 
 
@@ -115,10 +116,7 @@ class NodeChain(_Record, frozen=True, kw_only=True):
     @classmethod
     def of(cls, status: JsonObject) -> NodeChain | None:
         """Read a NodeReport's status. Return None if it has no usable chain."""
-        try:
-            return msgspec.convert(status.get("chain"), cls)
-        except (msgspec.ValidationError, UnicodeError):
-            return None
+        return converted(status.get("chain"), cls)
 
     def first_failure(
         self, managers: Collection[str], values: Collection[str] = (), pools: Collection[str] = ()

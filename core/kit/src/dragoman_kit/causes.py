@@ -2,13 +2,14 @@
 
 A cause is a ``Problem``. ``link_outage`` and ``not_offered`` build the common ones. The agent writes its causes to its
 NodeReport, each with a sentence for people and optional ``facts`` for programs. ``NodeCauses`` reads them, and decides
-by the facts alone. A plugin may send no facts; the sentence is then shown as it is.
+by the facts alone. A plugin may send no facts; the sentence is then shown as it is. ``reports`` reads a whole report.
 
 ``DeviceOutage`` is the annotation by which a pod's event records when one of its devices did not work.
 """
 
 from __future__ import annotations
 
+import contextlib
 import functools
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -19,12 +20,12 @@ import msgspec
 
 from dragoman_hookspecs import JsonObject, Problem
 from dragoman_kit._chain import NodeChain
+from dragoman_kit._problems import UNKNOWN, Facts, OptionalFacts, ReportedProblem, read_facts, read_problems
 from dragoman_kit.json_access import list_at
 from dragoman_kit.wording import similar_names, some
 
 __all__ = ["DeviceOutage", "NodeCauses", "NodeChain", "link_hint", "link_outage", "not_offered"]
 
-_UNKNOWN: Final = "Unknown"
 _OUTAGE: Final = "dragoman.dev/outage"
 _NAMES_SHOWN: Final = 3
 _LINKS_SHOWN: Final = 8
@@ -114,16 +115,21 @@ class NodeCauses:
         """Read a report, or return None if it is another driver's. Malformed parts, as in a file, are skipped."""
         match report:
             case {"spec": {"driver": own, "nodeName": str(name)}, "status": dict(status)} if own == driver:
-                links = status.get("links")
-                return cls(
-                    name=name,
-                    links=_link_set(tuple(map(str, links))) if isinstance(links, list) else None,
-                    unhealthy=_by_name(status.get("unhealthy"), "devices"),
-                    withheld=_by_name(status.get("withheld"), "entries"),
-                    warnings=_text_only_warnings(status.get("problems")),
-                    absent=_absent(status.get("problems")),
-                )
+                return causes_in(name, status, read_problems(status.get("problems")))
         return None
+
+
+def causes_in(node: str, status: JsonObject, problems: Sequence[ReportedProblem]) -> NodeCauses:
+    """Read the causes from a report's status, whose ``problems`` have been read already."""
+    links = status.get("links")
+    return NodeCauses(
+        name=node,
+        links=_link_set(tuple(map(str, links))) if isinstance(links, list) else None,
+        unhealthy=_by_name(status.get("unhealthy"), "devices"),
+        withheld=_by_name(status.get("withheld"), "entries"),
+        warnings=tuple(problem.message for problem in problems if _is_text_only_warning(problem)),
+        absent=_absent(problems),
+    )
 
 
 def link_hint(missing: str, nodes: Iterable[NodeCauses]) -> str:
@@ -151,50 +157,42 @@ def _by_name(groups: object, key: str) -> dict[str, Problem]:
     for group in list_at(groups):
         match group:
             case {"cause": str(message)} if message:
-                cause = _with_facts(_encodable(message), group.get("facts"))
+                cause = _as_cause(message, read_facts(group.get("facts")))
                 causes |= dict.fromkeys(map(str, list_at(group, key)), cause)
     return causes
 
 
-def _with_facts(message: str, facts: object) -> Problem:
+def _as_cause(message: str, facts: OptionalFacts) -> Problem:
     """Return a cause with its facts, or with only its message if the facts are missing or invalid."""
-    text_only = Problem(reason=_UNKNOWN, message=message)
-    if not isinstance(facts, dict):
-        return text_only
-    try:
-        return Problem(
-            reason=facts.get("reason", _UNKNOWN),
-            message=message,
-            advice=facts.get("advice", ""),
-            links=tuple(list_at(facts, "links")),
-            entries=tuple(list_at(facts, "entries")),
-            evidence=facts.get("evidence", ""),
-        )
-    except ValueError:
-        return text_only
+    if facts:
+        with contextlib.suppress(ValueError):
+            return Problem(
+                reason=facts.reason or UNKNOWN,
+                message=_encodable(message),
+                advice=facts.advice,
+                links=facts.links,
+                entries=facts.entries,
+                evidence=facts.evidence,
+            )
+    return Problem(reason=UNKNOWN, message=_encodable(message))
 
 
-def _absent(problems: object) -> dict[tuple[str, str], Problem]:
+def _absent(problems: Iterable[ReportedProblem]) -> dict[tuple[str, str], Problem]:
     """Return ``NodeCauses.absent`` from the report's problems about empty pools and missing managers."""
     causes: dict[tuple[str, str], Problem] = {}
-    for problem in list_at(problems):
-        match problem:
-            case {"reason": reason, "message": str(message), "facts": dict(facts)} if message:
-                cause = _with_facts(_encodable(message), {"reason": reason, "advice": problem.get("advice", "")})
-                if reason == "EmptyPool" and "pool" in facts:
-                    causes["pool", str(facts["pool"])] = cause
-                for manager in list_at(facts, "missingManagers"):
-                    causes.setdefault(("deviceManager", str(manager)), cause)
+    for problem in problems:
+        facts = problem.facts
+        if facts and problem.message and (facts.pool or facts.missing_managers):
+            cause = _as_cause(problem.message, Facts(reason=problem.reason, advice=problem.advice))
+            if problem.reason == "EmptyPool" and facts.pool:
+                causes["pool", facts.pool] = cause
+            for manager in facts.missing_managers:
+                causes.setdefault(("deviceManager", manager), cause)
     return causes
 
 
-def _text_only_warnings(problems: object) -> tuple[str, ...]:
-    warnings = []
-    for problem in list_at(problems):
-        match problem:
-            case {"reason": "DevicesNotOffered", "message": str(message)} if not problem.get("facts"):
-                warnings.append(message)
-    return tuple(warnings)
+def _is_text_only_warning(problem: ReportedProblem) -> bool:
+    return problem.reason == "DevicesNotOffered" and (not problem.facts or problem.facts == Facts())
 
 
 def _encodable(text: str) -> str:

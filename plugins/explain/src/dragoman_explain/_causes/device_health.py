@@ -17,11 +17,9 @@ from dragoman_allocator.allocation import Check, DeviceId
 from dragoman_allocator.reasons import Remedy, RequestReasons
 from dragoman_allocator.reasons.checking import UNWANTED
 from dragoman_explain._causes.brief import class_title
+from dragoman_explain._model import node_reports
 from dragoman_explain._model.report import NodeReport, Report
 from dragoman_hookspecs import Cause, DragomanError, ObjectReader, Problem
-from dragoman_kit.causes import NodeCauses
-from dragoman_kit.commands.kinds import NODE_REPORTS
-from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.commands.terminal import node_names
 
 
@@ -78,21 +76,15 @@ def _only_unhealthy(request: RequestReasons, key: str) -> bool:
     return bool(wanted) and len(unhealthy) == len(wanted)
 
 
-@once_per_reader
-def node_causes(objects: ObjectReader, driver: str) -> list[NodeCauses]:
-    """Return what the driver's agents report, as far as it can be read."""
-    try:
-        reports = objects.list(NODE_REPORTS)
-    except DragomanError:
-        return []  # the answer is useful without them
-    return [node for report in reports or () if (node := NodeCauses.of(report, driver))]
-
-
 def unhealthy_devices(objects: ObjectReader, driver: str) -> Iterator[tuple[DeviceId, Problem]]:
     """Yield the devices that their nodes report as unhealthy, each with its cause."""
-    for node in node_causes(objects, driver):
-        for device, cause in node.unhealthy.items():
-            yield (driver, node.name, device), cause
+    try:
+        reports = node_reports.by_node(objects, driver) or {}
+    except DragomanError:
+        return  # the answer is useful without them
+    for node, report in reports.items():
+        for device, cause in report.causes.unhealthy.items():
+            yield (driver, node, device), cause
 
 
 def _with_repair_advice(

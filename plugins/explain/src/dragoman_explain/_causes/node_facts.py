@@ -22,14 +22,14 @@ from dragoman_explain._causes.cluster_configs import (
     rejected,
     unapplied,
 )
+from dragoman_explain._model import node_reports
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.node_reports import clock_caveat, has_expired
 from dragoman_explain._waiting.selectors import attribute_values
 from dragoman_hookspecs import DeviceManager, DragomanError, JsonObject, ObjectReader, Problem
 from dragoman_kit import entries
-from dragoman_kit.causes import NodeCauses, NodeChain
-from dragoman_kit.commands.kinds import NODE_REPORTS
+from dragoman_kit.causes import NodeChain
 from dragoman_kit.labels import LabelSelector
+from dragoman_kit.reports import NodeReport
 
 MANAGER: Final = "deviceManager"
 POOL: Final = "pool"
@@ -143,9 +143,8 @@ class ClusterFacts:
     def _nodes(self) -> Mapping[str, NodeFacts]:
         reports, why_none = self._reports()
         nodes: dict[str, NodeFacts] = defaultdict(lambda: NodeFacts(why_unchecked=why_none))
-        for body in reports:
-            if causes := NodeCauses.of(body, self.driver):
-                nodes[causes.name] = self._of_report(body, causes)
+        for name, report in reports.items():
+            nodes[name] = self._of_report(report)
 
         for slice_ in self._cluster.slices:
             if slice_.spec.driver == self.driver and slice_.spec.node_name:
@@ -153,25 +152,26 @@ class ClusterFacts:
                     self._add(device, nodes[slice_.spec.node_name])
         return nodes
 
-    def _reports(self) -> tuple[Sequence[JsonObject], str]:
-        """Return the NodeReports, and the reason to show for a node that has none.
+    def _reports(self) -> tuple[Mapping[str, NodeReport], str]:
+        """Return the NodeReports by node, and the reason to show for a node that has none.
 
         The reason is "" for files without NodeReports, because their author has simply left them out.
         """
         try:
-            reports = self._objects.list(NODE_REPORTS)
+            reports = node_reports.by_node(self._objects, self.driver)
         except DragomanError as error:
-            return (), str(error)
+            return {}, str(error)
         if reports is None:
-            return (), "" if self._cluster.store.from_files else "you may not list nodereports"
+            return {}, "" if self._cluster.store.from_files else "you may not list nodereports"
         return reports, "no agent has written a NodeReport"
 
-    def _of_report(self, body: JsonObject, causes: NodeCauses) -> NodeFacts:
-        if not self._cluster.store.from_files and has_expired(body, self._cluster):
-            caveat = clock_caveat(body, self._cluster)
+    def _of_report(self, report: NodeReport) -> NodeFacts:
+        store = self._cluster.store
+        if not store.from_files and report.has_expired(self._cluster.now):
+            caveat = report.clock_caveat(has_server_time=store.server_time is not None)
             return NodeFacts(why_unchecked=f"the agent does not report{caveat}; see dragoman status --cluster")
 
-        chain = NodeChain.of(body["status"])
+        chain, causes = report.chain, report.causes
         why = "" if chain else "the NodeReport lists no managers; see dragoman status --cluster"
         withheld = {(ENTRY, name): cause for name, cause in causes.withheld.items()}
         return NodeFacts(chain=chain, why_unchecked=why, absent={**causes.absent, **withheld})

@@ -12,21 +12,17 @@ A problem that names no pod becomes only a note.
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-import msgspec
-
 from dragoman_allocator.objects import ResourceClaim
+from dragoman_explain._model import node_reports
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.node_reports import clock_caveat, has_expired
 from dragoman_explain._model.pod_network import Link
 from dragoman_explain._model.report import Report
-from dragoman_hookspecs import Cause, DragomanError, JsonObject, ObjectReader
-from dragoman_kit.commands.kinds import NODE_REPORTS
-from dragoman_kit.commands.reader import once_per_reader
+from dragoman_hookspecs import Cause, DragomanError, ObjectReader
+from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_kit.wording import some
 
 _CLAIM_FAILURES: Final = ("PrepareFailed", "ClaimFailing", "AllocationChanged")
@@ -39,26 +35,11 @@ _LASTING_NOTES: Final = ("StartedWithoutDevice", "DeviceNotRecorded", "VariableO
 """Reasons of events that matter as long as their pod exists, and are shown as notes."""
 
 
-class _Subjects(msgspec.Struct, frozen=True):
-    """The claim, pods and addresses that a problem concerns."""
-
-    claim_uid: str = msgspec.field(default="", name="claimUID")
-    pod_uids: frozenset[str] = msgspec.field(default=frozenset(), name="podUIDs")
-    addresses: frozenset[str] = frozenset()
-
-
-class _Problem(msgspec.Struct, frozen=True):
-    reason: str
-    message: str
-    advice: str = ""
-    subjects: _Subjects = msgspec.field(default=_Subjects(), name="facts")
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AgentReport:
     """The problems in one node's NodeReport, or why they are unknown."""
 
-    problems: Sequence[_Problem] = ()
+    problems: Sequence[ReportedProblem] = ()
     why_unknown: str = ""
     has_expired: bool = False
     """Whether the agent no longer renews the report."""
@@ -69,21 +50,21 @@ class AgentReport:
     def read(cls, cluster: ClusterState, objects: ObjectReader, node: str, driver: str) -> AgentReport:
         """Read the node's report. With files, it never counts as missing or expired: files may be partial or old."""
         try:
-            reports = objects.list(NODE_REPORTS)
+            reports = node_reports.by_node(objects, driver)
         except DragomanError as error:
             return cls(why_unknown=str(error))
 
-        body, problems = _reports_by_node(objects, driver).get(node, ({}, ()))
+        report = reports.get(node) if reports else None
         if cluster.store.from_files:
-            return cls(problems=problems)
+            return cls(problems=report.problems if report else ())
         if reports is None:
             return cls(why_unknown="you may not list nodereports")
-        if "renewTime" not in body.get("status", ()):
+        if report is None or not report.is_written:
             return cls(why_unknown="it has no NodeReport")
-        if has_expired(body, cluster):
-            caveat = clock_caveat(body, cluster)
+        if report.has_expired(cluster.now):
+            caveat = report.clock_caveat(has_server_time=cluster.store.server_time is not None)
             return cls(why_unknown=f"its agent has stopped reporting{caveat}", has_expired=True, clock_caveat=caveat)
-        return cls(problems=problems)
+        return cls(problems=report.problems)
 
     def failures_of(self, claims: Sequence[ResourceClaim]) -> list[Cause]:
         """Return why devices of these claims cannot be prepared, attached or released."""
@@ -91,7 +72,7 @@ class AgentReport:
         return [
             Cause(text=problem.message, advice=problem.advice)
             for problem in self.problems
-            if problem.reason in _CLAIM_FAILURES and problem.subjects.claim_uid in uids
+            if problem.reason in _CLAIM_FAILURES and problem.claim_uid in uids
         ]
 
     @property
@@ -127,10 +108,11 @@ def node_findings(cluster: ClusterState, report: Report, links: list[Link], agen
     for problem in agent.problems:
         if problem.reason in shown:
             continue
-        if _concerns(problem.subjects, pod.metadata.uid, report, links):
+        facts = problem.facts or Facts()
+        if _concerns(facts, pod.metadata.uid, report, links):
             findings.causes.append(Cause(text=problem.message, advice=problem.advice))
             events.pop(problem.reason, None)
-        elif problem.subjects == _Subjects():  # all empty
+        elif not (facts.claim_uid or facts.pod_uids or facts.addresses):
             unattributed.add(problem.reason)
 
     _add_events(findings, events, unattributed, report.bound_to)
@@ -161,18 +143,7 @@ def _add_events(findings: NodeFindings, events: dict[str, str], unattributed: se
         )
 
 
-def _concerns(subjects: _Subjects, pod_uid: str, report: Report, links: list[Link]) -> bool:
+def _concerns(facts: Facts, pod_uid: str, report: Report, links: list[Link]) -> bool:
     claims = {claim.metadata.uid for claim in report.claims if claim.metadata.uid}
     addresses = {address.partition("/")[0] for link in links for address in link.addresses}
-    return pod_uid in subjects.pod_uids or subjects.claim_uid in claims or bool(addresses & subjects.addresses)
-
-
-@once_per_reader
-def _reports_by_node(objects: ObjectReader, driver: str) -> dict[str, tuple[JsonObject, Sequence[_Problem]]]:
-    reports: dict[str, tuple[JsonObject, Sequence[_Problem]]] = {}
-    for body in objects.list(NODE_REPORTS) or ():
-        with contextlib.suppress(KeyError, TypeError, AttributeError, msgspec.ValidationError):
-            if body["spec"]["driver"] == driver:
-                problems = msgspec.convert(body["status"].get("problems", ()), tuple[_Problem, ...])
-                reports.setdefault(body["spec"]["nodeName"], (body, problems))
-    return reports
+    return pod_uid in facts.pod_uids or facts.claim_uid in claims or not addresses.isdisjoint(facts.addresses)
