@@ -30,8 +30,8 @@ import workspace_files
 
 import dragoman_hookspecs
 from dragoman.model.allocations import states
+from dragoman.plugins.blocked import EFFECTS
 from dragoman.reconcile import decide
-from dragoman.standard.builtins import EFFECTS
 from dragoman.status.monitoring import metrics
 from dragoman_hookspecs import hooks
 

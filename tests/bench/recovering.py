@@ -13,6 +13,7 @@ from dragoman.ledger.ledger import Ledger
 from dragoman.plugins.hooks import Hooks
 from dragoman.reconcile.engine import Engine
 from dragoman.settings import Settings, Source
+from dragoman.settings.paths import boot_id
 from tests.bench import process
 from tests.bench.figures import Figure, middle
 from tests.bench.node import BenchNode, NotMeasured, Start
@@ -93,7 +94,7 @@ async def _recover(bench: BenchNode) -> float:
     settings = _settings(bench.node.settings_file)
     hooks = Hooks(wiring.plugin_set(settings, bench.node.name), settings.limits)
     outside = wiring.Clients.build(settings, bench.node.name, SystemClock())
-    ledger = Ledger.open(settings.paths.state_dir, wiring.boot_id(settings))
+    ledger = Ledger.open(settings.paths.state_dir, boot_id(settings))
     await hooks.start()
     try:
         if len(ledger.allocations()) != ROWS:

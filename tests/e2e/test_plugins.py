@@ -59,7 +59,7 @@ async def state_of(trial: Trial, name: str) -> str:
 
 @pytest.mark.variation
 async def test_plugins_that_are_blocked_or_cannot_be_loaded_are_named_and_left_out(make_trial: MakeTrial) -> None:
-    trial = await make_trial(blockedPlugins=["builtin.health", "dragoman-dumy"])
+    trial = await make_trial(blockedPlugins=["builtin.fragments", "dragoman-dumy"])
     folder = trial.node.folder / "site"
     for name, source in BROKEN.items():
         thirdparty.install(folder, name, source)
@@ -83,7 +83,7 @@ async def test_plugins_that_are_blocked_or_cannot_be_loaded_are_named_and_left_o
     assert "setup_device" in reported["misspelt"]["reason"]
     assert ">=7" in reported["future"]["reason"]
     assert reported["broken"]["distribution"] == "dragoman-broken"
-    assert [name for name, each in reported.items() if each["state"] == "blocked"] == ["builtin.health"]
+    assert [name for name, each in reported.items() if each["state"] == "blocked"] == ["builtin.fragments"]
     assert "'dragoman-dumy' has no effect; did you mean dragoman-dummy?" in trial.agent.log.read_text()
 
 

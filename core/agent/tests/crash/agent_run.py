@@ -19,7 +19,7 @@ from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
 from dragoman.plugins import PluginSet, Sections, contexts, load_descriptors
 from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.engine import CurrentEngine, Engine
+from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman.settings import Limits
 from dragoman.upgrade.coordinator import Handover
@@ -116,20 +116,26 @@ class AgentRun:
         self.hooks = CountedHooks(_plugins(world), UNHURRIED, queue_timeout=BUDGET)
         self.hooks.count_with(self.boundaries)
         self.links = HostLinks()
-        self.current = CurrentEngine()
+        self._engine: Engine | None = None
         gate = Gate()
-        self.claims = GatedClaims(gate, self.current, NoOtherAgent(), self.clock)
-        self.sandboxes = GatedSandboxes(gate, self.current, NoOtherAgent(), self.clock)
+        self.claims = GatedClaims(gate, lambda: self.engine.claims, NoOtherAgent(), self.clock)
+        self.sandboxes = GatedSandboxes(gate, lambda: self.engine.sandboxes, NoOtherAgent(), self.clock)
         lock = NodeLock(world.state, self.clock)
-        self.handover = Handover(node=self, gate=gate, lock=lock, asker=NoOtherAgent(), clock=self.clock)
+        self.handover = Handover(node=self, gate=gate, lock=lock, clock=self.clock)
         self.ledger: Ledger | None = None
         self._was_active = False
         self.activated = asyncio.Event()
         self._devices: dict[str, Known] = {}
 
+    @property
+    def engine(self) -> Engine:
+        if self._engine is None:
+            raise Unavailable("the ledger is closed")
+        return self._engine
+
     async def take(self) -> None:
         """Become the active agent: lock, ledger, plugins, recovery."""
-        await self.handover.take()
+        await self.handover.take(NoOtherAgent())
 
     def arm(self) -> None:
         """Count the boundaries from now on."""
@@ -161,12 +167,12 @@ class AgentRun:
             status=StatusQueue(MemoryStatus(), self.clock),
             pod_resources=MemoryPodResources(),
         )
-        self.current.set(Engine(context, orphan_grace=3600.0))
+        self._engine = Engine(context, orphan_grace=3600.0)
 
     async def recover(self) -> None:
         """Start the plugins and bring the node in order."""
         await self.hooks.start()
-        await self.current.engine.recovery.recover()
+        await self.engine.recovery.recover()
 
     async def serve_control_socket(self) -> None:
         """Nobody hands on."""
@@ -190,12 +196,12 @@ class AgentRun:
 
     async def become_passive(self) -> None:
         """End what uses the ledger."""
-        await self.current.engine.drain()
+        await self.engine.drain()
         await self.hooks.stop()
 
     async def close_ledger(self) -> None:
         """Close the ledger if it is open."""
-        self.current.set(None)
+        self._engine = None
         ledger, self.ledger = self.ledger, None
         if ledger is not None:
             ledger.close()
@@ -215,7 +221,7 @@ class AgentRun:
 
     async def settled(self) -> None:
         """Wait for the passes that are queued."""
-        await asyncio.gather(*(task for worker in self.current.engine.workers.values() for task in worker.passes))
+        await asyncio.gather(*(task for worker in self.engine.workers.values() for task in worker.passes))
 
     async def run_sandbox(self, claim: Claim) -> None:
         """Report that the pod of the claim runs."""

@@ -112,7 +112,7 @@ async def restore_deleted(agent: AgentRun) -> None:
     """A device is deleted under its running pod, and the kernel's event makes the agent restore it."""
     await agent.take()
     await attached(agent, "a")
-    engine = agent.current.engine
+    engine = agent.engine
     watching = asyncio.create_task(engine.watch_links())
     await asyncio.sleep(0)
     await agent.settled()
@@ -146,7 +146,7 @@ async def repair_vlans(agent: AgentRun) -> None:
 
 async def verified(agent: AgentRun) -> None:
     """Run one round of verification."""
-    engine = agent.current.engine
+    engine = agent.engine
     engine.workers.request(await engine.verifier.verify("card"))
     await agent.settled()
 

@@ -7,8 +7,7 @@ from pathlib import Path
 import pytest
 
 from dragoman.aio.clock import SystemClock
-from dragoman.app import wiring
-from dragoman.plugins import PluginSet, PluginState, PluginStatus
+from dragoman.plugins import PluginSet, PluginState, PluginStatus, Sections
 from dragoman.plugins.catalog import Catalog
 from dragoman.plugins.hooks import Hooks
 from dragoman.reload.apply import apply_sections
@@ -99,7 +98,7 @@ class Node:
         self.plugins = PluginSet(self.catalog, lambda _: context)
         for key, (settings, create) in managers.items():
             self.install(key, DeviceManager(type=key, settings_key=key, settings=settings, create=create))
-        self.plugins.retry_rejected(wiring.sections(self.live.now))
+        self.plugins.retry_rejected(Sections.of(self.live.now))
         self.hooks = Hooks(self.plugins, inline=True)
 
     def install(self, name, descriptor):

@@ -114,19 +114,19 @@ class Agent:
         path = folder / "control.sock"
         clock, gate, services, links = WallClock(), Gate(), Services(self), HostLinks()
         active = forwarding.ActiveAgent(path)
-        self._claims = GatedClaims(gate, services, active, clock)
-        self._sandboxes = GatedSandboxes(gate, services, active, clock)
+        self._claims = GatedClaims(gate, lambda: services, active, clock)
+        self._sandboxes = GatedSandboxes(gate, lambda: services, active, clock)
+        self._asker = LockRequest(path, "0.1.0", links, response_timeout=1.0)
         self.handover = Handover(
             node=self,
             gate=gate,
             lock=NodeLock(folder, clock),
-            asker=LockRequest(path, "0.1.0", links, response_timeout=1.0),
             clock=clock,
         )
         handlers = {
             **wire.handlers(self.handover),
             **namespace_check.handlers(links, lambda: self._ledger.attachments() if self._ledger else ()),
-            **forwarding.handlers(LocalServices(gate, services, services, scanned)),
+            **forwarding.handlers(LocalServices(gate, lambda: services, lambda: services, scanned)),
         }
         self._control = ControlServer(path, handlers)
         # Stands for the sockets that an agent keeps when it turns passive.
@@ -190,7 +190,7 @@ class Agent:
     async def run(self) -> None:
         await self._own.publish()
         await self._step("started")
-        await self.handover.take()
+        await self.handover.take(self._asker)
         await self._step("taken")
         await asyncio.Event().wait()
 

@@ -74,11 +74,11 @@ class Agent:
         self.clock = VirtualClock()
         self.gate = Gate()
         self.here, self.there = Engine("here"), Engine("there")
-        self.claims = GatedClaims(self.gate, self.here, self.there, self.clock)
-        self.sandboxes = GatedSandboxes(self.gate, self.here, self.there, self.clock)
+        self.claims = GatedClaims(self.gate, lambda: self.here, self.there, self.clock)
+        self.sandboxes = GatedSandboxes(self.gate, lambda: self.here, self.there, self.clock)
         self.scanned = asyncio.Event()
         self.scanned.set()
-        self.local = LocalServices(self.gate, self.here, self.here, self._wait_scanned)
+        self.local = LocalServices(self.gate, lambda: self.here, lambda: self.here, self._wait_scanned)
 
     async def _wait_scanned(self) -> None:
         await self.scanned.wait()

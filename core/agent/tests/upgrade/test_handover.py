@@ -31,7 +31,7 @@ def test_only_listed_state_transitions_are_allowed(old: State, new: State) -> No
 async def test_an_agent_that_is_alone_takes_the_lock_recovers_and_serves(world: World) -> None:
     agent = world.agent()
     assert (agent.state, agent.handover.reason) == (State.LOADING, "the agent is loading")
-    await agent.handover.take()
+    await agent.handover.take(agent.asker)
     assert (agent.state, agent.handover.reason) == (State.ACTIVE, "")
     assert agent.node.steps == ["open_ledger", "recover", "serve_control_socket", "become_active"]
     assert (agent.lock.held, agent.gate.mode, agent.asker.asked) == (True, Mode.OPEN, 0)

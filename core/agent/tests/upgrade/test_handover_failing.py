@@ -131,7 +131,7 @@ async def test_a_new_agent_that_cannot_start_releases_everything_and_reports_why
     new = world.agent(old)
     new.node.fails[step] = DragomanError("ledger has schema 2.0")
     with pytest.raises(DragomanError, match=r"schema 2\.0"):
-        await new.handover.take()
+        await new.handover.take(new.asker)
     assert (new.state, new.lock.held, new.node.ledger_open, new.gate.mode) == (
         State.LOADING,
         False,
@@ -216,7 +216,7 @@ async def test_a_lock_that_cannot_be_used_when_it_is_taken_back_is_tried_again(w
 async def test_a_passive_agent_that_is_stopping_does_not_take_the_lock_back(world: World, recovering: bool) -> None:
     old = await world.active()
     new = world.agent(old)
-    await new.handover.take()
+    await new.handover.take(new.asker)
     if recovering:
         old.node.hangs = "recover"
         new.die()
@@ -231,7 +231,7 @@ async def test_a_handover_that_finishes_during_shutdown_is_not_taken_back(world:
     old = await world.active()
     new = world.agent(old)
     async with old.gate.operation("prepare claim default/c1"):
-        taking = asyncio.create_task(new.handover.take())
+        taking = asyncio.create_task(new.handover.take(new.asker))
         await world.clock.settle()
         await old.handover.begin_shutdown()
     await taking

@@ -71,8 +71,8 @@ async def test_an_agent_that_cannot_continue_beside_such_a_call_retries_with_the
     old.node.fails["become_active"] = DragomanError("the socket cannot be made")
     old.node.leaves_at = "recover"
     with pytest.raises(DragomanError, match="socket"):
-        await old.handover.take()
+        await old.handover.take(old.asker)
     assert (old.lock.held, old.node.ledger_open) == (True, False)
     old.node.fails.clear()
-    await old.handover.take()
+    await old.handover.take(old.asker)
     assert old.state is State.ACTIVE

@@ -137,7 +137,6 @@ class Agent:
             node=self.node,
             gate=self.gate,
             lock=self.lock,
-            asker=self.asker,
             clock=clock,
             unfinished=lambda: self.node.left_behind,
         )
@@ -167,13 +166,13 @@ class World:
 
     async def active(self) -> Agent:
         agent = self.agent()
-        await agent.handover.take()
+        await agent.handover.take(agent.asker)
         return agent
 
     @asynccontextmanager
     async def taking(self, agent: Agent) -> AsyncIterator[asyncio.Task[None]]:
         """Let an agent take over beside what the block does."""
-        task = asyncio.create_task(agent.handover.take())
+        task = asyncio.create_task(agent.handover.take(agent.asker))
         await self.clock.settle()
         yield task
         if task.cancel():

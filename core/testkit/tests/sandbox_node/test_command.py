@@ -215,12 +215,6 @@ def test_neither_the_main_file_nor_a_drop_in_leads_out_of_the_sandbox(tmp_path: 
     assert [note.split(": ")[1] for note in settings.notes] == ["kubernetes", "paths"]
 
 
-@pytest.mark.parametrize("name", ["builtin", "builtin.status"])
-def test_settings_that_block_a_built_in_that_the_sandbox_needs_are_refused(tmp_path: Path, name: str) -> None:
-    with pytest.raises(DragomanError, match=r"blocks builtin\.status"):
-        read_settings(tmp_path, "{}", f"blockedPlugins: [{name}]")
-
-
 def read_settings(folder: Path, main: str, drop_in: str) -> _settings.SandboxSettings:
     (folder / "conf.d").mkdir()
     (folder / "conf.d" / "extra.yaml").write_text(drop_in)

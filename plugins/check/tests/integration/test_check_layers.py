@@ -5,7 +5,6 @@ from importlib.metadata import entry_points
 import pytest
 import yaml
 
-from dragoman.builtin_registry import PACKAGES
 from dragoman.settings.installed import Installed
 from dragoman_check._check import files
 from dragoman_hookspecs import DeviceManager
@@ -170,16 +169,12 @@ def test_a_class_is_checked_without_a_claim(check, content, path):
 @pytest.mark.parametrize(
     ("name", "words"),
     [
-        ("builtin.helth", "did you mean builtin.health?"),
-        ("health", "did you mean builtin.health?"),
+        ("builtin.upgrad", "did you mean builtin.upgrade?"),
+        ("fragments", "did you mean builtin.fragments?"),
         ("builtins", "did you mean builtin?"),
-        ("builtin.metrics", "builtin.monitoring"),
-        ("builtin.check", "only commands"),
-        ("builtin.controller", "only commands"),
-        ("builtin.gather", "only commands"),
-        ("builtin.plugin_commands", "only commands"),
-        ("builtin.uninstall", "only commands"),
-        ("builtin.reload", "use one of"),
+        ("builtin.health", "remove it"),
+        ("builtin.node_status", "remove it"),
+        ("builtin.check", "remove it"),
         ("vxlna", "did you mean vxlan?"),
         ("infiniflow", "not installed here"),
     ],
@@ -193,12 +188,12 @@ def test_a_blocked_name_without_effect_is_a_warning(check, name, words):
 
 
 def test_every_name_that_can_be_blocked_gets_a_note_on_what_stops_working(check):
-    built_in = [f"builtin.{name}" for name in PACKAGES]
+    built_in = ["builtin.fragments", "builtin.node_config", "builtin.upgrade"]
     names = [*built_in, *entry_points(group="dragoman.plugins").names]
     notes = check({"settings.yaml": {"blockedPlugins": names}}).notes
     effects = dict(note.removeprefix("plugin ").split(": it is listed in blockedPlugins, so ") for note in notes)
     assert sorted(effects) == sorted(names)
-    assert "not tainted" in effects["builtin.health"]
+    assert "unchecked" in effects["builtin.upgrade"]
     assert "macvlan links" in effects["macvlan"]
 
 

@@ -6,8 +6,7 @@ During an upgrade two agents run on a node. Only the *active* one, which holds t
 is *passive*. A *handover* swaps these roles. The sockets, the runtime connection and the inventory survive it. The
 ledger and the engine (the reconcile loop over the claims) are recreated each time this agent becomes active.
 
-The *runtime* is the container runtime. ``parts`` holds all components. The *built-ins*, such as metrics, are notified
-of each phase through ``builtin_hooks``.
+The *runtime* is the container runtime. ``parts`` holds all components.
 """
 
 from __future__ import annotations
@@ -15,19 +14,19 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import gc
+import json
+from importlib.metadata import version
 
 from loguru import logger
 
 from dragoman.aio import overdue
 from dragoman.aio.tasks import Background, run_until
-from dragoman.app import builtin_hooks
 from dragoman.app.components import Components
 from dragoman.kube.client.rest import KubeClient
 from dragoman.linux.abandoned_links import delete_abandoned_links
 from dragoman.model.errors import Unavailable
 from dragoman.model.handover import State
-from dragoman.plugins import PluginSet
-from dragoman.plugins.blocked import ineffective_blocks
+from dragoman.plugins import PluginSet, blocked
 from dragoman.plugins.sections import section_path
 from dragoman.reconcile.engine import Engine
 from dragoman.reload.late_plugins import load_late_plugins
@@ -35,6 +34,12 @@ from dragoman.reload.live_settings import LiveSettings
 from dragoman.reload.reloader import Reloader
 from dragoman.settings import Settings
 from dragoman.settings.installed import Installed
+from dragoman.settings.paths import control_socket
+from dragoman.settings.redaction import redact_settings
+from dragoman.status.isolation import Isolation
+from dragoman.status.overview.packages import watch_packages
+from dragoman.upgrade.protocol import LockRequest
+from dragoman.upgrade.takeover import Takeover
 from dragoman_hookspecs import DragomanError
 
 NRI_SYNC_TIMEOUT = 5.0
@@ -51,10 +56,9 @@ class Agent:
     the public methods from ``open_ledger`` to ``close_ledger``.
     """
 
-    def __init__(self, live: LiveSettings, plugins: PluginSet, side_client: KubeClient) -> None:
-        parts = Components(live, plugins, side_client, node=self)
+    def __init__(self, live: LiveSettings, plugins: PluginSet, side_client: KubeClient, isolation: Isolation) -> None:
+        parts = Components(live, plugins, side_client, isolation, node=self)
         self._parts = parts
-        self._builtins = parts.builtins
         self._until_shutdown = Background(parts.clock)
         """The background tasks that run as long as the process."""
         self._while_active = Background(parts.clock)
@@ -66,8 +70,12 @@ class Agent:
 
         parts.hooks.on_late_start(lambda type_: self._while_active.start(lambda: parts.recover_manager(type_)))
         live.on_change.append(self._settings_changed)
-        for warning in (*parts.block_effects, *ineffective_blocks(live.now.blocked_plugins, plugins.installed)):
+        for warning in (*parts.block_effects, *blocked.ineffective_blocks(live.now.blocked_plugins, plugins.installed)):
             logger.warning("{}", warning)
+        with isolation.step("log of the settings"):
+            settings = redact_settings(live.loaded.effective(), plugins.descriptors)
+            logger.info("effective settings: {}", json.dumps(settings))
+        self._save_node_config()
 
     async def run(self, stopped: asyncio.Event) -> None:
         """Serve until ``stopped`` is set. Raises the error that prevented becoming or staying the active agent."""
@@ -80,25 +88,44 @@ class Agent:
     async def _start(self) -> None:
         parts = self._parts
         await parts.clients.kube.client.connect()
-        self._builtins.notify(builtin_hooks.starting, tasks=self._until_shutdown)
+        self._start_reporting()
+        if not self._is_blocked(blocked.NODE_CONFIG):
+            self._until_shutdown.start(parts.node_config.run)
         reloader = Reloader(parts.live, parts.clock, self._find_plugins, self._apply_settings)
         self._until_shutdown.start(reloader.watch_files, reloader.run)
         self._until_shutdown.start(
             lambda: load_late_plugins(parts.live, parts.plugins, parts.clock, self._apply_settings)
         )
 
-        # A built-in may supervise the taking of the lock, to make an upgrade safe.
-        if parts.takeover:
-            await parts.takeover.run()
-        else:
-            await parts.handover.take()
+        await self._take_node()
+
+    def _start_reporting(self) -> None:
+        parts, tasks = self._parts, self._until_shutdown
+        listeners = parts.monitoring.listeners
+        tasks.start(listeners.serve_port, lambda: listeners.serve_probes(parts.live.now.pod_uid))
+        tasks.start(parts.node_status.run, lambda: watch_packages(parts.plugins, parts.problems, parts.clock))
+
+    async def _take_node(self) -> None:
+        """Become the active agent. If another one runs, first prove that this one can replace it."""
+        parts, settings = self._parts, self._parts.live.now
+        if self._is_blocked(blocked.UPGRADE):
+            await parts.handover.take(LockRequest(control_socket(settings), version("dragoman")))
+            return
+
+        if settings.pod_uid:  # outside a pod there is no rollout to follow
+            self._until_shutdown.start(parts.standby.run)
+        clients = parts.clients
+        await Takeover(parts.handover, parts.inspector, clients.kube.client, clients.links, parts.clock).run()
+
+    def _is_blocked(self, name: str) -> bool:
+        return blocked.is_blocked(name, self._parts.live.now.blocked_plugins)
 
     async def open_ledger(self) -> None:
         """Open the ledger and build the engine on it. Raises ``DriverChanged`` or ``LedgerTooNew``."""
         parts = self._parts
         ledger = await parts.ledger.open(parts.live.loaded, parts.clients.cdi)
         parts.devices.facts.load(ledger)
-        parts.current.set(parts.build_engine(ledger))
+        parts.build_engine(ledger)
 
     async def recover(self) -> None:
         """Delete what a crash has left of new links, start the plugins and reconcile every claim in the ledger.
@@ -110,7 +137,7 @@ class Agent:
         timeout = overdue.next_timeout()
         deadline = parts.clock.monotonic() + timeout
         await parts.hooks.start(timeout)
-        await parts.current.engine.recovery.recover(max(deadline - parts.clock.monotonic(), overdue.SHORT_TIMEOUT))
+        await parts.engine().recovery.recover(max(deadline - parts.clock.monotonic(), overdue.SHORT_TIMEOUT))
 
     async def serve_control_socket(self) -> None:
         """Start listening on the control socket."""
@@ -118,25 +145,31 @@ class Agent:
 
     async def become_active(self) -> None:
         """Connect to the runtime, register with the kubelet, then publish."""
-        parts, tasks, engine = self._parts, self._while_active, self._parts.current.engine
+        parts, tasks, engine = self._parts, self._while_active, self._parts.engine()
         tasks.start(parts.devices.facts.run, parts.devices.inventory.run, engine.context.status.run)
         tasks.start(lambda: parts.ledger_monitor.run(engine.context.ledger))
         parts.ledger_check.begin()
-        self._builtins.notify(builtin_hooks.activating, tasks=tasks)
+        if not self._is_blocked(blocked.FRAGMENTS):
+            parts.fragments.start(tasks)
+        tasks.start(parts.health.run)
+        parts.isolation.call(parts.numa_check.start, tasks)
 
         if self._runtime:
             await self.catch_up()  # an agent that has been active before is still connected to the runtime
         else:
             await self._connect_runtime()
         await parts.devices.inventory.wait_first()
-        await self._builtins.call_async(builtin_hooks.before_serving, tasks=tasks)
+        with parts.isolation.step("preflight check"):
+            await parts.preflight.check()
+        tasks.start(parts.preflight.run)
         self._save_settings()
 
         await parts.kubelet.serve()
         parts.kubelet.register()
         self._serving = True
         tasks.start(lambda: self._publish(engine), *engine.background(), parts.ledger_check.run)
-        self._builtins.notify(builtin_hooks.serving)
+        parts.monitoring.listeners.set_passive(passive=False)
+        parts.standby.role_changed.set()
 
         gc.collect()
         # What start-up has allocated lives as long as the process, so hide it from the garbage collector. Scanning it
@@ -172,10 +205,19 @@ class Agent:
         await self._parts.apply_settings(extended, self._until_shutdown)
 
     def _settings_changed(self) -> None:
-        self._parts.devices.inventory.managers_changed()
-        self._parts.devices.publisher.schedule()
-        self._builtins.notify(builtin_hooks.settings_changed)
+        """Update what depends on the settings, after a reload that was accepted or not."""
+        parts = self._parts
+        parts.devices.inventory.managers_changed()
+        parts.devices.publisher.schedule()
+        parts.fragments.settings_changed()
+        parts.monitoring.listeners.refresh()
+        parts.node_status.refresh()
+        self._save_node_config()
         self._save_settings()
+
+    def _save_node_config(self) -> None:
+        if not self._is_blocked(blocked.NODE_CONFIG):
+            self._parts.isolation.call(self._parts.node_config.save)
 
     def _save_settings(self) -> None:
         """Save the settings, as a fallback for a later start at which they have an error.
@@ -183,10 +225,10 @@ class Agent:
         A passive agent saves nothing, because it has not shown that the settings work.
         """
         parts = self._parts
-        with contextlib.suppress(Unavailable):  # raised by ``current.engine`` in a passive agent
+        with contextlib.suppress(Unavailable):  # raised by ``engine()`` in a passive agent
             managers = {row.manager for row in parts.ledger.rows()}
             # While a lost ledger is being rebuilt, rows are still missing, so any manager may be in use.
-            if parts.current.engine.rebuild.reason:
+            if parts.engine().rebuild.reason:
                 managers = {plugin.status.type for plugin in parts.plugins}
 
             # The saved copy keeps the removed settings of plugins that are in use, so that their devices can be freed.
@@ -199,7 +241,10 @@ class Agent:
     async def become_passive(self) -> None:
         """Stop everything that changes devices, slices or claim status. The sockets stay open."""
         parts = self._parts
-        self._builtins.notify(builtin_hooks.deactivating)
+        parts.monitoring.listeners.set_passive(passive=True)
+        parts.standby.role_changed.set()
+        parts.address_holders.cancel()
+        parts.device_node_warnings.cancel()
         parts.ledger_check.end()
         parts.pod_reports.cancel()
 
@@ -207,12 +252,12 @@ class Agent:
         await parts.kubelet.pause()
         await parts.clients.kube.slices.pause()
         with contextlib.suppress(Unavailable):
-            await parts.current.engine.drain()
+            await parts.engine().drain()
         await parts.hooks.stop()
 
     async def close_ledger(self) -> None:
         """Close the ledger if it is open."""
-        self._parts.current.set(None)
+        self._parts.drop_engine()
         self._parts.ledger.close()
 
     async def _stop(self) -> None:
@@ -234,6 +279,6 @@ class Agent:
 
         await parts.handover.stop()
         await parts.control.close()
-        await self._builtins.call_async(builtin_hooks.closing)
+        await parts.events.aclose()
         await parts.clients.kube.close()
         logger.info("the agent has stopped; devices, files and slices stay as they are")

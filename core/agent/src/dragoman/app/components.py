@@ -1,135 +1,176 @@
-"""Builds and connects the parts of an agent, and lets the built-ins extend them. Nothing is started here.
+"""Builds and connects the parts of an agent. Nothing is started here.
 
 The *engine* is the reconcile loop over the claims. In an upgrade a node has two agents, and a *handover* makes the new
 one *active* and the old one *passive*. Only the active agent has an open ledger and an engine, so other parts reach
-these through ``ledger`` and ``current``. The *gate* holds back or forwards calls while this agent is not active.
+these through ``ledger`` and ``engine()``. The *gate* holds back or forwards calls while this agent is not active.
 
-Built-ins are called through ``builtin_hooks``. ``first`` returns the first answer, and ``merged`` joins all answers.
+The parts that only observe are called through ``isolation``, so that an error in one fails no claim.
 """
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from importlib.metadata import version
+from functools import partial
 
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background
-from dragoman.app import builtin_hooks, wiring
+from dragoman.app import wiring
 from dragoman.app.current_ledger import CurrentLedger
 from dragoman.app.devices import NodeDevices
-from dragoman.builtin_registry import Builtins
 from dragoman.control.server import ControlServer
+from dragoman.devices.health.board import HealthBoard, HealthTimes
+from dragoman.devices.health.pod_events import OutageEvents
+from dragoman.devices.health.store import LastHealth
+from dragoman.devices.health.streams import health_services
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
 from dragoman.kube.cluster_networks import NetworkFinder
+from dragoman.kube.events import EventWriter
 from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.kubelet.sockets import has_live_agent, is_listening
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
-from dragoman.model.claims.status import Event
+from dragoman.model.allocations.records import AttachmentRow
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
 from dragoman.nri.plugin import NriPlugin
-from dragoman.plugins import PluginSet
-from dragoman.plugins.blocked import block_effects
+from dragoman.plugins import PluginSet, blocked
 from dragoman.plugins.hooks import Hooks
-from dragoman.reconcile.engine import CurrentEngine, Engine
+from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.runner import LedgerCheckRunner
 from dragoman.reconcile.pod_reports import PodReports
 from dragoman.reload.apply import apply_sections
+from dragoman.reload.fragments.agent import Fragments
 from dragoman.reload.late_managers import LateManagers
 from dragoman.reload.live_settings import LiveSettings
-from dragoman.reload.settings_extension import ApplyExtension, SettingsExtension
+from dragoman.reload.node_config.agent import NodeConfigWatcher
 from dragoman.settings import Settings
+from dragoman.settings.paths import control_socket, driver_lock
+from dragoman.status.address_holders.agent import AddressHolders
+from dragoman.status.claim_problems.tracker import ClaimProblems
+from dragoman.status.device_nodes.agent import DeviceNodeWarnings
+from dragoman.status.diagnosis import inventory_problems
+from dragoman.status.inspector import Inspector
+from dragoman.status.isolation import Isolation
 from dragoman.status.ledger_monitor import LedgerMonitor
+from dragoman.status.monitoring.agent import Monitoring
+from dragoman.status.monitoring.measured import MeasuredClaims, MeasuredSandboxes
+from dragoman.status.monitoring.metrics import AgentMetrics
 from dragoman.status.node_problems import ReportedProblems
-from dragoman.upgrade import forwarding
-from dragoman.upgrade import protocol as control_handover
+from dragoman.status.node_report.writer import NodeStatusWriter
+from dragoman.status.numa_check.agent import NumaCheck
+from dragoman.status.overview.agent import Commands
+from dragoman.status.preflight.checks import Preflight
+from dragoman.status.vf_count.agent import amend_devices
+from dragoman.upgrade import forwarding, namespace_check, protocol, succession
 from dragoman.upgrade.coordinator import Handover, Node
 from dragoman.upgrade.gate import Gate
 from dragoman.upgrade.services import GatedClaims, GatedSandboxes, LocalServices
-from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman.upgrade.standby import Standby
 
-
-def load_builtins(settings: Settings) -> Builtins:
-    """Import the built-ins that are not blocked."""
-    builtins = Builtins(builtin_hooks)
-    builtins.load(blocked=settings.blocked_plugins)
-    return builtins
+_NO_LEDGER = "this agent has not opened the ledger; it is starting or another agent is active"
 
 
 class Components:
-    """All parts of one agent, connected to each other. Built-ins get this object through ``extend_agent``.
+    """All parts of one agent. Each gets the others that it needs, and none gets this object.
 
     ``live`` holds the settings, and ``live.now`` are those in force. ``side_client`` is a second API client, for
     requests that must not delay the preparing of a claim. ``node`` has the steps that a handover calls.
     """
 
-    def __init__(self, live: LiveSettings, plugins: PluginSet, side_client: KubeClient, node: Node) -> None:
+    def __init__(
+        self, live: LiveSettings, plugins: PluginSet, side_client: KubeClient, isolation: Isolation, node: Node
+    ) -> None:
+        settings = live.now
         self.live = live
         self.plugins = plugins
         self.side_client = side_client
-        builtins = load_builtins(live.now)
-        self.builtins = builtins
-        # Warnings about what the settings have switched off with ``blockedPlugins``.
-        self.block_effects = tuple(block_effects(live.now.blocked_plugins))
+        self.isolation = isolation
+        self.block_effects = tuple(blocked.block_effects(settings.blocked_plugins))
+        """What the settings have turned off with ``blockedPlugins``."""
 
         self.clock = SystemClock()
-        self.clients = wiring.Clients.build(live.now, live.now.node, self.clock, side_client.continuity)
-        loop = asyncio.get_running_loop()
-        self.cluster = KubeCluster(self.clients.kube.client, self.clock, loop, manager="dragoman-agent")
-        self.hooks = Hooks(plugins, live.now.limits, cluster=self.cluster)
+        self.clients = wiring.Clients.build(settings, settings.node, self.clock, side_client.continuity)
+        client = self.clients.kube.client
+        cluster = KubeCluster(client, self.clock, asyncio.get_running_loop(), manager="dragoman-agent")
+        self.hooks = Hooks(plugins, settings.limits, cluster=cluster)
+        self.events = EventWriter(client, self.clock, driver=settings.driver_name, node=settings.node)
+        self.problems = ReportedProblems(lambda new: isolation.call(self.node_status.events.warn, new))
+        self._metrics = AgentMetrics()
 
-        self.ledger = CurrentLedger(live.now)
-        self.ledger_monitor = LedgerMonitor(self.clock, self._ledger_problem_changed)
-        self.current = CurrentEngine()
-        self.late_managers = LateManagers(plugins, self.hooks, self.current, live.now.paths.state_dir)
-        self.ledger_check = LedgerCheckRunner(self.current, self.hooks.addresses, self.clients.kube.node_claims)
-        self.pod_reports = PodReports(self.current, self.hooks, self.cluster, self.clients.cdi, self.clock)
         self.gate = Gate()
-        self.problems = ReportedProblems(lambda new: builtins.call(builtin_hooks.problems_reported, problems=new))
+        self.ledger = CurrentLedger(settings)
+        self._engine: Engine | None = None
+        self._claim_problems: ClaimProblems | None = None
+        self.ledger_monitor = LedgerMonitor(self.clock, self._ledger_problem_changed)
+        self.ledger_check = LedgerCheckRunner(self.engine, self.hooks.addresses, self.clients.kube.node_claims)
+        self.late_managers = LateManagers(plugins, self.hooks, self.engine, settings.paths.state_dir)
+        self.pod_reports = PodReports(self.engine, self.hooks, cluster, self.clients.cdi, self.clock)
+        self.clients.kube.versions.on_server_change(lambda _: self._retry_status())
+        side_client.continuity.on_reconnect(self._check_status)
 
+        self._build_devices()
+        self._build_adapters()
+        self._build_handover(node)
+        self._build_status()
+        self._build_control_socket()
+
+    def _build_devices(self) -> None:
+        """Build the parts that find and publish the devices, and watch their health."""
+        live, clock, isolation = self.live, self.clock, self.isolation
         self.devices = NodeDevices(
             live,
             self.clients,
             self.hooks,
             self.ledger,
             self.late_managers,
-            taints=lambda: builtins.merged(builtin_hooks.device_taints),
-            amend=lambda published: builtins.merged(
-                builtin_hooks.amend_devices, published=published, rows=self.ledger.rows()
-            ),
+            taints=lambda: isolation.call(self.health.taints) or {},
+            amend=lambda published: isolation.call(amend_devices, published, self.ledger.rows()) or {},
             is_ledger_unwritable=lambda: self.ledger_monitor.problem is not None,
         )
-        self._networks = NetworkFinder(self.clients.kube.client, self.clock, lambda: self.devices.facts.current)
+        self._networks = NetworkFinder(self.clients.kube.client, clock, lambda: self.devices.facts.current)
+        self.health: HealthBoard = HealthBoard(
+            hooks=self.hooks,
+            inventory=self.devices.inventory,
+            clock=clock,
+            driver=live.now.driver_name,
+            times=HealthTimes(resend=live.now.health.interval),
+            last=LastHealth(self.ledger.meta, self.ledger.set_meta),
+            on_outage=OutageEvents(clock, self._users, self.events.enqueue).report,
+        )
+        self.fragments = Fragments(
+            live,
+            self.plugins,
+            self.devices.facts,
+            self.side_client,
+            clock,
+            apply_settings=self.apply_settings,
+            report=partial(self.problems.report, "fragments"),
+        )
 
-        self.devices.inventory.on_change(self.devices_changed)
-        self.devices.inventory.on_change(self.current.retry_now)
-        self.clients.kube.versions.on_server_change(lambda _: self._retry_status())
-        side_client.continuity.on_reconnect(self._check_status)
-
-        builtins.instantiate(builtin_hooks.extend_agent, agent=self)
-        self._build_adapters()
-        self._build_handover(node)
+        self.health.on_change(self._devices_changed)
+        self.devices.inventory.on_change(self._devices_changed)
+        self.devices.inventory.on_change(self._retry_lost_devices)
 
     def _build_adapters(self) -> None:
         """Build the endpoints that the kubelet and the container runtime call."""
-        settings, clock, builtins = self.live.now, self.clock, self.builtins
-        active = forwarding.ActiveAgent(wiring.control_socket(settings))
-        claims = GatedClaims(self.gate, self.current, active, clock)
-        self.sandboxes = GatedSandboxes(self.gate, self.current, active, clock)
+        settings, clock = self.live.now, self.clock
+        active = forwarding.ActiveAgent(control_socket(settings))
+        claims = GatedClaims(self.gate, lambda: self.engine().claims, active, clock)
+        self.sandboxes = GatedSandboxes(self.gate, lambda: self.engine().sandboxes, active, clock)
 
         self.kubelet = KubeletPlugin(
             wiring.kubelet(settings, settings.node),
-            builtins.first(builtin_hooks.wrap_claims, claims=claims) or claims,
-            lambda stopping: builtins.merged(builtin_hooks.kubelet_services, stopping=stopping),
+            MeasuredClaims(claims, self._metrics),
+            lambda stopping: health_services(self.health, settings.node, clock, stopping),
             clock,
         )
         self.nri = NriPlugin(
-            builtins.first(builtin_hooks.wrap_sandboxes, sandboxes=self.sandboxes) or self.sandboxes,
+            MeasuredSandboxes(self.sandboxes, self.engine, self._metrics),
             socket=settings.paths.nri_socket,
             name=settings.nri.name,
             idx=settings.nri.index,
@@ -137,47 +178,107 @@ class Components:
         )
 
     def _build_handover(self, node: Node) -> None:
-        """Build the handover between agents, and the control socket over which they talk."""
-        settings, socket = self.live.now, wiring.control_socket(self.live.now)
-        # A built-in may replace the plain request for the lock with a procedure of its own.
-        self.takeover = self.builtins.first(builtin_hooks.takeover)
+        """Build the parts that pass the node from one agent to the next."""
+        settings = self.live.now
         self.handover = Handover(
             node=node,
             gate=self.gate,
-            lock=NodeLock(settings.paths.state_dir, self.clock, also=wiring.driver_lock(settings)),
-            asker=self.takeover or control_handover.LockRequest(socket, version("dragoman")),
+            lock=NodeLock(settings.paths.state_dir, self.clock, also=driver_lock(settings)),
             clock=self.clock,
             unfinished=self.hooks.unfinished,
             # An agent with other folders holds other lock files, so it can only be noticed by its sockets.
             other_agent=lambda: (
-                is_listening(socket) or has_live_agent(settings.paths.kubelet_root, settings.driver_name)
+                is_listening(control_socket(settings))
+                or has_live_agent(settings.paths.kubelet_root, settings.driver_name)
             ),
         )
+        self.standby = Standby(
+            self.side_client,
+            self.clock,
+            node=settings.node,
+            pod_uid=settings.pod_uid,
+            state=lambda: self.handover.state,
+            end=self.handover.end_standby,
+        )
 
-        # ``current`` serves both the calls for claims and those for sandboxes.
+    def _build_status(self) -> None:
+        """Build the parts that observe the agent, and report to the cluster and to Prometheus."""
+        live, clock, clients, paths = self.live, self.clock, self.clients, self.live.now.paths
+        self.inspector = Inspector(
+            live=live,
+            fragments=self.fragments,
+            plugin_set=self.plugins,
+            hooks=self.hooks,
+            inventory=self.devices.inventory,
+            advertised=self.devices.advertised,
+            publisher=self.devices.publisher,
+            health=self.health,
+            kubelet=self.kubelet,
+            nri=self.nri,
+            handover=self.handover,
+            engine=self.engine,
+            claim_tracker=self._claim_tracker,
+            reported=self.problems,
+            polled_problems=self._polled_problems,
+        )
+        self.monitoring = Monitoring(self.inspector, self._metrics, clients.kube.client, clock)
+        self.node_status: NodeStatusWriter = NodeStatusWriter(
+            self.inspector, self.side_client, self.events, clock, self.block_effects
+        )
+        self.node_config = NodeConfigWatcher(live, self.side_client, clock, self.node_status.node_config_seen)
+        self.preflight = Preflight(
+            paths,
+            sandboxes=lambda: self.engine().sandboxes.running(),  # noqa: PLW0108 - the engine changes
+            nri=lambda: self.nri.state,
+            report=partial(self.problems.report, "preflight"),
+            clock=clock,
+        )
+
+        self.device_node_warnings = DeviceNodeWarnings(self.engine, clients.cdi, self.side_client, clock)
+        self.address_holders = AddressHolders(self.engine, paths.proc)
+        self.numa_check = NumaCheck(self.engine, clients.pod_resources, paths.sys)
+
+    def _build_control_socket(self) -> None:
+        """Build the socket on which commands and another agent call this one."""
+        commands = Commands(
+            inspector=self.inspector,
+            monitoring=self.monitoring,
+            kube=self.clients.kube,
+            links=self.clients.links,
+            pod_resources=self.clients.pod_resources,
+            notes=self.block_effects,
+            operation=self.gate.operation,
+        )
         local = LocalServices(
-            self.gate, claims=self.current, sandboxes=self.current, scanned=self.devices.inventory.wait_first
+            self.gate,
+            claims=lambda: self.engine().claims,
+            sandboxes=lambda: self.engine().sandboxes,
+            scanned=self.devices.inventory.wait_first,
         )
-        self.control = ControlServer(
-            socket,
-            {
-                **self.builtins.merged(builtin_hooks.control_methods),
-                **forwarding.handlers(local),
-                **control_handover.handlers(self.handover),
-            },
-        )
+        handlers = {**commands.handlers(), **forwarding.handlers(local), **protocol.handlers(self.handover)}
+        if not blocked.is_blocked(blocked.UPGRADE, self.live.now.blocked_plugins):
+            handlers |= succession.handlers(partial(self.problems.report, "successor"))
+            handlers |= namespace_check.handlers(self.clients.links, self._attachments)
+        self.control = ControlServer(control_socket(self.live.now), handlers)
 
-    def build_engine(self, ledger: Ledger) -> Engine:
-        """Return a reconcile loop over the ledger that was just opened."""
-        settings, builtins, devices = self.live.now, self.builtins, self.devices
+    def engine(self) -> Engine:
+        """Return the engine. Raises ``Unavailable`` while the ledger is closed."""
+        if self._engine is None:
+            raise Unavailable(_NO_LEDGER)
+        return self._engine
+
+    def build_engine(self, ledger: Ledger) -> None:
+        """Build the reconcile loop over the ledger that was just opened."""
+        settings, devices, isolation = self.live.now, self.devices, self.isolation
         context = replace(
-            self.clients.engine_context(ledger, self.hooks, settings.node, devices.advertised.find, events=self),
+            self.clients.engine_context(ledger, self.hooks, settings.node, devices.advertised.find, self.events),
             wants_single_spec=lambda: self.live.now.single_cdi_spec,
-            on_rows_changed=self.devices_changed,
+            on_rows_changed=self._devices_changed,
             wait_for_rescan=devices.inventory.wait_for_rescan,
             on_freed=devices.inventory.returned,
-            on_late_attach=lambda names: builtins.notify(builtin_hooks.devices_attached_late, devices=names),
-            on_lost=lambda lost: builtins.notify(builtin_hooks.devices_lost, lost=lost),
+            # A changed health report makes the kubelet retry the waiting pod at once.
+            on_late_attach=isolation.wrap(self.health.touch),
+            on_lost=isolation.wrap(self.health.set_lost),
             on_reconciled=self._claim_reconciled,
             container_blockers=self.pod_reports.container_blockers,
             resync_runtime=self.nri.resync,
@@ -186,32 +287,17 @@ class Components:
         self.hooks.set_records(context.records)
 
         engine = Engine(context, orphan_grace=settings.orphans.grace_time)
+        # Another agent may have served the node since the last engine, so its claims' problems are not kept.
+        claim_problems = ClaimProblems(engine)
         engine.status_check.on_changed = self.pod_reports.repeat
         engine.claims.before_new_claim = self.side_client.continuity.wait_settled
-        engine.claims.on_prepared = lambda ref, claim, failure: builtins.notify(
-            builtin_hooks.prepare_ended, ref=ref, claim=claim, failure=failure
-        )
-        engine.claims.on_unprepare = lambda ref: builtins.notify(builtin_hooks.unprepare_started, ref=ref)
-        return engine
+        engine.claims.on_prepared = isolation.wrap(claim_problems.prepare_ended)
+        engine.claims.on_unprepare = isolation.wrap(claim_problems.unprepare_started)
+        self._engine, self._claim_problems = engine, claim_problems
 
-    def is_starting(self) -> bool:
-        """Return whether plugins are starting or recovering in the background, and are still within their timeouts."""
-        return self.hooks.is_within_start_timeout() or self.current.engine.recovery.is_running
-
-    def own_problems(self) -> list[Problem]:
-        """Return what is wrong with the ledger check, the pod reports, the watches and each built-in."""
-        watches = self.side_client.continuity.watch_failures
-        core_problems = filter(None, (self.ledger_check.problem(), self.pod_reports.problem(), watches.problem()))
-        return [*core_problems, *self.builtins.call(builtin_hooks.own_problem)]
-
-    def enqueue(self, event: Event) -> None:
-        """Emit a Kubernetes event."""
-        self.builtins.notify(builtin_hooks.emit_event, event=event)
-
-    def devices_changed(self) -> None:
-        """Publish again, and notify the built-ins."""
-        self.devices.publisher.schedule()
-        self.builtins.notify(builtin_hooks.devices_changed)
+    def drop_engine(self) -> None:
+        """Forget the engine, before its ledger is closed."""
+        self._engine = self._claim_problems = None
 
     async def apply_settings(self, extended: Settings, tasks: Background) -> None:
         """Pass settings to the plugins, and recover recreated managers in ``tasks``. Raises ``InvalidConfig``."""
@@ -221,47 +307,63 @@ class Components:
 
         await apply_sections(self.hooks, self.plugins, self.live, extended, recover)
 
-    @contextlib.asynccontextmanager
-    async def changing_extension(self, tasks: Background) -> AsyncIterator[ApplyExtension]:
-        """Yield a function that tries to put a settings extension in force, and hold back reloads meanwhile.
-
-        An extension adds entries to the managers' settings, as ConfigFragments do. The function returns the errors if a
-        manager refuses them. After the block, the devices are scanned and published again.
-        """
-
-        async def apply(extension: SettingsExtension) -> Sequence[Fault]:
-            extended = await asyncio.to_thread(extension.extend, self.live.now)
-            try:
-                await self.apply_settings(extended, tasks)
-            except InvalidConfig as error:
-                return error.faults
-            self.live.extension = extension
-            return ()
-
-        async with self.live.changing:
-            yield apply
-        self.live.notify()
-
     async def recover_manager(self, type_: str) -> None:
         """Recover the devices of a manager that was recreated or started late."""
         with contextlib.suppress(Unavailable):  # a passive agent recovers everything when it becomes active
             async with self.gate.operation(f"recover the devices of {type_}"):
-                await self.current.engine.recovery.recover_manager(type_)
+                await self.engine().recovery.recover_manager(type_)
+
+    def _claim_tracker(self) -> ClaimProblems:
+        if self._claim_problems is None:
+            raise Unavailable(_NO_LEDGER)
+        return self._claim_problems
+
+    def _users(self, device: str) -> list[Sandbox]:
+        return self._engine.users(device) if self._engine else []
+
+    def _attachments(self) -> Sequence[AttachmentRow]:
+        if self.ledger.opened is None:
+            raise Unavailable(f"this agent is {self.handover.state} ({self.handover.reason}); ask again")
+        return self.ledger.opened.attachments()
+
+    def _polled_problems(self) -> list[Problem]:
+        problems = (
+            self.ledger_check.problem(),
+            self.pod_reports.problem(),
+            self.side_client.continuity.watch_failures.problem(),
+            self.monitoring.listeners.problem,
+            self.node_config.problem(),
+            self.node_status.report.problem,
+        )
+        return [*filter(None, problems), *self.isolation.problems()]
+
+    def _devices_changed(self) -> None:
+        """Publish and report again, because the inventory, the ledger's rows or a device's health has changed."""
+        self.devices.publisher.schedule()
+        self.node_status.refresh()
+        with self.isolation.step("inventory_problems"):
+            self.problems.report("inventory", inventory_problems(self.devices.inventory.warnings()))
 
     def _ledger_problem_changed(self) -> None:
         self.problems.report("ledger", filter(None, [self.ledger_monitor.problem]))
-        self.devices_changed()
+        self._devices_changed()
 
     def _claim_reconciled(self, uid: str) -> None:
         self.pod_reports.claim_reconciled(uid)
-        self.builtins.notify(builtin_hooks.claim_reconciled, uid=uid)
+        self.isolation.call(self.address_holders.claim_reconciled, uid)
+        self.isolation.call(self.device_node_warnings.claim_reconciled, uid)
+        self.numa_check.claim_reconciled()
+
+    def _retry_lost_devices(self) -> None:
+        if self._engine:
+            self._engine.retry_now()
 
     def _check_status(self, since: float) -> None:
         """After an interruption of the API server, check whether it has lost status writes made around ``since``."""
         with contextlib.suppress(Unavailable):
-            self.current.engine.status_check.request(since)
+            self.engine().status_check.request(since)
 
     def _retry_status(self) -> None:
         """Retry the pending writes of claim status, because the API server is back or was upgraded."""
         with contextlib.suppress(Unavailable):
-            self.current.engine.context.status.retry_now()
+            self.engine().context.status.retry_now()

@@ -15,13 +15,13 @@ from collections.abc import Sequence
 from loguru import logger
 
 from dragoman.aio.threads import DaemonThreads
-from dragoman.app import wiring
 from dragoman.ledger.ledger import Ledger
 from dragoman.linux.cdi import CdiFolder
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.reload.live_settings import KEPT_LAYER
 from dragoman.settings import Loaded, Settings
+from dragoman.settings.paths import boot_id, driver_lock
 from dragoman_hookspecs import DragomanError
 
 DRIVER_KEY = "driver name"
@@ -48,7 +48,7 @@ class CurrentLedger:
     """
 
     def __init__(self, settings: Settings) -> None:
-        self._ran_before = wiring.driver_lock(settings).exists()
+        self._ran_before = driver_lock(settings).exists()
         self._threads = DaemonThreads("ledger", 2)  # No sync waits behind a probe of the disk.
         self.opened: Ledger | None = None
 
@@ -60,7 +60,7 @@ class CurrentLedger:
         may_have_devices = specs is None or bool(specs)
         ledger = Ledger.open(
             settings.paths.state_dir,
-            wiring.boot_id(settings),
+            boot_id(settings),
             expected=self._ran_before or may_have_devices,
             threads=self._threads,
         )

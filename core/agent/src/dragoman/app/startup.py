@@ -17,22 +17,26 @@ from loguru import logger
 from dragoman import logs
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import run_until
-from dragoman.app import builtin_hooks, wiring
+from dragoman.app import wiring
 from dragoman.app.agent import Agent
-from dragoman.app.components import load_builtins
 from dragoman.app.current_ledger import DriverChanged
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.client.rest import KubeClient
-from dragoman.plugins import PluginSet, Sections
+from dragoman.plugins import PluginSet, Sections, blocked
 from dragoman.plugins.sections import section_path
+from dragoman.reload.fragments.agent import saved_extension
 from dragoman.reload.kept_sections import KeptSections
 from dragoman.reload.live_settings import LiveSettings
+from dragoman.reload.node_config import last_applied
+from dragoman.reload.node_config.agent import node_configs
 from dragoman.settings import Settings
 from dragoman.settings.kinds import NODE_CONFIG
 from dragoman.settings.last_good import LocalLayers
 from dragoman.settings.loading import Source
-from dragoman_hookspecs import DragomanError, Fault, InvalidConfig
+from dragoman.status.isolation import Isolation
+from dragoman.status.node_report.report import report_exit
+from dragoman_hookspecs import DragomanError, Fault, InvalidConfig, JsonObject
 
 
 def main(source: Source, *, debug: bool) -> None:
@@ -40,12 +44,17 @@ def main(source: Source, *, debug: bool) -> None:
     try:
         asyncio.run(_run(source, debug=debug))
     except DragomanError as error:
-        # Let the built-ins report the failure, if enough of the settings can be loaded for that.
-        with contextlib.suppress(DragomanError):
-            local = LocalLayers(source)
-            builtins = load_builtins(local.load().settings)
-            asyncio.run(builtins.call_async(builtin_hooks.start_failed, local=local, error=error))
+        # Without settings there is no way to the API server. No failure of the report may hide the error.
+        with Isolation().step("report of the failed start"), contextlib.suppress(DragomanError):
+            _report_failed_start(source, error)
         raise
+
+
+def _report_failed_start(source: Source, error: DragomanError) -> None:
+    # Load the settings with the saved copy of the last NodeConfig on top, since that may set the driver name.
+    settings = last_applied.load_with(LocalLayers(source).load).settings
+    # If that name has changed, the cluster knows the previous one. "" means the name in the settings.
+    asyncio.run(report_exit(settings, error, driver=error.previous if isinstance(error, DriverChanged) else ""))
 
 
 async def _run(source: Source, *, debug: bool) -> None:
@@ -74,17 +83,19 @@ async def _run(source: Source, *, debug: bool) -> None:
         if not await run_until(stopped, client.connect()):
             return
 
-        builtins, installed = load_builtins(live.now), loader.plugins.installed
-        live.extension = builtins.first(builtin_hooks.settings_extension, settings=live.now, installed=installed)
-        # A built-in supplies the NodeConfigs to try, the newest first. If it is blocked, there is none.
-        answers = await builtins.call_async(builtin_hooks.node_configs, settings=live.now, client=client)
-        node_configs = answers[0] if answers else [None]
-        live.start_with(node_configs, installed, loader.accept)
+        isolation, installed = Isolation(), loader.plugins.installed
+        if not blocked.is_blocked(blocked.FRAGMENTS, live.now.blocked_plugins):
+            live.extension = isolation.call(saved_extension, live.now, installed)
+        candidates: list[JsonObject | None] = [None]
+        if not blocked.is_blocked(blocked.NODE_CONFIG, live.now.blocked_plugins):
+            with isolation.step("first read of the NodeConfig"):
+                candidates = await node_configs(live.now, client)
+        live.start_with(candidates, installed, loader.accept)
         plugins = loader.finish()
         configure_logs()
 
         try:
-            await Agent(live, plugins, client).run(stopped)
+            await Agent(live, plugins, client, isolation).run(stopped)
         except DriverChanged as error:
             # The driver name differs from the one under which the ledger's claims were prepared. That is fatal, unless
             # a NodeConfig sets the new name or had set the old one.
@@ -98,7 +109,7 @@ async def _run(source: Source, *, debug: bool) -> None:
             live.on_change[:] = [configure_logs]  # drops the listeners of the agent that has failed
             live.keep_driver(error.previous)
             loader.accept(live.now)
-            await Agent(live, loader.finish(), client).run(stopped)
+            await Agent(live, loader.finish(), client, isolation).run(stopped)
 
 
 class _PluginLoader:
@@ -127,7 +138,7 @@ class _PluginLoader:
 
         # Find the plugins that refuse a section other than the one with which they last worked. That is an error,
         # unless the new section only removes settings.
-        sections = wiring.sections(self._live.extend(settings))
+        sections = Sections.of(self._live.extend(settings))
         working = self._live.kept.working
         reasons = {section_path(descriptor): status.reason for status, descriptor in self.plugins.refused}
         changed = [path for path in reasons if path in working and sections.configured(path) != working[path]]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from pathlib import Path
 
 from dragoman.aio import overdue
 from dragoman.aio.clock import Clock
@@ -91,18 +90,13 @@ def plugin_set(settings: Settings, node: str, with_sections: Sections | None = N
         return LONG_TIMEOUT if is_named(plugin, settings.required_plugins) else overdue.next_timeout()
 
     return load(
-        sections=with_sections or sections(settings),
+        sections=with_sections or Sections.of(settings),
         context=contexts(base),
         required=settings.required_plugins,
         blocked=settings.blocked_plugins,
         timeout=timeout,
         in_use=set(known_managers.load(settings.paths.state_dir).values()),
     )
-
-
-def sections(settings: Settings) -> Sections:
-    """Return the parts of the settings that belong to plugins."""
-    return Sections(managers=settings.device_manager_configs, others=settings.plugin_configs)
 
 
 def scan_times(settings: Settings) -> ScanTimes:
@@ -123,18 +117,3 @@ def kubelet(settings: Settings, node: str) -> KubeletOptions:
             attempts=settings.dra_registration_max_attempts,
         ),
     )
-
-
-def control_socket(settings: Settings) -> Path:
-    """Return the path of the control socket."""
-    return settings.paths.run_dir / "control.sock"
-
-
-def driver_lock(settings: Settings) -> Path:
-    """Return the path of the lock that agents of one driver share, whatever their state folders are."""
-    return settings.paths.run_dir / f"{settings.driver_name}.lock"
-
-
-def boot_id(settings: Settings) -> str:
-    """Read the id of this boot of the host."""
-    return (settings.paths.proc / "sys" / "kernel" / "random" / "boot_id").read_text().strip()

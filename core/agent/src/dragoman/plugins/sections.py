@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from dragoman.settings import Settings
 from dragoman.settings.installed import MANAGER_PART, PLUGIN_PART, section_part
 from dragoman.settings.sections import decode_section, is_disabled
 from dragoman_hookspecs import Descriptor
@@ -25,6 +26,11 @@ class Sections:
     kept: Mapping[str, Any] = field(default_factory=dict)
     """By path, sections that were removed from the settings although their plugin cannot run without them. Such a
     plugin keeps its old section, and is disabled."""
+
+    @classmethod
+    def of(cls, settings: Settings) -> Sections:
+        """Return the parts of the settings that belong to plugins."""
+        return cls(managers=settings.device_manager_configs, others=settings.plugin_configs)
 
     def configured(self, path: str) -> Any:
         """Return the section that the settings have at this path, or None."""

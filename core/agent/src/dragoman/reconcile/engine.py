@@ -8,13 +8,12 @@ Each claim has a *worker*, which brings the claim's devices to the desired state
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 
 from dragoman.aio.tasks import Work
+from dragoman.model.allocations.descriptions import is_available
 from dragoman.model.allocations.records import AllocationKey
-from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
-from dragoman.model.claims.sandboxes import Container, Sandbox
-from dragoman.model.errors import Unavailable
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.claims import ClaimService
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.rebuild import LedgerRebuild
@@ -59,6 +58,22 @@ class Engine:
                 worker.observer.invalidate_links(row.key)
                 worker.request()
 
+    def retry_now(self) -> None:
+        """Verify the devices and skip the back-off of lost ones, because the inventory has changed."""
+        if self.workers.draining:
+            return
+        self.verifier.wakeup.set()
+        self.workers.request(uid for uid, worker in self.workers.items() if worker.retry and worker.reporter.unhealthy)
+
+    def users(self, device: str) -> list[Sandbox]:
+        """Return the pod sandboxes that have the device now."""
+        ledger = self.context.ledger
+        users = []
+        for row in ledger.allocations():
+            if row.key.device == device and is_available(row, ledger.attached(row.key)):
+                users += self.context.users(row)
+        return users
+
     def problems(self) -> dict[AllocationKey, str]:
         """Return why devices are not where they should be."""
         return {key: problem for worker in self.workers.values() for key, problem in worker.reporter.problems.items()}
@@ -73,58 +88,5 @@ class Engine:
         self.context.links.held_namespaces.release_all()
 
 
-class CurrentEngine:
-    """Forwards the kubelet's and the runtime's calls to the current engine. Raises ``Unavailable`` without one.
-
-    The servers for those calls live longer than an engine, which ends with each handover.
-    """
-
-    def __init__(self) -> None:
-        self._engine: Engine | None = None
-
-    @property
-    def engine(self) -> Engine:
-        """The current engine."""
-        if self._engine is None:
-            raise Unavailable("this agent has not opened the ledger; it is starting or another agent is active")
-        return self._engine
-
-    def set(self, engine: Engine | None) -> None:
-        """Use another engine from now on."""
-        self._engine = engine
-
-    def retry_now(self) -> None:
-        """Verify the devices and skip the back-off of lost ones, because the inventory has changed."""
-        if self._engine is None or self._engine.workers.draining:
-            return
-        self._engine.verifier.wakeup.set()
-        workers = self._engine.workers
-        workers.request(uid for uid, worker in workers.items() if worker.retry and worker.reporter.unhealthy)
-
-    async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
-        """Prepare a batch."""
-        return await self.engine.claims.prepare(claims)
-
-    async def unprepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, str]:
-        """Unprepare a batch."""
-        return await self.engine.claims.unprepare(claims)
-
-    async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
-        """Learn all running sandboxes."""
-        await self.engine.sandboxes.synchronize(sandboxes)
-
-    async def run_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Attach the pod's devices."""
-        await self.engine.sandboxes.run_sandbox(sandbox, budget)
-
-    async def stop_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Detach the devices of the sandbox."""
-        await self.engine.sandboxes.stop_sandbox(sandbox, budget)
-
-    async def remove_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Forget the sandbox."""
-        await self.engine.sandboxes.remove_sandbox(sandbox, budget)
-
-    async def create_container(self, sandbox: Sandbox, container: Container) -> str | None:
-        """Return why the container must not be created yet, or None."""
-        return await self.engine.sandboxes.create_container(sandbox, container)
+CurrentEngine = Callable[[], Engine]
+"""Returns the engine, for the parts that outlive it. Raises ``Unavailable`` while this agent has none."""

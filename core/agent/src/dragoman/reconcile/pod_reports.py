@@ -52,8 +52,8 @@ class _Pod:
 class PodReports:
     """Calls ``report_pod`` of the writers, and holds a pod back until that has succeeded."""
 
-    def __init__(self, current: CurrentEngine, hooks: Hooks, cluster: Cluster, cdi: CdiFolder, clock: Clock) -> None:
-        self._current = current
+    def __init__(self, engine: CurrentEngine, hooks: Hooks, cluster: Cluster, cdi: CdiFolder, clock: Clock) -> None:
+        self._engine = engine
         self._hooks = hooks
         self._cluster = cluster
         self._cdi = cdi
@@ -63,7 +63,7 @@ class PodReports:
 
     def claim_reconciled(self, uid: str) -> None:
         """Report the pods of a claim whose pass has ended, if their devices have changed."""
-        context = self._current.engine.context
+        context = self._engine().context
         rows = filter(_is_reported, context.ledger.of_claim(uid))
         users = {sandbox.id: sandbox for row in rows for sandbox in context.users(row)}
 
@@ -83,7 +83,7 @@ class PodReports:
 
     async def container_blockers(self, sandbox: Sandbox, seconds: float) -> Sequence[str]:
         """Wait up to ``seconds`` for the pod's report. Return what its first container must still wait for."""
-        running = self._current.engine.context.sandboxes.running.get(sandbox.id)
+        running = self._engine().context.sandboxes.running.get(sandbox.id)
         if running and running.has_containers:
             return ()
         pod = self._update(sandbox)
@@ -119,7 +119,7 @@ class PodReports:
         devices = self._devices_to_report(sandbox)
         if not devices or not all(_is_in_pod(sandbox, row, attachment) for row, attachment in devices):
             return None
-        if self._current.engine.workers.draining:
+        if self._engine().workers.draining:
             return None  # the agent is stopping, or handing over to another one
 
         pod = self._pods.setdefault(sandbox.id, _Pod(sandbox))
@@ -132,7 +132,7 @@ class PodReports:
 
     def _devices_to_report(self, sandbox: Sandbox) -> Devices:
         """Return the pod's devices that have ``reportAs``, by claim name and then in the order of the allocation."""
-        engine = self._current.engine
+        engine = self._engine()
         rows_by_key = {row.key: row for row in engine.sandboxes.rows(sandbox) if _is_reported(row)}
         devices = []
         for row in sorted(rows_by_key.values(), key=lambda row: (row.pod_claim_name or row.claim.name, row.position)):
@@ -168,7 +168,7 @@ class PodReports:
                     return
 
     async def _request(self, sandbox: Sandbox, devices: Devices) -> ReportPod:
-        context = self._current.engine.context
+        context = self._engine().context
         described = []
         for row, attachment in devices:
             record = context.record(row, attachment)

@@ -13,7 +13,6 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from dragoman.app import wiring
 from dragoman.plugins import PluginSet, Sections
 from dragoman.plugins.sections import section_path
 from dragoman.settings import Settings
@@ -40,7 +39,7 @@ class KeptSections:
 
     def sections(self, settings: Settings, removing: Iterable[str] = ()) -> Sections:
         """Return the plugins' sections. Those that are still removed, or are in ``removing``, keep their old value."""
-        sections = wiring.sections(settings)
+        sections = Sections.of(settings)
         still_removed = [path for path, remainder in self.removed.items() if sections.configured(path) == remainder]
         return replace(
             sections, kept={path: self.working[path] for path in (*still_removed, *removing) if path in self.working}

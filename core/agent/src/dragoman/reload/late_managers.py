@@ -14,10 +14,10 @@ from dragoman.reconcile.engine import CurrentEngine
 class LateManagers:
     """Their last devices stay published, and the agent's start does not wait for their first scan."""
 
-    def __init__(self, plugins: PluginSet, hooks: Hooks, current: CurrentEngine, state_dir: Path) -> None:
+    def __init__(self, plugins: PluginSet, hooks: Hooks, engine: CurrentEngine, state_dir: Path) -> None:
         self._plugins = plugins
         self._hooks = hooks
-        self._current = current
+        self._engine = engine
         self._state_dir = state_dir
         self._distributions = known_managers.load(state_dir)
         """The distribution of each manager that was enabled when the file was last saved, by its type."""
@@ -38,7 +38,7 @@ class LateManagers:
     def is_late(self, type_: str) -> bool:
         """Return whether a manager is loading, is not started or is recovering."""
         with suppress(Unavailable):
-            if type_ in self._current.engine.recovery.recovering:
+            if type_ in self._engine().recovery.recovering:
                 return True
         is_degraded = any(
             status.type == type_ and status.state is PluginState.DEGRADED for status in self._hooks.statuses()

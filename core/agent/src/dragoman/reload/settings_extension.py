@@ -1,20 +1,18 @@
-"""The interface through which a built-in adds entries to the settings of the device managers.
+"""The interface through which ConfigFragments add entries to the settings of the device managers.
 
-An *entry* is an item of a list in a manager's settings, such as one that offers 16 macvlan links. ConfigFragments are
-added in this way. The hook ``settings_extension`` returns the extension to start with, and
-``Components.changing_extension`` replaces it.
+An *entry* is an item of a list in a manager's settings, such as one that offers 16 macvlan links.
 """
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Protocol
 
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.host_links import Topology
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.settings import Settings
-from dragoman_hookspecs import Allocation, Device, Fault, Inventory
+from dragoman_hookspecs import Allocation, Device, Inventory
 
 Lists = Mapping[str, Inventory]
 """What the managers have found, by their type."""
@@ -41,7 +39,3 @@ class SettingsExtension(Protocol):
 
     def placement(self, settings: Settings) -> DevicePlacement:
         """Return the rules for the added devices. It is called whenever the inventory is read."""
-
-
-ApplyExtension = Callable[[SettingsExtension], Awaitable[Sequence[Fault]]]
-"""Puts an extension in force, or returns why a manager refuses it and keeps the previous one."""

@@ -237,7 +237,7 @@ class Settings:
     required_plugins: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
     """Distributions or entry points without which the agent does not start."""
     blocked_plugins: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
-    """Distributions or entry points that are never imported. ``builtin.NAME`` is a built-in, ``builtin`` all."""
+    """Distributions or entry points that are never imported. ``builtin.NAME`` is a feature of the agent."""
     pools: tuple[PoolConfig, ...] = ()
     """Which devices are published, under which ``pool`` attribute. Without pools, every device is published."""
     interleave_devices: bool = False

@@ -1,29 +1,39 @@
 """Reads the state of the running agent for probes, metrics, the NodeConfig's status and ``dragoman status``.
 
 During an upgrade a node has two agents, of which only the *active* one serves it and has the ledger open. A *decision*
-says whether and in which pool a device is published. ``builtins.use`` calls another built-in, and returns None if that
-is not available.
+says whether and in which pool a device is published.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from typing import Protocol
 
-from dragoman.app.components import Components
-from dragoman.control.server import Call, Handler
+from dragoman.devices.advertised import Advertised
+from dragoman.devices.health.board import HealthBoard
 from dragoman.devices.publication import Decision
+from dragoman.devices.publisher import Publisher
+from dragoman.devices.scanner import NodeInventory
+from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.errors import Unavailable
 from dragoman.model.handover import State
 from dragoman.model.problems import Problem
-from dragoman.plugins import PluginStatus
+from dragoman.nri.plugin import NriPlugin
+from dragoman.plugins import PluginSet, PluginStatus
+from dragoman.plugins.hooks import Hooks
+from dragoman.reconcile.engine import CurrentEngine
+from dragoman.reload.fragments.agent import Fragments
+from dragoman.reload.live_settings import LiveSettings
 from dragoman.settings.kinds import CLUSTER_CONFIG, NODE_CONFIG, SOURCE_ANNOTATION
 from dragoman.settings.loading import layer_name
 from dragoman.settings.losses import Loss
-from dragoman.status import diagnosis, peers
+from dragoman.status import diagnosis
 from dragoman.status.chain import Diagnosis, Pools, diagnose
+from dragoman.status.claim_problems.tracker import ClaimProblems
 from dragoman.status.manager_progress import ManagerFacts
+from dragoman.status.node_problems import ReportedProblems
 from dragoman.status.rows import allocation_views, device_views, failures, plugin_views, with_background_failure
 from dragoman.status.usage import pool_usage
 from dragoman.status.views import AllocationView, DeviceView, PoolUsage
@@ -39,13 +49,20 @@ _NOT_REGISTERED = Problem(
 )
 
 
-def query(read: Callable[[], object]) -> Handler:
-    """Return a handler for the agent's control socket that takes no parameters and answers with ``read()``."""
+class HandoverState(Protocol):
+    """This agent's role on the node."""
 
-    async def handle(_: Call) -> object:
-        return read()
+    @property
+    def state(self) -> State:
+        """Whether this agent is active, passive, or on its way from one to the other."""
 
-    return handle
+    @property
+    def reason(self) -> str:
+        """Why this agent is not active, or "" if it is."""
+
+    @property
+    def stands_by(self) -> bool:
+        """Whether this agent has handed over, and would serve again if the new agent exited."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,40 +77,59 @@ class NodeState:
     notes: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Inspector:
     """A read-only view of the running agent. It computes everything from memory, and never waits."""
 
-    agent: Components
+    live: LiveSettings
+    fragments: Fragments
+    plugin_set: PluginSet
+    hooks: Hooks
+    inventory: NodeInventory
+    advertised: Advertised
+    publisher: Publisher
+    health: HealthBoard
+    kubelet: KubeletPlugin
+    nri: NriPlugin
+    handover: HandoverState
+    engine: CurrentEngine
+    claim_tracker: Callable[[], ClaimProblems]
+    """Raises ``Unavailable``, as ``engine`` does."""
+    reported: ReportedProblems
+    polled_problems: Callable[[], Iterable[Problem]]
+    """Returns the problems of the parts that do not report theirs."""
 
     @property
     def ledger(self) -> Ledger:
         """The open ledger. If the agent is not active, this raises ``Unavailable``, as do the methods that use it."""
-        return self.agent.current.engine.context.ledger
+        return self.engine().context.ledger
 
     def devices(self) -> list[DeviceView]:
         """Return the rows of ``dragoman devices``."""
-        ledger, devices = self.ledger, self.agent.devices
-        health = self.agent.builtins.use(peers.HEALTH, lambda health: health.board.reports()) or ()
-        decisions = devices.advertised.publication().decisions
-        return device_views(decisions, devices.inventory.degraded(), health, ledger.of_device)
+        ledger = self.ledger
+        decisions = self.advertised.publication().decisions
+        return device_views(decisions, self.inventory.degraded(), self.health.reports(), ledger.of_device)
 
     def allocations(self) -> list[AllocationView]:
         """Return the rows of ``dragoman allocations``."""
-        return allocation_views(self.ledger, self.agent.current.engine.problems())
+        return allocation_views(self.ledger, self.engine().problems())
 
     def plugins(self) -> list[PluginStatus]:
         """Return the rows of ``dragoman plugins``."""
-        failing = self.agent.hooks.background_failures()
+        failing = self.hooks.background_failures()
         return [with_background_failure(status, failing.get(status, "")) for status in self.serving_plugins()]
 
     def serving_plugins(self) -> list[PluginStatus]:
         """Return the plugins' states without failures in the background, which keep none from serving claims."""
-        return plugin_views(self.agent.hooks.statuses(), self.agent.devices.inventory.degraded())
+        return plugin_views(self.hooks.statuses(), self.inventory.degraded())
 
     def unready(self) -> str:
         """Return why the agent is not ready, or ""."""
         return "; ".join(map(str, self._readiness_problems()))
+
+    def is_starting(self) -> bool:
+        """Return whether plugins are starting or recovering in the background, and are still within their timeouts."""
+        return self.hooks.is_within_start_timeout() or self.engine().recovery.is_running
 
     def state(self) -> NodeState:
         """Return what ``dragoman status`` shows."""
@@ -109,34 +145,34 @@ class Inspector:
             notes=chain.notes,
             active=True,
             devices=devices,
-            pools=pool_usage((pool.name for pool in self.agent.live.now.pools), devices),
+            pools=pool_usage((pool.name for pool in self.live.now.pools), devices),
         )
 
     def agent_problems(self) -> list[Problem]:
         """Return what is wrong with the agent, its settings and its plugins. This is cheap enough to poll."""
-        of_plugins = diagnosis.plugin_problems(self.plugins(), self.agent.live.now)
-        reported = diagnosis.reported_by_plugins(self.agent.plugins)
+        of_plugins = diagnosis.plugin_problems(self.plugins(), self.live.now)
+        reported = diagnosis.reported_by_plugins(self.plugin_set)
         return [*self._readiness_problems(), *self._warnings(), *of_plugins, *reported]
 
     def device_problems(self, devices: Sequence[DeviceView]) -> list[Problem]:
         """Return what is wrong with the devices."""
         # A device may come from a fragment that was generated from another object, its *origin*, such as a Multus
         # definition. Messages name that object. The device's ``ATTRIBUTE`` is the name of its entry in the settings.
-        by_entry = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.entry_origins()) or {}
+        by_entry = self.fragments.entry_origins()
         origins = {}
-        for known in self.agent.devices.inventory.merged().devices:
+        for known in self.inventory.merged().devices:
             if origin := by_entry.get(str(known.device.attributes.get(ATTRIBUTE))):
                 origins[known.device.name] = origin
         return list(diagnosis.device_problems(devices, origins))
 
     def chain(self) -> Diagnosis:
         """Return how far each manager and pool gets on the way to a published device, and what stops them."""
-        live, inventory = self.agent.live, self.agent.devices.inventory
+        live, inventory = self.live, self.inventory
         facts = ManagerFacts(
             plugins=self.serving_plugins(),
             sections=live.now.device_manager_configs,
-            descriptors=self.agent.plugins.descriptors,
-            decisions=self.agent.devices.advertised.publication().decisions,
+            descriptors=self.plugin_set.descriptors,
+            decisions=self.advertised.publication().decisions,
             warnings=inventory.warnings_by_manager(),
             links=inventory.link_names(),
             losses=list(self._losses()),
@@ -153,10 +189,10 @@ class Inspector:
                 added.append(decision)
             else:
                 own.append(decision)
-        added_pools = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.pools()) or ()
+        added_pools = self.fragments.pools()
 
         agent_problems = list(self._warnings())
-        if self.agent.devices.publisher.state.waits_for_kubelet:
+        if self.publisher.state.waits_for_kubelet:
             agent_problems.append(_NOT_REGISTERED)
         result = diagnose(facts, Pools(live.now.pools, own), Pools(added_pools, added), agent_problems)
         # Every node's report has these notes, and generated settings can repeat one mistake for each namespace.
@@ -167,7 +203,7 @@ class Inspector:
 
     def _losses(self) -> Iterator[Loss]:
         """Yield the settings that a later source of settings (a *layer*) overrides."""
-        return (replace(loss, layer=self._layer_title(loss.layer)) for loss in self.agent.live.loaded.losses)
+        return (replace(loss, layer=self._layer_title(loss.layer)) for loss in self.live.loaded.losses)
 
     def _layer_title(self, layer: str) -> str:
         """Return a layer's name for messages.
@@ -175,7 +211,7 @@ class Inspector:
         The NodeConfig's layer is named after the ClusterConfig behind it, if any, since that is what the user wrote.
         The NodeConfig's own name is left out, so that the message is the same on all nodes.
         """
-        node_config = self.agent.live.node_config or {}
+        node_config = self.live.node_config or {}
         if layer != layer_name(node_config):
             return layer
         source = text_at(node_config, "metadata", "annotations", SOURCE_ANNOTATION)
@@ -183,15 +219,15 @@ class Inspector:
 
     def claim_problems(self) -> list[Problem]:
         """Return what is wrong with claims. Raises ``Unavailable`` if the agent is not active."""
-        engine = self.agent.current.engine
-        others = self.agent.builtins.use(peers.CLAIM_PROBLEMS, lambda claims: claims.tracker().current()) or ()
+        engine = self.engine()
+        others = self.claim_tracker().current()
         return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
 
     def _readiness_problems(self) -> Iterator[Problem]:
         """Yield the problems that make the agent not ready."""
-        yield from (problem for problem in self.agent.problems.current() if problem.blocks_readiness)
+        yield from (problem for problem in self.reported.current() if problem.blocks_readiness)
         # An agent that is still asking another for the node has not tried the kubelet or the runtime yet.
-        handover = self.agent.handover
+        handover = self.handover
         if handover.state is State.ASKING:
             yield _readiness_problem("NotActive", handover.reason)
             return
@@ -199,14 +235,14 @@ class Inspector:
         # An old agent that *stands by* has handed over, but stays ready in case the new one fails.
         if handover.reason and not handover.stands_by:
             yield _readiness_problem("NotActive", handover.reason)
-        for status in self.agent.plugins.loading:
+        for status in self.plugin_set.loading:
             yield _readiness_problem("Recovering", f"{status} is still loading: {status.reason}", _WHILE_STARTING)
-        for status in self.agent.hooks.starting():
+        for status in self.hooks.starting():
             yield _readiness_problem("Recovering", f"{status} is still starting", _WHILE_STARTING)
         for reason in self._recovery_reasons():
             yield _readiness_problem("Recovering", reason)
 
-        registration, nri = self.agent.kubelet.registration.value, self.agent.nri.state
+        registration, nri = self.kubelet.registration.value, self.nri.state
         if not registration.registered:
             message = f"{_NOT_REGISTERED.message}: {registration.reason}"
             yield _readiness_problem(_NOT_REGISTERED.reason, message, _NOT_REGISTERED.advice)
@@ -217,14 +253,14 @@ class Inspector:
     def _recovery_reasons(self) -> list[str]:
         """Return why the rebuild of a lost ledger, and the recovery of the devices, have not finished."""
         try:
-            engine = self.agent.current.engine
+            engine = self.engine()
         except Unavailable:
             return []
         return [reason for reason in (engine.rebuild.reason, engine.recovery.reason) if reason]
 
     def _warnings(self) -> Iterator[Problem]:
         """Yield the agent's problems that do not block readiness."""
-        live = self.agent.live
+        live = self.live
         if live.file_error:
             advice = "correct the file; dragoman config check FILE tests it"
             yield Problem(reason="InvalidSettings", message=live.file_error, advice=advice)
@@ -245,16 +281,13 @@ class Inspector:
                 advice = "drain the node, then restart the agent"
             yield Problem(reason="RestartRequired", message=message, advice=advice)
 
-        if error := self.agent.devices.publisher.state.error:
+        if error := self.publisher.state.error:
             advice = "check the API server and the agent's permissions"
             yield Problem(reason="PublishFailed", message=f"devices are not published: {error}", advice=advice)
-        yield from diagnosis.publish_problems(self.agent.devices.publisher.warnings)
+        yield from diagnosis.publish_problems(self.publisher.warnings)
 
-        yield from (problem for problem in self.agent.problems.current() if not problem.blocks_readiness)
-        yield from self.agent.own_problems()
-        for (name, _), reason in self.agent.builtins.failures.items():
-            advice = "the agent's log has the traceback; devices are served without it"
-            yield Problem(reason="PluginFailed", message=f"plugin {name}: {reason}", advice=advice)
+        yield from (problem for problem in self.reported.current() if not problem.blocks_readiness)
+        yield from self.polled_problems()
 
 
 def _readiness_problem(reason: str, message: str, advice: str = "") -> Problem:

@@ -96,7 +96,6 @@ class Handover:
         node: Node,
         gate: Gate,
         lock: NodeLock,
-        asker: LockRequester,
         clock: Clock,
         unfinished: Callable[[], Sequence[str]] = lambda: (),
         other_agent: Callable[[], bool] = lambda: False,
@@ -104,7 +103,6 @@ class Handover:
         self._node = node
         self._gate = gate
         self._lock = lock
-        self._asker = asker
         self._clock = clock
         self._unfinished = unfinished
         self._other_agent = other_agent
@@ -144,12 +142,12 @@ class Handover:
             return self._new_agent is not None and not self._new_agent.lost
         return self._state.state is State.DRAINING
 
-    async def take(self) -> None:
-        """Become the active agent, waiting as long as necessary.
+    async def take(self, asker: LockRequester) -> None:
+        """Become the active agent, waiting as long as necessary. ``asker`` is used if another agent runs.
 
         Raises the errors of the ``Node``. The old agent then keeps or regains the lock.
         """
-        old_agent = await self._get_lock()
+        old_agent = await self._get_lock(asker)
         try:
             await self._become_active(on_failure=State.LOADING, old_agent=old_agent)
         except BaseException:
@@ -158,13 +156,13 @@ class Handover:
             raise
         self._old_agent = old_agent
 
-    async def _get_lock(self) -> OldAgent | None:
+    async def _get_lock(self, asker: LockRequester) -> OldAgent | None:
         """Acquire the node lock, and return the connection to the agent that released it, if there was one."""
         while self._other_agent() or not self._lock.try_acquire():
             if self._state.state is not State.ASKING:
                 self._state.transition(State.ASKING, self._describe_holder())
             try:
-                old_agent = await self._asker.ask()
+                old_agent = await asker.ask()
             except DragomanError as error:
                 self._state.transition(State.ASKING, f"{self._describe_holder()}: {error}")
                 await self._clock.sleep(RETRY_DELAY)

@@ -6,7 +6,8 @@ devices. In a *handover*, the old agent passes that role to the new one. Calls c
 ``GatedClaims`` and ``GatedSandboxes`` take the calls that arrive at this agent. The ``Gate`` decides whether they run
 here, wait, or are forwarded. ``LocalServices`` takes the calls that the other agent has forwarded.
 
-In this module, ``active`` is the connection to the other agent, which is used while that one is active. An event's
+``claims`` and ``sandboxes`` return this agent's services, which are recreated each time it becomes active.
+``active`` is the connection to the other agent, which is used while that one is active. An event's
 ``budget`` is the seconds within which the container runtime needs the answer.
 """
 
@@ -40,7 +41,7 @@ _Event = Callable[[SandboxEvents], Callable[[Sandbox, float], Awaitable[None]]]
 class GatedClaims:
     """Runs or forwards DRA calls, retrying until the caller gives up."""
 
-    def __init__(self, gate: Gate, claims: Claims, active: ForwardedCalls, clock: Clock) -> None:
+    def __init__(self, gate: Gate, claims: Callable[[], Claims], active: ForwardedCalls, clock: Clock) -> None:
         self._gate = gate
         self._claims = claims
         self._active = active
@@ -58,7 +59,7 @@ class GatedClaims:
         while True:
             with suppress(NotActive):
                 async with self._gate.operation(name):
-                    return await call(self._claims)
+                    return await call(self._claims())
             # The gate has raised ``NotActive``, so forward the call.
             try:
                 return await call(self._active)
@@ -74,7 +75,7 @@ class GatedSandboxes:
     event that a handover delays past its budget is dropped, and the next synchronisation makes up for it.
     """
 
-    def __init__(self, gate: Gate, sandboxes: Sandboxes, active: ForwardedCalls, clock: Clock) -> None:
+    def __init__(self, gate: Gate, sandboxes: Callable[[], Sandboxes], active: ForwardedCalls, clock: Clock) -> None:
         self._gate = gate
         self._sandboxes = sandboxes
         self._active = active
@@ -87,7 +88,7 @@ class GatedSandboxes:
         self._running = {sandbox.id: sandbox for sandbox in sandboxes}
         if self._gate.mode is Mode.OPEN:
             async with self._gate.operation("synchronize the sandboxes"):
-                await self._sandboxes.synchronize(sandboxes)
+                await self._sandboxes().synchronize(sandboxes)
 
     async def resynchronize(self) -> None:
         """Catch up with the events that arrived while this agent was not active."""
@@ -111,7 +112,7 @@ class GatedSandboxes:
     async def create_container(self, sandbox: Sandbox, container: Container) -> str | None:
         """Return why the container must wait, or None. Without an answer from the active agent, it waits."""
         if self._gate.mode is Mode.OPEN:
-            return await self._sandboxes.create_container(sandbox, container)
+            return await self._sandboxes().create_container(sandbox, container)
         try:
             return await wait_for(self._clock, CONTAINER_TIMEOUT, self._may_create(sandbox, container))
         except Unavailable as error:
@@ -121,7 +122,7 @@ class GatedSandboxes:
 
     async def _may_create(self, sandbox: Sandbox, container: Container) -> str | None:
         if await self._gate.settled() is Mode.OPEN:
-            return await self._sandboxes.create_container(sandbox, container)
+            return await self._sandboxes().create_container(sandbox, container)
         return await self._active.container_gate(sandbox, container)
 
     async def _route(self, name: str, sandbox: Sandbox, budget: float, event: _Event) -> None:
@@ -134,7 +135,7 @@ class GatedSandboxes:
         left = deadline - self._clock.monotonic()
         if self._gate.mode is Mode.OPEN:
             async with self._gate.operation(name):
-                await event(self._sandboxes)(sandbox, left)
+                await event(self._sandboxes())(sandbox, left)
         elif self._gate.mode is Mode.FORWARD:
             try:
                 await wait_for(self._clock, left, event(self._active)(sandbox, left))
@@ -146,7 +147,11 @@ class LocalServices:
     """Serves forwarded calls, or raises ``NotActive``. ``scanned`` waits until the node's devices are known."""
 
     def __init__(
-        self, gate: Gate, claims: Claims, sandboxes: Sandboxes, scanned: Callable[[], Awaitable[None]]
+        self,
+        gate: Gate,
+        claims: Callable[[], Claims],
+        sandboxes: Callable[[], Sandboxes],
+        scanned: Callable[[], Awaitable[None]],
     ) -> None:
         self._gate = gate
         self._claims = claims
@@ -157,32 +162,32 @@ class LocalServices:
         """Prepare a batch."""
         await self._scanned()
         async with self._gate.operation(f"prepare {_names(claims)}"):
-            return await self._claims.prepare(claims)
+            return await self._claims().prepare(claims)
 
     async def unprepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, str]:
         """Unprepare a batch."""
         async with self._gate.operation(f"unprepare {_names(claims)}"):
-            return await self._claims.unprepare(claims)
+            return await self._claims().unprepare(claims)
 
     async def container_gate(self, sandbox: Sandbox, container: Container) -> str | None:
         """Return why the container must not be created yet, or None. The name has nothing to do with ``Gate``."""
         async with self._gate.operation(f"create container {container.name} of {sandbox}"):
-            return await self._sandboxes.create_container(sandbox, container)
+            return await self._sandboxes().create_container(sandbox, container)
 
     async def run_sandbox(self, sandbox: Sandbox, budget: float) -> None:
         """Attach the pod's devices."""
         async with self._operation_now(f"attach to {sandbox}"):
-            await self._sandboxes.run_sandbox(sandbox, budget)
+            await self._sandboxes().run_sandbox(sandbox, budget)
 
     async def stop_sandbox(self, sandbox: Sandbox, budget: float) -> None:
         """Detach the devices of the sandbox."""
         async with self._operation_now(f"detach from {sandbox}"):
-            await self._sandboxes.stop_sandbox(sandbox, budget)
+            await self._sandboxes().stop_sandbox(sandbox, budget)
 
     async def remove_sandbox(self, sandbox: Sandbox, budget: float) -> None:
         """Forget the sandbox."""
         async with self._operation_now(f"forget {sandbox}"):
-            await self._sandboxes.remove_sandbox(sandbox, budget)
+            await self._sandboxes().remove_sandbox(sandbox, budget)
 
     @asynccontextmanager
     async def _operation_now(self, name: str) -> AsyncIterator[None]:

@@ -25,19 +25,21 @@ import msgspec
 from loguru import logger
 
 from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import Clock
 from dragoman.aio.tasks import cancel_and_wait
-from dragoman.app import wiring
-from dragoman.app.components import Components
+from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet.sockets import is_listening
+from dragoman.linux.links import HostLinks
 from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.problems import Problem
 from dragoman.plugins.from_images import image_distributions
+from dragoman.settings.paths import control_socket
 from dragoman.status.inspector import Inspector
 from dragoman.upgrade import baseline
 from dragoman.upgrade.attempts import Attempts, FailedAttempt
 from dragoman.upgrade.baseline import BLOCKED, Baseline, KnownPlugin
 from dragoman.upgrade.candidate import CandidateChecks, moved_paths
-from dragoman.upgrade.coordinator import OldAgent
+from dragoman.upgrade.coordinator import Handover, OldAgent
 from dragoman.upgrade.namespace_check import CheckedLockRequest, NamespaceMismatch
 from dragoman.upgrade.succession import Predecessor
 from dragoman_hookspecs import CheckTakeover, DragomanError
@@ -75,20 +77,22 @@ class _Attempt:
 class Takeover:
     """Asks for the node lock only if this agent is at least as fit as the old one.
 
-    ``run`` starts the agent's ``handover.take``, which keeps calling ``ask`` until it gets the lock. ``ask`` runs the
+    ``run`` starts ``handover.take``, which keeps calling ``ask`` until it gets the lock. ``ask`` runs the
     checks, and passes the request on to the old agent once they pass. ``run`` then supervises this agent's start.
     """
 
-    def __init__(self, agent: Components) -> None:
-        self._agent = agent
-        self._inspector = Inspector(agent)
-        live, clock = agent.live, agent.clock
+    def __init__(
+        self, handover: Handover, inspector: Inspector, client: KubeClient, links: HostLinks, clock: Clock
+    ) -> None:
+        self._handover = handover
+        self._inspector = inspector
+        live = inspector.live
         self._live = live
         """The settings. ``live.now`` has those that are in force."""
         self._clock = clock
-        self._checks = CandidateChecks(live.now, agent.clients.kube.client, clock)
-        self._socket = wiring.control_socket(live.now)
-        self._request = CheckedLockRequest(self._socket, version("dragoman"), agent.clients.links)
+        self._checks = CandidateChecks(live.now, client, clock)
+        self._socket = control_socket(live.now)
+        self._request = CheckedLockRequest(self._socket, version("dragoman"), links)
         self._attempts = Attempts(live.now.paths.run_dir)
         """The record of failed takeovers, which outlasts this process."""
         self._started = clock.monotonic()
@@ -104,7 +108,7 @@ class Takeover:
 
     async def run(self) -> None:
         """Become the active agent, and return when no old one is left. Raises as ``Handover.take``, or ``GaveBack``."""
-        taking = asyncio.ensure_future(self._agent.handover.take())
+        taking = asyncio.ensure_future(self._handover.take(self))
         try:
             # Each handover is supervised until the old agent is gone. The loop ends when ``take`` has ended and no
             # handover is left to supervise.
@@ -187,7 +191,7 @@ class Takeover:
 
     async def _plugin_objections(self, predecessor: Predecessor) -> list[Problem]:
         request = CheckTakeover(namespaces=await predecessor.pod_namespaces())
-        objections = await self._agent.hooks.link_plugins.check_takeover(request)
+        objections = await self._inspector.hooks.link_plugins.check_takeover(request)
         return [Problem(reason="PluginFailing", message=objection) for objection in objections]
 
     def _begin(self, attempt: _Attempt) -> None:
@@ -258,7 +262,7 @@ class Takeover:
             if taking.done():
                 taking.result()  # raises if the start has failed
                 # A slow plugin has the whole start timeout, although the agent already serves the others.
-                has_started = has_started or not self._agent.is_starting()
+                has_started = has_started or not self._inspector.is_starting()
                 regressions = self._regressions(attempt.old)
             if has_started:
                 # Each poll without a problem moves the deadline on, so a problem is fatal once
@@ -319,7 +323,7 @@ class Takeover:
 
         if shown != self._shown:
             self._shown = shown
-            self._agent.problems.report("takeover", shown.values())
+            self._inspector.reported.report("takeover", shown.values())
         return list(map(str, shown.values()))
 
     def _disconnect(self) -> None:

@@ -14,7 +14,6 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.control import client
-from dragoman.control.messages import RemoteError, UnknownMethod
 from dragoman_hookspecs import DragomanError, JsonObject
 
 _POLL_SECONDS = 0.05
@@ -104,9 +103,6 @@ class AgentProcess:
                     try:
                         status: JsonObject = await self.ask("status")
                     except DragomanError as error:
-                        if isinstance(error, RemoteError) and error.kind == UnknownMethod.__name__:
-                            text = "the agent cannot report that it is ready; take builtin.status out of blockedPlugins"
-                            raise AgentFailed(text) from error
                         reason = str(error)
                     else:
                         if status["ready"] and status["pid"] == self.pid:  # In a handover, the old agent may answer.

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
-from dragoman.builtin_registry import is_blocked
+from dragoman.plugins.blocked import is_blocked
 from dragoman.reload.fragments.composition import Composition, compose
 from dragoman.reload.fragments.fragment import Fragment, essentials, of_drop_in, parse
 from dragoman.settings import Loaded

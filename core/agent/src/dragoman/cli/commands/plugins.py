@@ -10,7 +10,7 @@ from typing import Any
 import click
 
 from dragoman.cli import command_plugins
-from dragoman.cli.agent_client import BuiltinMissing, ask_for
+from dragoman.cli.agent_client import ask_for
 from dragoman.cli.cluster_plugins import show_cluster
 from dragoman.cli.formats import output_option, plain, show
 from dragoman.cli.main import main
@@ -47,9 +47,7 @@ def plugins(options: Options, /, output: str, cluster: bool, **access: Any) -> N
     try:
         statuses: Sequence[PluginStatus] = ask_for(list[PluginStatus], options, "plugins")
         refusal = ""
-    except (AgentUnreachable, BuiltinMissing) as error:
-        if isinstance(error, BuiltinMissing):
-            click.echo(f"Warning: {error}. This list is from the settings on disk.", err=True)
+    except AgentUnreachable:
         settings = options.load().settings
         statuses, refusal = loaded_here(settings)
         statuses = [*statuses, *blocked_builtins(settings.blocked_plugins)]
@@ -77,7 +75,7 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
         )
         try:
             plugin_set = load(
-                sections=Sections(managers=settings.device_manager_configs, others=settings.plugin_configs),
+                sections=Sections.of(settings),
                 context=contexts(base),
                 required=settings.required_plugins,
                 blocked=settings.blocked_plugins,

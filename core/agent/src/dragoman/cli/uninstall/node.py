@@ -6,10 +6,10 @@ import contextlib
 import shutil
 
 from dragoman.aio.clock import Clock
-from dragoman.app import wiring
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
 from dragoman.settings import Settings, last_good
+from dragoman.settings.paths import boot_id, driver_lock
 from dragoman_hookspecs import DragomanError
 
 
@@ -19,12 +19,12 @@ async def remove_files(settings: Settings, clock: Clock, seconds: float) -> None
     Raises ``DragomanError`` if claims are prepared, or an agent still runs after ``seconds``.
     """
     # A running agent holds this lock, so waiting for it is waiting for the agent to exit.
-    lock = NodeLock(settings.paths.state_dir, clock, also=wiring.driver_lock(settings))
+    lock = NodeLock(settings.paths.state_dir, clock, also=driver_lock(settings))
     if not await lock.acquire(seconds):
         raise DragomanError("an agent runs on this node: stop it first")
 
     try:
-        with contextlib.closing(Ledger.open(settings.paths.state_dir, wiring.boot_id(settings))) as ledger:
+        with contextlib.closing(Ledger.open(settings.paths.state_dir, boot_id(settings))) as ledger:
             if ledger.allocations():
                 raise DragomanError(
                     "claims are still prepared on this node, so nothing was removed: start the agent and delete the "
@@ -44,7 +44,7 @@ def _delete(settings: Settings) -> None:
         (paths.cdi_dir, [f"{driver}-{kind}_*" for kind in ("device", "guard", "metadata")]),
         (paths.kubelet_root / "plugins_registry", [f"{driver}-reg.sock", f"{driver}-*-reg.sock"]),
         (paths.kubelet_root / "plugins" / driver, ["*"]),
-        (paths.run_dir, ["control.sock", "takeover.json", wiring.driver_lock(settings).name]),
+        (paths.run_dir, ["control.sock", "takeover.json", driver_lock(settings).name]),
         (paths.state_dir, [f"{driver}-guard_*"]),
         (paths.state_dir, ["ledger.db*", "plugins", "node-config.json", "config-fragments.json", "lock"]),
     ):

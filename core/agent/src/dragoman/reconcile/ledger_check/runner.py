@@ -17,8 +17,8 @@ class LedgerCheckRunner:
     The agent calls ``begin`` when it has recovered, ``run`` once it serves, and ``end`` when it turns passive.
     """
 
-    def __init__(self, current: CurrentEngine, addresses: AddressHooks, claims: NodeClaimReader) -> None:
-        self._current = current
+    def __init__(self, engine: CurrentEngine, addresses: AddressHooks, claims: NodeClaimReader) -> None:
+        self._engine = engine
         self._addresses = addresses
         self._claims = claims
         self._check: LedgerCheck | None = None
@@ -27,7 +27,7 @@ class LedgerCheckRunner:
 
     def begin(self) -> None:
         """Make prepares wait for a new check."""
-        engine = self._current.engine
+        engine = self._engine()
         self._check = LedgerCheck(engine, self._claims.of_node, read_addresses)
         engine.claims.before_prepare = self._check.before_prepare
         engine.claims.holders.is_ledger_checked = self._check.is_done
@@ -36,7 +36,7 @@ class LedgerCheckRunner:
         """Compare the ledger with claims and pods, delete stray copies of links, and read missing DeviceClasses."""
         if check := self._check:
             await check.run()
-            await delete_copies(self._current.engine.context)
+            await delete_copies(self._engine().context)
             await check.retry_device_classes()
 
     def end(self) -> None:

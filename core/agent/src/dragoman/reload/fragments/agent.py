@@ -1,13 +1,13 @@
 """Adds the devices of the ConfigFragments that select this node to the device managers' settings.
 
 Fragments come from the cluster (``client``) or from *drop-in* files beside the node's settings. Whenever they change,
-they are parsed (``fragment``) and passed to the core as a new ``FragmentExtension``. A fragment that is invalid, or
+they are parsed (``fragment``) and become a new ``FragmentExtension``. A fragment that is invalid, or
 that a manager refuses, is left out and reported as a problem.
 
 An *entry* is a named item of a list in a manager's settings, such as one that offers 16 macvlan links. A fragment can
 be *generated* from another object, such as a Multus definition. Messages then name that object, the *origin*.
 
-The extension that the core has accepted is *in force*. It is also saved on disk, so that the next start has it at once.
+The extension that the managers have accepted is *in force*. It is saved on disk, so that a restart has it at once.
 Its ``compose`` adds the entries to the node's settings. The result has what was ``added``, and the fragments that are
 ``left_out`` because they conflict with those settings or with an older fragment.
 """
@@ -15,80 +15,96 @@ Its ``compose`` adds the entries to the node's settings. The result has what was
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 
 from packaging.utils import canonicalize_name
 
+from dragoman.aio.clock import Clock
 from dragoman.aio.tasks import Background
 from dragoman.aio.wakeup import Wakeup
-from dragoman.app.components import Components
-from dragoman.builtin_registry import hookimpl
+from dragoman.devices.node_facts import NodeFactsTracker
+from dragoman.kube.client.rest import KubeClient
 from dragoman.model.causes import Explanation, Facts
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.packages import INSTALL_OR_UNBLOCK, no_plugin_for, package_note
 from dragoman.model.problems import Problem
+from dragoman.plugins import PluginSet
 from dragoman.reload.fragments import saved
 from dragoman.reload.fragments.client import FragmentClient
 from dragoman.reload.fragments.composition import is_usable
 from dragoman.reload.fragments.extension import FragmentExtension
 from dragoman.reload.fragments.fragment import KIND, Fragment, of_drop_in, parse
-from dragoman.reload.settings_extension import ApplyExtension, SettingsExtension
+from dragoman.reload.live_settings import LiveSettings
 from dragoman.settings import Loaded, Settings
 from dragoman.settings.installed import MANAGER_PART, Installed
-from dragoman_hookspecs import Fault, JsonObject
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 
 REASON = "FragmentNotApplied"
 SETTLE = 0.2
 """Seconds to wait for further changes, since each round recreates the managers whose entries differ."""
 
 
-@hookimpl
-def settings_extension(settings: Settings, installed: Installed) -> SettingsExtension | None:
+def saved_extension(settings: Settings, installed: Installed) -> FragmentExtension | None:
+    """Return the extension that was in force in the previous run, if there was one."""
     fragments = saved.read(settings.paths.state_dir, installed)
     return FragmentExtension(fragments, installed) if fragments else None
 
 
-@hookimpl
-def extend_agent(agent: Components) -> object:
-    return Fragments(agent)
-
-
 class Fragments:
-    """Watches the fragments, and passes the core a new extension when those that select this node have changed."""
+    """Watches the fragments, and puts a new extension in force when those that select this node have changed.
 
-    def __init__(self, agent: Components) -> None:
-        self._agent = agent
+    ``apply_settings`` passes settings to the plugins, and raises ``InvalidConfig`` if one refuses them. ``report``
+    replaces the fragments' problems.
+    """
+
+    def __init__(
+        self,
+        live: LiveSettings,
+        plugins: PluginSet,
+        facts: NodeFactsTracker,
+        client: KubeClient,
+        clock: Clock,
+        *,
+        apply_settings: Callable[[Settings, Background], Awaitable[None]],
+        report: Callable[[Iterable[Problem]], None],
+    ) -> None:
+        self._live = live
+        self._plugins = plugins
+        self._facts = facts
+        self._clock = clock
+        self._apply_settings = apply_settings
+        self._report = report
         self._changed = Wakeup()
-        self._client = FragmentClient(agent.side_client, agent.clock, self._changed.set)
+        self._client = FragmentClient(client, clock, self._changed.set)
         self._empty = self._extension(())
         """The extension without fragments, which stands in while none is in force."""
         self._parsed = {fragment.name: fragment for fragment in self._in_force.fragments}
         """All known fragments by name, whether or not they select this node."""
         self._refused: dict[Fragment, Sequence[Fault]] = {}
         """The fragments that a manager's settings class accepts, but the manager itself does not."""
-        agent.devices.facts.on_change(self._changed.set)
+        self._facts.on_change(self._changed.set)
 
     @property
     def _in_force(self) -> FragmentExtension:
-        extension = self._agent.live.extension
+        extension = self._live.extension
         return extension if isinstance(extension, FragmentExtension) else self._empty
 
-    @hookimpl
-    def activating(self, tasks: Background) -> None:
+    def start(self, tasks: Background) -> None:
+        """Follow the fragments in ``tasks``."""
         tasks.start(self._client.watch, lambda: self._follow(tasks))
 
-    @hookimpl
     def settings_changed(self) -> None:
-        self._changed.set()  # a plugin may have been installed, or a drop-in changed
+        """Check the fragments again, since a plugin may have been installed or a drop-in changed."""
+        self._changed.set()
 
     def extended_settings(self) -> Loaded:
         """Return the settings as the plugins get them, with the origins of what was added."""
-        loaded = self._agent.live.loaded
+        loaded = self._live.loaded
         return self._in_force.compose(loaded.settings).on_top_of(loaded)
 
     def entry_origins(self) -> Mapping[str, str]:
         """Return the origin of each entry that comes from a generated fragment, by the entry's name."""
-        added = self._in_force.compose(self._agent.live.now).added
+        added = self._in_force.compose(self._live.now).added
         return {name: addition.origin for (_, name), addition in added.items() if addition.origin}
 
     def pools(self) -> list[PoolConfig]:
@@ -97,7 +113,7 @@ class Fragments:
 
     def withheld_entries(self) -> Mapping[str, Explanation]:
         """Return why entries that were to be added to the settings reach no manager, by their name."""
-        settings = self._agent.live.now
+        settings = self._live.now
         composition = self._in_force.compose(settings)
         reasons: dict[str, Explanation] = {}
         for fragment in self._in_force.fragments:
@@ -115,35 +131,35 @@ class Fragments:
 
     async def _follow(self, tasks: Background) -> None:
         """Put the fragments that select this node in force after each change, until cancelled."""
-        agent = self._agent
-        await agent.devices.facts.wait_first()  # without its labels, the node would match the wrong selectors
+        await self._facts.wait_first()  # without its labels, the node would match the wrong selectors
         self._changed.set()  # drop-ins do not wait for the cluster's fragments
         while True:
-            agent.problems.report("fragments", self._problems())
-            await self._changed.wait(agent.clock)
-            await agent.clock.sleep(SETTLE)
+            self._report(self._problems())
+            await self._changed.wait(self._clock)
+            await self._clock.sleep(SETTLE)
             sources = self._sources()
             if sources is None:
                 continue
 
             self._parsed = await asyncio.to_thread(self._parse, sources)
-            labels = agent.devices.facts.labels
+            labels = self._facts.labels
             selected = [fragment for fragment in self._parsed.values() if fragment.selector.matches(labels)]
             # A refused fragment is not tried again until it changes, or selects this node anew.
             self._refused = {fragment: self._refused[fragment] for fragment in selected if fragment in self._refused}
             wanted = _oldest_first(fragment for fragment in selected if fragment not in self._refused)
 
             if wanted != list(self._in_force.fragments):
-                async with agent.changing_extension(tasks) as apply:
-                    await self._change(wanted, apply)
-                await asyncio.to_thread(saved.write, agent.live.now.paths.state_dir, self._in_force.fragments)
+                async with self._live.changing:  # holds back reloads
+                    await self._change(wanted, tasks)
+                self._live.notify()
+                await asyncio.to_thread(saved.write, self._live.now.paths.state_dir, self._in_force.fragments)
 
     def _sources(self) -> dict[str, JsonObject] | None:
         """Return the unparsed fragments by name, or None if the cluster's are not known and no drop-in has changed.
 
         While the drop-ins or the cluster's fragments cannot be read, their previous versions are returned.
         """
-        local = self._agent.live.local
+        local = self._live.local
         previous_drop_ins = {name: fragment.source for name, fragment in self._parsed.items() if fragment.is_drop_in}
         if local.files_error:
             drop_ins = previous_drop_ins
@@ -159,7 +175,7 @@ class Fragments:
 
     def _parse(self, sources: Mapping[str, JsonObject]) -> dict[str, Fragment]:
         """Parse the fragments. An unchanged one is reused, unless a manager for it has been installed since."""
-        installed = self._agent.plugins.installed
+        installed = self._plugins.installed
         installed_keys = {descriptor.settings_key for descriptor in installed.descriptors}
         parsed = {}
         for name, source in sources.items():
@@ -170,37 +186,48 @@ class Fragments:
                 parsed[name] = parse(source, installed)
         return parsed
 
-    async def _change(self, wanted: Sequence[Fragment], apply: ApplyExtension) -> None:
-        """Put these fragments in force, except those that a manager refuses. ``apply`` returns such refusals."""
-        if self._in_force is self._empty or self._in_force.installed != self._agent.plugins.installed:
+    async def _change(self, wanted: Sequence[Fragment], tasks: Background) -> None:
+        """Put these fragments in force, except those that a manager refuses."""
+        if self._in_force is self._empty or self._in_force.installed != self._plugins.installed:
             # The managers get their new entries before the new extension is in force, so a scan may list the new
             # devices too early. The old extension keeps such devices out of the node's own pools, but only if it knows
             # their manager. So first renew the old extension, with the plugins that are installed now.
-            await apply(self._extension(self._in_force.fragments))
-        faults = await apply(self._extension(wanted))
+            await self._apply(self._in_force.fragments, tasks)
+        faults = await self._apply(wanted, tasks)
         if faults:
-            await self._add_one_by_one(wanted, apply)
+            await self._add_one_by_one(wanted, tasks)
 
-    async def _add_one_by_one(self, wanted: Sequence[Fragment], apply: ApplyExtension) -> None:
+    async def _add_one_by_one(self, wanted: Sequence[Fragment], tasks: Background) -> None:
         """Find out which of the new fragments a manager refuses, and put the others in force."""
         known = set(self._in_force.fragments)
         accepted = [fragment for fragment in wanted if fragment in known]
-        await apply(self._extension(accepted))
+        await self._apply(accepted, tasks)
 
         for fragment in wanted:
             if fragment in known:
                 continue
-            if faults := await apply(self._extension([*accepted, fragment])):
+            if faults := await self._apply([*accepted, fragment], tasks):
                 self._refused[fragment] = faults
             else:
                 accepted.append(fragment)
 
+    async def _apply(self, fragments: Sequence[Fragment], tasks: Background) -> Sequence[Fault]:
+        """Put the fragments in force. If a manager refuses them, return why, and keep the previous ones."""
+        extension = self._extension(fragments)
+        extended = await asyncio.to_thread(extension.extend, self._live.now)
+        try:
+            await self._apply_settings(extended, tasks)
+        except InvalidConfig as error:
+            return error.faults
+        self._live.extension = extension
+        return ()
+
     def _extension(self, fragments: Sequence[Fragment]) -> FragmentExtension:
-        return FragmentExtension(_oldest_first(fragments), self._agent.plugins.installed)
+        return FragmentExtension(_oldest_first(fragments), self._plugins.installed)
 
     def _problems(self) -> Iterator[Problem]:
         """Yield a problem for each fragment that is not applied in full, and one if fragments cannot be read."""
-        settings, fragments = self._agent.live.now, self._in_force.fragments
+        settings, fragments = self._live.now, self._in_force.fragments
         for fragment, faults in {**self._in_force.compose(settings).left_out, **self._refused}.items():
             message = f"{fragment.title} is left out: {_why(fragment, faults)}"
             advice = (

@@ -6,26 +6,23 @@ The last applied one is saved on disk, so that the agent can start while the API
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Callable
 
 from loguru import logger
 
-from dragoman.aio.clock import SystemClock
-from dragoman.aio.tasks import Background
-from dragoman.app.components import Components
-from dragoman.builtin_registry import hookimpl
+from dragoman.aio.clock import Clock, SystemClock
 from dragoman.kube.client.rest import KubeClient
 from dragoman.model.problems import Problem
+from dragoman.reload.live_settings import LiveSettings
 from dragoman.reload.node_config import last_applied
 from dragoman.reload.node_config.client import NodeConfigClient
 from dragoman.settings import Settings
-from dragoman.status import peers
 from dragoman_hookspecs import DragomanError, JsonObject
 
 FETCH_TIMEOUT = 3.0
 """Seconds to wait for the NodeConfig before starting with the last applied one."""
 
 
-@hookimpl
 async def node_configs(settings: Settings, client: KubeClient) -> list[JsonObject | None]:
     """Return the NodeConfigs to try at start: the API server's if it answers, then the saved one. Each may be None."""
     reader = NodeConfigClient(client, SystemClock(), settings.node)
@@ -40,33 +37,31 @@ async def node_configs(settings: Settings, client: KubeClient) -> list[JsonObjec
     return [reader.current, saved]
 
 
-@hookimpl
-def extend_agent(agent: Components) -> object:
-    return _NodeConfig(agent)
+class NodeConfigWatcher:
+    """Offers each version of the NodeConfig to the settings, and passes it to ``on_seen`` with its status."""
 
+    def __init__(
+        self, live: LiveSettings, client: KubeClient, clock: Clock, on_seen: Callable[[JsonObject | None], None]
+    ) -> None:
+        self._live = live
+        self._client = NodeConfigClient(client, clock, live.now.node)
+        self._on_seen = on_seen
 
-class _NodeConfig:
-    def __init__(self, agent: Components) -> None:
-        self._agent = agent
-        self._client = NodeConfigClient(agent.side_client, agent.clock, agent.live.now.node)
-        self.settings_changed()
+    async def run(self) -> None:
+        """Watch until cancelled."""
+        await self._client.watch(self._seen)
 
-    @hookimpl
-    def settings_changed(self) -> None:
+    def save(self) -> None:
         """Keep the NodeConfig in force for the next start."""
-        last_applied.save(self._agent.live.now.paths.state_dir, self._agent.live.node_config)
+        last_applied.save(self._live.now.paths.state_dir, self._live.node_config)
 
-    @hookimpl
-    def starting(self, tasks: Background) -> None:
-        tasks.start(lambda: self._client.watch(self._seen))
-
-    @hookimpl
-    def own_problem(self) -> Problem | None:
-        if not (self._agent.live.node_config and self._client.forbidden):
+    def problem(self) -> Problem | None:
+        """Return a problem if the NodeConfig in force may be out of date, because reading it is forbidden."""
+        if not (self._live.node_config and self._client.forbidden):
             return None
         message = "the NodeConfig cannot be read, so the last applied one stays in force"
         return Problem(reason="NodeConfigForbidden", message=message, advice="allow list and watch on nodeconfigs")
 
     def _seen(self) -> None:
-        self._agent.live.offer(self._client.current)
-        self._agent.builtins.use(peers.NODE_STATUS, lambda status: status.node_config_seen(self._client.current))
+        self._live.offer(self._client.current)
+        self._on_seen(self._client.current)

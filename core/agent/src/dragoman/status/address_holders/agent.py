@@ -16,10 +16,9 @@ from typing import Final
 
 from loguru import logger
 
-from dragoman.app.components import Components
-from dragoman.builtin_registry import hookimpl
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
+from dragoman.reconcile.engine import CurrentEngine
 from dragoman_hookspecs import DeviceError, Record
 
 _KEY: Final = "dragoman.dev/address-holders"
@@ -30,24 +29,19 @@ _CILIUM: Final = "dragoman.dev/cilium-links"
 """The event's annotation with the result of ``kernel.cilium_links``, which looks for Cilium's eBPF programs."""
 
 
-@hookimpl
-def extend_agent(agent: Components) -> object:
-    return _AddressHolders(agent)
-
-
-class _AddressHolders:
+class AddressHolders:
     """Starts one report for each link that is attached to a labelled pod."""
 
-    def __init__(self, agent: Components) -> None:
-        self._agent = agent
+    def __init__(self, engine: CurrentEngine, proc: Path) -> None:
+        self._engine = engine
+        self._proc = proc
         self._tasks: dict[tuple[str, str], asyncio.Task[None]] = {}
         """By sandbox id and link."""
         self._one_at_a_time = asyncio.Lock()
 
-    @hookimpl
     def claim_reconciled(self, uid: str) -> None:
         """Start a report for each new link of this claim in a labelled pod, and cancel those of stopped pods."""
-        context = self._agent.current.engine.context
+        context = self._engine().context
         running = context.sandboxes.running
         for sandbox_id, interface in list(self._tasks):
             if sandbox_id not in running:
@@ -65,15 +59,15 @@ class _AddressHolders:
             if _KEY in pod.sandbox.labels and key not in self._tasks:
                 self._tasks[key] = asyncio.create_task(self._report(pod.sandbox, context.record(row, attachment)))
 
-    @hookimpl
-    def deactivating(self) -> None:
+    def cancel(self) -> None:
+        """Cancel the running reports."""
         for task in self._tasks.values():
             task.cancel()
 
     async def _report(self, sandbox: Sandbox, record: Record) -> None:
         # Outside the lock: the sysctls must be set before the probe pod is told to start its first measurement.
         if _BY_BROADCAST in sandbox.labels:
-            await asyncio.to_thread(_resolve_by_broadcast, self._agent.live.now.paths.proc, sandbox, record)
+            await asyncio.to_thread(_resolve_by_broadcast, self._proc, sandbox, record)
 
         try:
             async with self._one_at_a_time:
@@ -88,7 +82,7 @@ class _AddressHolders:
         event = Event.on_pod(sandbox, "AddressesProbed", message)
         annotations = (_KEY, json.dumps(holders)), (_CILIUM, json.dumps(cilium_links))
         event = replace(event, warning=False, annotations=annotations)
-        self._agent.current.engine.context.events.enqueue(event)
+        self._engine().context.events.enqueue(event)
 
 
 def _find_holders(record: Record) -> dict[str, list[str]]:

@@ -14,16 +14,17 @@ from typing import NamedTuple
 from loguru import logger
 
 from dragoman.aio.backoff import Backoff, jittered
+from dragoman.aio.clock import Clock
 from dragoman.aio.retries import caller_retries
-from dragoman.app.components import Components
-from dragoman.builtin_registry import hookimpl
 from dragoman.kube.client.errors import ApiError
-from dragoman.kube.client.rest import decode
+from dragoman.kube.client.rest import KubeClient, decode
+from dragoman.linux.cdi import CdiFolder
 from dragoman.model.allocations.descriptions import is_available
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.reconcile import link_steps
+from dragoman.reconcile.engine import CurrentEngine
 from dragoman.status.device_nodes._variables import RequestVariables, overwritten
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
 from dragoman_kit import device_nodes
@@ -35,23 +36,20 @@ class _Device(NamedTuple):
     paths: Sequence[str]
 
 
-@hookimpl
-def extend_agent(agent: Components) -> object:
-    return _PodWarnings(agent)
-
-
-class _PodWarnings:
+class DeviceNodeWarnings:
     """Starts one check for each new pod that has device nodes."""
 
-    def __init__(self, agent: Components) -> None:
-        self._agent = agent
+    def __init__(self, engine: CurrentEngine, cdi: CdiFolder, client: KubeClient, clock: Clock) -> None:
+        self._engine = engine
+        self._cdi = cdi
+        self._client = client
+        self._clock = clock
         self._seen: dict[str, asyncio.Task[None] | None] = {}
         """The check of each pod sandbox that was looked at, by its id. None if the pod has no device nodes."""
 
-    @hookimpl
     def claim_reconciled(self, uid: str) -> None:
         """Start a check for each new pod of this claim that has all its devices, and drop those of stopped pods."""
-        context = self._agent.current.engine.context
+        context = self._engine().context
         for sandbox_id in self._seen.keys() - context.sandboxes.running.keys():
             if task := self._seen.pop(sandbox_id):
                 task.cancel()
@@ -66,21 +64,21 @@ class _PodWarnings:
                 continue
             self._seen[sandbox.id] = asyncio.create_task(self._warn(sandbox, devices)) if devices else None
 
-    @hookimpl
-    def deactivating(self) -> None:
+    def cancel(self) -> None:
+        """Cancel the running checks."""
         for task in filter(None, self._seen.values()):
             task.cancel()
 
     def _devices(self, sandbox: Sandbox) -> list[_Device] | None:
         """Return the pod's devices that have device nodes, or None while one of its devices is not ready yet."""
-        engine = self._agent.current.engine
+        engine = self._engine()
         devices = []
         for row in engine.sandboxes.rows(sandbox):
             if row.admin_access:
                 continue
             if not is_available(row, engine.context.ledger.attached(row.key)):
                 return None
-            paths = self._agent.clients.cdi.device_nodes(row)  # from the device's CDI spec
+            paths = self._cdi.device_nodes(row)  # from the device's CDI spec
             if paths is None:
                 return None
             if paths:
@@ -101,11 +99,11 @@ class _PodWarnings:
         conflicting = overwritten(pod["spec"], variables)
         for problem in filter(None, (unused, conflicting)):
             message = f"{problem.message}; {problem.advice}, and recreate the pod"
-            self._agent.current.engine.context.events.enqueue(Event.on_pod(sandbox, problem.reason, message))
+            self._engine().context.events.enqueue(Event.on_pod(sandbox, problem.reason, message))
 
     async def _variables(self, sandbox: Sandbox, pod: JsonObject) -> list[RequestVariables]:
         """Return the environment variables that the link plugins set, if the pod has several claims."""
-        engine = self._agent.current.engine
+        engine = self._engine()
         claims: dict[str, list[AllocationRow]] = {}
         for row in engine.sandboxes.rows(sandbox):
             if not (row.admin_access or row.failure):
@@ -133,12 +131,12 @@ class _PodWarnings:
         while True:
             try:
                 with caller_retries():  # this loop retries, so the API client need not
-                    pod: JsonObject = decode(path, await self._agent.side_client.get(path), dict)
+                    pod: JsonObject = decode(path, await self._client.get(path), dict)
             except DragomanError as error:
                 if isinstance(error, ApiError) and error.status == HTTPStatus.NOT_FOUND:
                     return None
                 logger.debug("cannot read the containers of {}, will retry: {}", sandbox, error)
-                await self._agent.clock.sleep(jittered(backoff.next()))
+                await self._clock.sleep(jittered(backoff.next()))
             else:
                 return pod if pod["metadata"]["uid"] == sandbox.pod_uid else None
 

@@ -54,9 +54,9 @@ class MeasuredSandboxes:
     Pods without devices are not measured: they would hide the latency of the others.
     """
 
-    def __init__(self, inner: Sandboxes, current: CurrentEngine, metrics: AgentMetrics) -> None:
+    def __init__(self, inner: Sandboxes, engine: CurrentEngine, metrics: AgentMetrics) -> None:
         self._inner = inner
-        self._current = current
+        self._engine = engine
         self._metrics = metrics
 
     async def run_sandbox(self, sandbox: Sandbox, budget: float) -> None:
@@ -65,7 +65,7 @@ class MeasuredSandboxes:
         await self._inner.run_sandbox(sandbox, budget)
 
         with logger.catch(message="cannot measure an attach"), contextlib.suppress(Unavailable):
-            engine = self._current.engine
+            engine = self._engine()
             ledger = engine.context.ledger
             # The attach has failed if one of the pod's devices is not attached and the engine has a problem with it.
             missing = {row.key for row in ledger.of_pod(sandbox.pod_uid) if not ledger.attached(row.key)}
@@ -96,5 +96,5 @@ class MeasuredSandboxes:
     def _attachments(self, sandbox: Sandbox) -> Sequence[AttachmentRow]:
         """Return the ledger's attachments of the sandbox, or none if they cannot be read."""
         with logger.catch(message="cannot measure a call"), contextlib.suppress(Unavailable):
-            return self._current.engine.context.ledger.attachments_in(sandbox.id)
+            return self._engine().context.ledger.attachments_in(sandbox.id)
         return ()  # reached if the block above has swallowed an error

@@ -19,18 +19,18 @@ from typing import Final
 import msgspec
 from loguru import logger
 
+from dragoman.aio.clock import Clock
 from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import LogOnce, Wakeup
-from dragoman.app.components import Components
-from dragoman.kube.client.rest import MERGE_PATCH
+from dragoman.kube.client.rest import MERGE_PATCH, KubeClient
 from dragoman.kube.client.retry import OverloadBackoff
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.handover import State
 from dragoman.model.problems import Problem
+from dragoman.reconcile.ports import EventSink
 from dragoman.reload.node_config.client import PATH
 from dragoman.settings.kinds import NODE_CONFIG
-from dragoman.status import peers
 from dragoman.status.api_objects import Condition, Config, ConfigStatus, DeviceCauses, DeviceCounts, condition
 from dragoman.status.chain import Diagnosis
 from dragoman.status.inspector import Inspector
@@ -67,17 +67,19 @@ class NodeStatusWriter:
     An agent that has handed the node over writes nothing.
     """
 
-    def __init__(self, agent: Components) -> None:
-        self._agent = agent
-        self._inspector = Inspector(agent)
+    def __init__(
+        self, inspector: Inspector, client: KubeClient, events: EventSink, clock: Clock, notes: tuple[str, ...]
+    ) -> None:
+        self._inspector = inspector
         """Reads the agent's present problems and devices from memory."""
-        clock = agent.clock
+        self._client = client
+        self._enqueue = events.enqueue
         self._clock = clock
-        settings = agent.live.now
-        client = NodeReportClient(agent.side_client, node=settings.node, driver=settings.driver_name)
-        self.report = NodeReportWriter(client, clock, lambda: agent.live.now, agent.block_effects)
-        agent.side_client.continuity.on_reconnect(lambda _: self.report.repeat_soon())
-        self.events = ProblemEvents(node_subject(settings.node), agent.enqueue, clock)
+        settings = inspector.live.now
+        reports = NodeReportClient(client, node=settings.node, driver=settings.driver_name)
+        self.report = NodeReportWriter(reports, clock, lambda: inspector.live.now, notes)
+        client.continuity.on_reconnect(lambda _: self.report.repeat_soon())
+        self.events = ProblemEvents(node_subject(settings.node), events.enqueue, clock)
         self.node_config: JsonObject | None = None
         """The NodeConfig as last read, with its status."""
         self._persistence = Persistence(clock)
@@ -89,7 +91,7 @@ class NodeStatusWriter:
         """After a failure, the time before which the NodeConfig's status is not written."""
 
         # The results of the last ``_look_at_devices``.
-        self._published = agent.devices.publisher.state
+        self._published = inspector.publisher.state
         self._of_devices: Sequence[Problem] = ()
         """The problems of devices and pools."""
         self._counted = ConfigStatus()
@@ -111,6 +113,11 @@ class NodeStatusWriter:
         self._config_due = 0.0
         self._changed.set()
 
+    def node_config_seen(self, node_config: JsonObject | None) -> None:
+        """Record the node's NodeConfig as it was read, with its status; None if there is none."""
+        self.node_config = node_config
+        self.refresh()
+
     async def run(self) -> None:
         """Write until cancelled."""
         while True:
@@ -122,7 +129,7 @@ class NodeStatusWriter:
             await self._changed.wait(self._clock, _POLL)
 
     async def _write(self) -> None:
-        match self._agent.handover.state:
+        match self._inspector.handover.state:
             case State.ACTIVE:
                 await self._write_as_active(_SETTLE)
             case State.DRAINING:  # it is about to hand the node over
@@ -138,7 +145,7 @@ class NodeStatusWriter:
         current = [problem for problem in self._inspector.agent_problems() if problem.reason not in _OF_EVERY_START]
         problems = self._persistence.filter(current, _SETTLE_HANDOVER)
         if any(problem.blocks_readiness for problem in problems):
-            self.events.announce(problems, self._agent.problems.current())
+            self.events.announce(problems, self._inspector.reported.current())
             await self.report.write_candidate(problems)
 
     async def _write_as_active(self, settle: float) -> None:
@@ -146,14 +153,14 @@ class NodeStatusWriter:
             # In a thread, because the kernel lists links under a lock that a card's driver may hold for seconds. The
             # agent may have handed the node over by the time that the thread returns.
             links = await asyncio.to_thread(_link_names)
-            if self._agent.handover.state not in (State.ACTIVE, State.DRAINING):
+            if self._inspector.handover.state not in (State.ACTIVE, State.DRAINING):
                 return
             self._look_at_devices(links)
 
         problems = self._persistence.filter(
             [*self._inspector.agent_problems(), *self._of_devices, *self._inspector.claim_problems()], settle
         )
-        self.events.announce(problems, self._agent.problems.current())
+        self.events.announce(problems, self._inspector.reported.current())
 
         # "ReportFailed" is not written, because it is no longer true once a write succeeds.
         problems = [problem for problem in problems if problem.reason != "ReportFailed"]
@@ -162,23 +169,23 @@ class NodeStatusWriter:
 
     def _devices_changed(self) -> bool:
         # Whatever changes a device makes the publisher run, and replace its state.
-        published = self._agent.devices.publisher.state
+        published = self._inspector.publisher.state
         return self._clock.monotonic() >= self._devices_due or published is not self._published
 
     def _look_at_devices(self, links: Sequence[str] | None) -> None:
         """Recompute what is reported about devices and pools. This is the part whose cost grows with the node."""
         self._devices_due = self._clock.monotonic() + _REFRESH
-        self._published = self._agent.devices.publisher.state
+        self._published = self._inspector.publisher.state
 
         devices = self._inspector.devices()
         self._diagnosis = self._inspector.chain()
         self._of_devices = [*self._inspector.device_problems(devices), *self._diagnosis.pool_problems]
 
-        decisions = self._agent.devices.advertised.publication().decisions
-        withheld = self._agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.withheld_entries()) or {}
-        self._causes = device_causes(links, decisions, devices, self._agent.devices.inventory.warnings(), withheld)
+        decisions = self._inspector.advertised.publication().decisions
+        withheld = self._inspector.fragments.withheld_entries()
+        self._causes = device_causes(links, decisions, devices, self._inspector.inventory.warnings(), withheld)
 
-        pools = pool_usage((pool.name for pool in self._agent.live.now.pools), devices)
+        pools = pool_usage((pool.name for pool in self._inspector.live.now.pools), devices)
         counts = DeviceCounts(
             discovered=len(devices),
             published=sum(pool.devices for pool in pools),
@@ -192,7 +199,7 @@ class NodeStatusWriter:
 
         The status is about the version that the agent has last tried to apply (``live.observed``), accepted or not.
         """
-        live = self._agent.live
+        live = self._inspector.live
         if not self.node_config or not live.observed:
             return
         if self._clock.monotonic() < self._config_due:
@@ -230,7 +237,7 @@ class NodeStatusWriter:
             return
 
         try:
-            await self._agent.side_client.request("PATCH", path, body=body, content_type=MERGE_PATCH)
+            await self._client.request("PATCH", path, body=body, content_type=MERGE_PATCH)
         except DragomanError as error:
             self._warn.update([f"cannot write the status of the NodeConfig: {error}"])
             delay = self._outages.next(error) if isinstance(error, Unavailable) else _REFRESH
@@ -242,11 +249,11 @@ class NodeStatusWriter:
         # A new failure to apply the NodeConfig also gets an event.
         if applied.status == "False" and applied not in old:
             subject = Subject(kind=NODE_CONFIG, namespace="", name=metadata.name, uid=metadata.uid)
-            self._agent.enqueue(Event(subject=subject, reason=applied.reason, message=applied.message))
+            self._enqueue(Event(subject=subject, reason=applied.reason, message=applied.message))
 
     def _not_applied(self) -> tuple[str, str]:
         """Return the reason and the message why the NodeConfig is not fully applied. The message is "" if it is."""
-        live = self._agent.live
+        live = self._inspector.live
         if live.node_config_error:
             return "InvalidSpec", live.node_config_error
         spec = (live.node_config or {}).get("spec", ())

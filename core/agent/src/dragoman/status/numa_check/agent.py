@@ -5,18 +5,19 @@ It asks the kubelet for the CPUs of each such pod. On a machine with one NUMA no
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Final
 
 from loguru import logger
 
 from dragoman.aio.tasks import Background
 from dragoman.aio.wakeup import Wakeup
-from dragoman.app.components import Components
-from dragoman.builtin_registry import hookimpl
+from dragoman.kubelet.podresources import PodResourcesClient
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Unavailable
+from dragoman.reconcile.engine import CurrentEngine
 from dragoman.status.numa_check.alignment import mismatches, read_cpu_nodes
 from dragoman_kit.hardware.pci import NUMA_NODE, PCI_BUS_ID
 
@@ -25,31 +26,31 @@ _RENEW_SECONDS: Final = 1800
 """Seconds until the warning is repeated. ``dragoman explain`` reads the event, which expires after an hour."""
 
 
-@hookimpl
-def extend_agent(agent: Components) -> object:
-    return _NumaCheck(agent)
+class NumaCheck:
+    """Checks each running pod, and repeats its warning."""
 
-
-class _NumaCheck:
-    def __init__(self, agent: Components) -> None:
-        self._agent = agent
+    def __init__(self, engine: CurrentEngine, pod_resources: PodResourcesClient, sys: Path) -> None:
+        self._engine = engine
+        self._pod_resources = pod_resources
+        self._sys = sys
         self._wakeup = Wakeup()
         self._cpu_nodes: dict[int, int] = {}
         self._due: dict[str, float] = {}
         """The time of the next check, by sandbox id."""
 
-    @hookimpl
-    def activating(self, tasks: Background) -> None:
-        self._cpu_nodes = read_cpu_nodes(self._agent.live.now.paths.sys)
+    def start(self, tasks: Background) -> None:
+        """Run the checks in ``tasks``, if the machine has several NUMA nodes."""
+        self._cpu_nodes = read_cpu_nodes(self._sys)
         if len(set(self._cpu_nodes.values())) > 1:
             tasks.start(self._run)
 
-    @hookimpl
     def claim_reconciled(self) -> None:
+        """Look for new pods."""
         self._wakeup.set()
 
     async def _run(self) -> None:
-        clock, engine = self._agent.clock, self._agent.current.engine
+        engine = self._engine()
+        clock = engine.context.clock
         while True:
             running = dict(engine.context.sandboxes.running)
             self._due = {sandbox_id: self._due.get(sandbox_id, 0) for sandbox_id in running}
@@ -64,13 +65,13 @@ class _NumaCheck:
         if not nics:
             return _RETRY_SECONDS  # the pod of a shared claim gets its devices later
         try:
-            containers = await self._agent.clients.pod_resources.cpus_of(sandbox.pod_namespace, sandbox.pod_name)
+            containers = await self._pod_resources.cpus_of(sandbox.pod_namespace, sandbox.pod_name)
         except Unavailable as error:
             logger.debug("cannot compare the NUMA nodes of {}: {}", sandbox, error)
             return _RETRY_SECONDS
 
         if message := "; ".join(mismatches(containers, nics, self._cpu_nodes)):
-            self._agent.enqueue(Event.on_pod(sandbox, "NumaMisaligned", message))
+            self._engine().context.events.enqueue(Event.on_pod(sandbox, "NumaMisaligned", message))
         return _RENEW_SECONDS if containers else _RETRY_SECONDS
 
 

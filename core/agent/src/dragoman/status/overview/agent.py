@@ -1,90 +1,132 @@
-"""Answers ``dragoman status`` (method ``overview``) and ``dragoman agent status`` (``status``) on the control socket.
-
-It also reports two kinds of problem: devices that are configured but not offered, and Python packages that were removed
-or replaced under the running agent.
-"""
+"""Answers the commands that ask the running agent, such as ``dragoman status``, on its control socket."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
-from dataclasses import asdict
-from functools import partial
+from collections.abc import Callable, Mapping
+from contextlib import AbstractAsyncContextManager
+from dataclasses import asdict, dataclass
 
-from dragoman.aio.tasks import Background
-from dragoman.app.components import Components
-from dragoman.builtin_registry import hookimpl
-from dragoman.control.server import Handler
+from dragoman.control.server import Call, Handler
 from dragoman.devices.publisher import PublishState
+from dragoman.kube.clients import KubeClients
+from dragoman.kubelet.podresources import PodResourcesClient
+from dragoman.linux.links import HostLinks
 from dragoman.nri.state import NriState
-from dragoman.status import peers
-from dragoman.status.diagnosis import inventory_problems
-from dragoman.status.inspector import Inspector, query
-from dragoman.status.overview.packages import watch_packages
+from dragoman.plugins.blocked import blocked_builtins
+from dragoman.settings.redaction import redact_settings
+from dragoman.status.inspector import Inspector
+from dragoman.status.monitoring.agent import Monitoring
+from dragoman.status.verify.comparison import Verification
 from dragoman.status.views import (
     AgentStatus,
     NodeOverview,
     ProblemView,
+    ReleaseResult,
     SettingsState,
+    TakenDevice,
+    VerifyResult,
 )
 from dragoman_hookspecs import JsonObject, json_key
 
 
-@hookimpl
-def extend_agent(agent: Components) -> object:
-    return _Status(agent)
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Commands:
+    """The methods of the control socket that commands call."""
 
+    inspector: Inspector
+    monitoring: Monitoring
+    kube: KubeClients
+    links: HostLinks
+    pod_resources: PodResourcesClient
+    notes: tuple[str, ...]
+    """What ``blockedPlugins`` has turned off."""
+    operation: Callable[[str], AbstractAsyncContextManager[object]]
+    """Runs a block that changes devices, under this name. A handover waits for it."""
 
-class _Status:
-    def __init__(self, agent: Components) -> None:
-        self._agent = agent
-        self._inspector = Inspector(agent)
-
-    @hookimpl
-    def control_methods(self) -> Mapping[str, Handler]:
-        return {"status": query(self._status), "overview": query(self._overview)}
-
-    @hookimpl
-    def starting(self, tasks: Background) -> None:
-        tasks.start(partial(watch_packages, self._agent))
-
-    @hookimpl
-    def devices_changed(self) -> None:
-        self._agent.problems.report("inventory", inventory_problems(self._agent.devices.inventory.warnings()))
+    def handlers(self) -> Mapping[str, Handler]:
+        """Return the methods by name."""
+        inspector = self.inspector
+        blocked = list(blocked_builtins(inspector.live.now.blocked_plugins))
+        return {
+            "status": _query(self._status),
+            "overview": _query(self._overview),
+            "plugins": _query(lambda: [*inspector.plugins(), *blocked]),
+            "devices": _query(inspector.devices),
+            "allocations": _query(inspector.allocations),
+            "settings": self._settings,
+            "metrics": lambda _: self.monitoring.text(),
+            "verify": self._verify,
+            "release": self._release,
+        }
 
     def _status(self) -> AgentStatus:
-        agent, live, engine = self._agent, self._agent.live, self._agent.current.engine
-        reason = self._inspector.unready()
+        """Answer ``dragoman agent status``."""
+        inspector, live, engine = self.inspector, self.inspector.live, self.inspector.engine()
+        reason = self.inspector.unready()
         return AgentStatus(
             node=live.now.node,
             driver=live.now.driver_name,
             pid=os.getpid(),
-            state=agent.handover.state.value,
+            state=inspector.handover.state.value,
             ready=not reason,
             reason=reason,
-            registered=agent.kubelet.registration.value.registered,
-            nri=_json(agent.nri.state),
-            published=_json(agent.devices.publisher.state),
+            registered=inspector.kubelet.registration.value.registered,
+            nri=_json(inspector.nri.state),
+            published=_json(inspector.publisher.state),
             settings=SettingsState(error=live.file_error or live.node_config_error, need_restart=live.need_restart),
-            problems=tuple(map(ProblemView.of, agent.problems.current())),
-            monitoring_port=agent.builtins.use(peers.MONITORING, lambda monitoring: monitoring.listeners.port),
+            problems=tuple(map(ProblemView.of, inspector.reported.current())),
+            monitoring_port=self.monitoring.listeners.port,
             waiting_sandboxes=engine.sandboxes.waiting(),
             pending_status=engine.context.status.pending,
-            api_requests=agent.clients.kube.client.requests,
+            api_requests=self.kube.client.requests,
         )
 
     def _overview(self) -> NodeOverview:
-        state, live = self._inspector.state(), self._agent.live
+        """Answer ``dragoman status``."""
+        state, live = self.inspector.state(), self.inspector.live
+        rows = self.inspector.ledger.allocations() if state.active else ()
         return NodeOverview(
             node=live.now.node,
             driver=live.now.driver_name,
-            ready=not self._inspector.unready(),
-            claims=len({row.claim.uid for row in self._agent.ledger.rows()}),
+            ready=not self.inspector.unready(),
+            claims=len({row.claim.uid for row in rows}),
             node_config_generation=live.node_config["metadata"]["generation"] if live.node_config else None,
             pools=state.pools,
-            notes=(*self._agent.block_effects, *state.notes),
+            notes=(*self.notes, *state.notes),
             problems=tuple(map(ProblemView.of, state.problems)),
         )
+
+    async def _settings(self, call: Call) -> JsonObject:
+        """Answer ``dragoman config show``, with what ConfigFragments add."""
+        loaded = self.inspector.fragments.extended_settings()
+        values = loaded.effective()
+        if call.params.get("redact"):
+            values = redact_settings(values, self.inspector.plugin_set.descriptors)
+        return {"values": values, "origins": loaded.origins}
+
+    async def _verify(self, _: Call) -> VerifyResult:
+        """Answer ``dragoman allocations --verify``."""
+        engine = self.inspector.engine()
+        sandboxes = list(engine.sandboxes.running())
+        return await Verification(engine.context, sandboxes, self.kube, self.links, self.pod_resources).run()
+
+    async def _release(self, call: Call) -> ReleaseResult:
+        """Release claim ``uid``, a UID or ``namespace/name``; from a running pod only with ``force``."""
+        claim, force = str(call.params.get("uid", "")), call.params.get("force") is True
+        async with self.operation(f"release {claim}"):
+            released = await self.inspector.engine().claims.release(claim, from_pods=force)
+        taken = tuple(TakenDevice(pod=device.pod, device=device.device) for device in released.taken)
+        return ReleaseResult(claim=released.claim, released=tuple(released.devices), taken=taken)
+
+
+def _query(read: Callable[[], object]) -> Handler:
+    """Return a handler that takes no parameters and answers with ``read()``."""
+
+    async def handle(_: Call) -> object:
+        return read()
+
+    return handle
 
 
 def _json(state: NriState | PublishState) -> JsonObject:

@@ -13,28 +13,28 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from dragoman.app.components import Components
+from dragoman.aio.clock import Clock
 from dragoman.model.problems import Problem
+from dragoman.plugins import PluginSet
+from dragoman.status.node_problems import ReportedProblems
 from dragoman_kit.wording import some
 
 _INTERVAL: Final = 3.0
 _CORE: Final = ("dragoman", "dragoman-allocator", "dragoman-hookspecs", "dragoman-kit")
 
 
-async def watch_packages(agent: Components) -> None:
+async def watch_packages(plugins: PluginSet, problems: ReportedProblems, clock: Clock) -> None:
     """Report packages that are removed or replaced while the agent runs, until cancelled."""
     # The folders' modification times at the last comparison of versions, and at the last poll.
     checked = previous = _folder_times()
     core = await asyncio.to_thread(lambda: {name: _version(name) for name in _CORE})
     while True:
-        await agent.clock.sleep(_INTERVAL)
+        await clock.sleep(_INTERVAL)
         current = _folder_times()
         # Wait until the folders have been unchanged for one interval: during an upgrade, a package seems to be removed.
         if current != checked and current == previous:
-            running = core | {
-                plugin.distribution: plugin.version for plugin in agent.plugins.statuses if plugin.distribution
-            }
-            agent.problems.report("packages", await asyncio.to_thread(changed_packages, running))
+            running = core | {plugin.distribution: plugin.version for plugin in plugins.statuses if plugin.distribution}
+            problems.report("packages", await asyncio.to_thread(changed_packages, running))
             checked = current
         previous = current
 

@@ -13,10 +13,12 @@ from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import NamedTuple
 
-from dragoman.app.wiring import Clients
 from dragoman.kube.claims.decoding import to_model
 from dragoman.kube.claims.reader import get_claim
 from dragoman.kube.client.errors import ApiError
+from dragoman.kube.clients import KubeClients
+from dragoman.kubelet.podresources import PodResourcesClient
+from dragoman.linux.links import HostLinks
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef, StatusEntry
@@ -64,12 +66,21 @@ class _Evidence:
 class Verification:
     """One comparison. It starts from the ledger's rows, and adds what each other source says to their evidence."""
 
-    def __init__(self, context: EngineContext, clients: Clients, sandboxes: Sequence[Sandbox]) -> None:
+    def __init__(
+        self,
+        context: EngineContext,
+        sandboxes: Sequence[Sandbox],
+        kube: KubeClients,
+        links: HostLinks,
+        kubelet: PodResourcesClient,
+    ) -> None:
         ledger = context.ledger
         self._context = context
-        self._clients = clients
+        self._kube = kube
+        self._links = links
+        self._kubelet = kubelet
         self._sandboxes = sandboxes
-        self._ours = clients.settings.driver_name, clients.settings.node
+        self._ours = context.driver, context.pool
         """The driver and the DRA pool of this agent's devices."""
         self._found: dict[_Key, _Evidence] = defaultdict(_Evidence)
         self._admin: set[_Key] = set()
@@ -121,7 +132,7 @@ class Verification:
 
     async def _read_links(self) -> None:
         """Look for each attached link in its pod's network namespace."""
-        links = self._clients.links
+        links = self._links
         for evidence in self._found.values():
             row, attachment = evidence.row, evidence.attachment
             if not row or not attachment:
@@ -145,7 +156,7 @@ class Verification:
     async def _read_kubelet(self) -> None:
         """Record the pods to which the kubelet has assigned each device, including devices that the ledger lacks."""
         for namespace, pod in sorted({(sandbox.pod_namespace, sandbox.pod_name) for sandbox in self._sandboxes}):
-            for device in await self._clients.pod_resources.devices_of(namespace, pod):
+            for device in await self._kubelet.devices_of(namespace, pod):
                 if (device.driver, device.pool) == self._ours:
                     named = (device.claim_namespace, device.claim_name, device.device)
                     # Older kubelets do not report share IDs. Their entry then counts for all shares of that claim.
@@ -161,7 +172,7 @@ class Verification:
 
     async def _read_claims(self) -> None:
         """Record the status entries of the claims that either the API server or another source has for this node."""
-        kube = self._clients.kube
+        kube = self._kube
         names = {(claim.namespace, claim.name) for claim in (await kube.node_claims.of_node()).claims if claim.entries}
 
         names |= {(key.namespace, key.claim) for key in self._found}

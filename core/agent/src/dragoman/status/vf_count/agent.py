@@ -19,7 +19,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from dragoman.builtin_registry import hookimpl
 from dragoman.devices.publication import Unneeded
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.slices.capacities import amount
@@ -33,7 +32,6 @@ _ONLY_IF_REQUESTED: Final = RequestPolicy(default="0", minimum="0")
 """Without a default, a request consumes all of each capacity that it does not name."""
 
 
-@hookimpl
 def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Mapping[str, Device | Unneeded]:
     """Return the device ``vf-count`` with its counts, to be published in the place of the one in ``published``.
 

@@ -7,10 +7,9 @@ from dataclasses import dataclass, field
 from importlib.util import find_spec
 from pathlib import Path
 
-from dragoman.builtin_registry import is_blocked
 from dragoman.settings.layers import Layer, Stack
 from dragoman.settings.loading import Source, check, merged
-from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_testkit.sandbox import samples
 from dragoman_testkit.sandbox.command import _extensions
@@ -20,8 +19,6 @@ EXAMPLE_UPLINKS = ("eth1", "eth2")
 
 _RESERVED = frozenset({"driverName", "nodeName", "podUid", "kubernetes", "paths"})
 """Settings that would lead the agent out of the sandbox, to a real node's ledger or cluster."""
-_NEEDED_BUILTINS = ("builtin.status", "builtin.listings")
-"""The sandbox asks the agent whether it is ready, and for its plugins."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,8 +65,6 @@ def read(file: Path) -> SandboxSettings:
     for fragment in files.fragments:
         # A ConfigFragment's ``spec`` has a node selector and another ``spec``, which has the settings.
         pools += [text_at(pool, "name") for pool in objects_at(fragment.data, "spec", "spec", "pools")]
-    if blocked := [name for name in _NEEDED_BUILTINS if is_blocked(name, settings.blocked_plugins)]:
-        raise DragomanError(f"{file}: blockedPlugins blocks {' and '.join(blocked)}, which the sandbox needs")
 
     return SandboxSettings(
         pools=list(dict.fromkeys(filter(None, pools))),

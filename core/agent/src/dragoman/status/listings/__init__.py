@@ -1,1 +1,0 @@
-"""Answers the commands that list devices, allocations, plugins and settings."""

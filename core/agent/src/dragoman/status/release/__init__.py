@@ -1,1 +1,0 @@
-"""Answers ``dragoman allocations release``, which frees the devices of a claim by hand."""
