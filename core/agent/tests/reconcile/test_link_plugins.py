@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.status.claim_problems.tracker import ClaimProblems
+from dragoman.status.claim_problems import ClaimProblems
 from dragoman_hookspecs import AttachPending, DeviceDescription, DeviceError, Pod, Prepared
 from tests.fakes.node import opaque
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman.model.claims.claim import AllocationResult, StatusEntry
-from dragoman.status.claim_problems.tracker import ClaimProblems
+from dragoman.status.claim_problems import ClaimProblems
 from dragoman_hookspecs import DeviceError
 from tests.fakes.node import opaque
 

@@ -17,7 +17,7 @@ from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.status.chain import Pools, diagnose
 from dragoman.status.manager_progress import ManagerFacts
-from dragoman.status.overview.packages import changed_packages
+from dragoman.status.packages import changed_packages
 from dragoman_explain.command import command
 from dragoman_hookspecs import Device, Inventory, Problem
 from dragoman_testkit import objects

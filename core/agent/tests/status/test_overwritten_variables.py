@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman.status.device_nodes._variables import RequestVariables, overwritten
+from dragoman.status.overwritten_variables import RequestVariables, overwritten
 
 REQUESTS = [
     RequestVariables("a", "nic", {"HCA": "mlx5_0"}),

@@ -37,7 +37,7 @@ from dragoman.settings.installed import Installed
 from dragoman.settings.paths import control_socket
 from dragoman.settings.redaction import redact_settings
 from dragoman.status.isolation import Isolation
-from dragoman.status.overview.packages import watch_packages
+from dragoman.status.packages import watch_packages
 from dragoman.upgrade.protocol import LockRequest
 from dragoman.upgrade.takeover import Takeover
 from dragoman_hookspecs import DragomanError

@@ -44,26 +44,26 @@ from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.runner import LedgerCheckRunner
 from dragoman.reconcile.pod_reports import PodReports
 from dragoman.reload.apply import apply_sections
-from dragoman.reload.fragments.agent import Fragments
+from dragoman.reload.fragments.watcher import Fragments
 from dragoman.reload.late_managers import LateManagers
 from dragoman.reload.live_settings import LiveSettings
-from dragoman.reload.node_config.agent import NodeConfigWatcher
+from dragoman.reload.node_config.watcher import NodeConfigWatcher
 from dragoman.settings import Settings
 from dragoman.settings.paths import control_socket, driver_lock
 from dragoman.status.address_holders.agent import AddressHolders
-from dragoman.status.claim_problems.tracker import ClaimProblems
-from dragoman.status.device_nodes.agent import DeviceNodeWarnings
+from dragoman.status.claim_problems import ClaimProblems
+from dragoman.status.commands import Commands
+from dragoman.status.device_nodes import DeviceNodeWarnings
 from dragoman.status.diagnosis import inventory_problems
 from dragoman.status.inspector import Inspector
 from dragoman.status.isolation import Isolation
 from dragoman.status.ledger_monitor import LedgerMonitor
-from dragoman.status.monitoring.agent import Monitoring
 from dragoman.status.monitoring.measured import MeasuredClaims, MeasuredSandboxes
 from dragoman.status.monitoring.metrics import AgentMetrics
+from dragoman.status.monitoring.scrapes import Monitoring
 from dragoman.status.node_problems import ReportedProblems
 from dragoman.status.node_report.writer import NodeStatusWriter
 from dragoman.status.numa_check.agent import NumaCheck
-from dragoman.status.overview.agent import Commands
 from dragoman.status.preflight.checks import Preflight
 from dragoman.status.vf_count.agent import amend_devices
 from dragoman.upgrade import forwarding, namespace_check, protocol, succession

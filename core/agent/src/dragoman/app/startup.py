@@ -25,11 +25,11 @@ from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.client.rest import KubeClient
 from dragoman.plugins import PluginSet, Sections, blocked
 from dragoman.plugins.sections import section_path
-from dragoman.reload.fragments.agent import saved_extension
+from dragoman.reload.fragments.watcher import saved_extension
 from dragoman.reload.kept_sections import KeptSections
 from dragoman.reload.live_settings import LiveSettings
 from dragoman.reload.node_config import last_applied
-from dragoman.reload.node_config.agent import node_configs
+from dragoman.reload.node_config.watcher import node_configs
 from dragoman.settings import Settings
 from dragoman.settings.kinds import NODE_CONFIG
 from dragoman.settings.last_good import LocalLayers

@@ -24,14 +24,14 @@ from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet, PluginStatus
 from dragoman.plugins.hooks import Hooks
 from dragoman.reconcile.engine import CurrentEngine
-from dragoman.reload.fragments.agent import Fragments
+from dragoman.reload.fragments.watcher import Fragments
 from dragoman.reload.live_settings import LiveSettings
 from dragoman.settings.kinds import CLUSTER_CONFIG, NODE_CONFIG, SOURCE_ANNOTATION
 from dragoman.settings.loading import layer_name
 from dragoman.settings.losses import Loss
 from dragoman.status import diagnosis
 from dragoman.status.chain import Diagnosis, Pools, diagnose
-from dragoman.status.claim_problems.tracker import ClaimProblems
+from dragoman.status.claim_problems import ClaimProblems
 from dragoman.status.manager_progress import ManagerFacts
 from dragoman.status.node_problems import ReportedProblems
 from dragoman.status.rows import allocation_views, device_views, failures, plugin_views, with_background_failure

@@ -16,8 +16,8 @@ from dragoman.nri.state import NriState
 from dragoman.plugins.blocked import blocked_builtins
 from dragoman.settings.redaction import redact_settings
 from dragoman.status.inspector import Inspector
-from dragoman.status.monitoring.agent import Monitoring
-from dragoman.status.verify.comparison import Verification
+from dragoman.status.monitoring.scrapes import Monitoring
+from dragoman.status.verify import Verification
 from dragoman.status.views import (
     AgentStatus,
     NodeOverview,

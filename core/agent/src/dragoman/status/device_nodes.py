@@ -25,7 +25,7 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.engine import CurrentEngine
-from dragoman.status.device_nodes._variables import RequestVariables, overwritten
+from dragoman.status.overwritten_variables import RequestVariables, overwritten
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
 from dragoman_kit import device_nodes
 

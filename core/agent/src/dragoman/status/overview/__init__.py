@@ -1,1 +1,0 @@
-"""Collects the agent's state, and answers ``dragoman status`` and ``dragoman agent status``."""
