@@ -69,9 +69,12 @@ async def test_builtin_blocks_three_features_and_other_names_get_a_warning(make_
     with pytest.raises(RemoteError, match="no control method"):
         await trial.agent.ask("surroundings")
 
+    assert (await trial.show("status")).get("nodeConfigGeneration") is None
+    assert "status" not in trial.api.get("nodeconfigs", trial.node.name)
+    trial.api.delete("nodeconfigs", trial.node.name)  # status --cluster reports one that no agent has applied
     await trial.until(lambda: bool(trial.api.list("nodereports")), "the node has reported")
     of_node, of_cluster = await trial.show("status"), await trial.show("status", trial.node.name)
-    assert (of_node["problems"], of_node.get("nodeConfigGeneration")) == ([], None)
+    assert of_node["problems"] == []
     blocked = ["builtin.fragments", "builtin.node_config", "builtin.upgrade", "vlan"]
     assert [note.partition(":")[0] for note in of_node["notes"]] == [f"plugin {name}" for name in blocked]
     assert of_cluster["notes"] == [f"node {trial.node.name}: {note}" for note in of_node["notes"]]
