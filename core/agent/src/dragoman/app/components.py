@@ -18,7 +18,6 @@ from functools import partial
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background
 from dragoman.app import wiring
-from dragoman.app.current_ledger import CurrentLedger
 from dragoman.app.devices import NodeDevices
 from dragoman.control.server import ControlServer
 from dragoman.devices.health.board import HealthBoard, HealthTimes
@@ -40,6 +39,7 @@ from dragoman.model.problems import Problem
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet, blocked
 from dragoman.plugins.hooks import Hooks
+from dragoman.reconcile.current_ledger import CurrentLedger
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.runner import LedgerCheckRunner
 from dragoman.reconcile.pod_reports import PodReports

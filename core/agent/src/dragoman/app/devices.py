@@ -13,7 +13,6 @@ from loguru import logger
 from dragoman.aio.clock import wait_for
 from dragoman.aio.retries import caller_retries
 from dragoman.app import wiring
-from dragoman.app.current_ledger import CurrentLedger
 from dragoman.devices.advertised import Advertised
 from dragoman.devices.node_facts import NodeFactsTracker
 from dragoman.devices.publication import Amend, Publication, Publishing
@@ -28,6 +27,7 @@ from dragoman.model.devices.host_links import Topology
 from dragoman.model.errors import Unavailable
 from dragoman.model.slices.limits import Server
 from dragoman.plugins.hooks import Hooks
+from dragoman.reconcile.current_ledger import CurrentLedger
 from dragoman.reload.late_managers import LateManagers
 from dragoman.reload.live_settings import LiveSettings
 from dragoman.reload.settings_extension import Lists

@@ -19,12 +19,12 @@ from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import run_until
 from dragoman.app import wiring
 from dragoman.app.agent import Agent
-from dragoman.app.current_ledger import DriverChanged
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.client.rest import KubeClient
 from dragoman.plugins import PluginSet, Sections, blocked
 from dragoman.plugins.sections import section_path
+from dragoman.reconcile.current_ledger import DriverChanged
 from dragoman.reload.fragments.watcher import saved_extension
 from dragoman.reload.kept_sections import KeptSections
 from dragoman.reload.live_settings import LiveSettings
