@@ -107,7 +107,7 @@ async def _recover(bench: BenchNode) -> float:
         return time.perf_counter() - began
     finally:
         await hooks.stop()
-        await outside.kube.close()
+        await outside.close()
         outside.links.close()
         ledger.close()
 

@@ -3,6 +3,7 @@
 import asyncio
 
 from dragoman.aio.clock import SystemClock
+from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.blocking_client import connected
 from dragoman.kube.clients import KubeClients
 from dragoman.model.slices.slice import Placed, split
@@ -65,13 +66,15 @@ def test_many_taints_and_counters_are_accepted_by_this_release(node, tmp_path):
     async def publish():
         admin = access(node, tmp_path, {"token": "admin"})
         kube = KubeClients.build(admin, driver="limits.example.com", node=files.NODE, clock=SystemClock())
+        slices = SlicePublisher(kube.client, kube.versions, SystemClock(), driver="limits.example.com", node=files.NODE)
         await kube.client.connect()
         try:
-            await kube.slices.publish(split(files.NODE, [Placed(device=each) for each in devices], sets))
+            await slices.publish(split(files.NODE, [Placed(device=each) for each in devices], sets))
             return node.api.list("ResourceSlice", fieldSelector="spec.driver=limits.example.com")
         finally:
-            await kube.slices.withdraw()
-            await kube.close()
+            await slices.withdraw()
+            await slices.aclose()
+            await kube.client.aclose()
 
     with node.spaces.network():
         slices = asyncio.run(publish())

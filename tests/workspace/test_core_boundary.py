@@ -1,6 +1,6 @@
-"""The agent's core names plugins and built-ins only in its package ``standard``, which holds nothing but data.
+"""The running agent names plugins only in its package ``standard``, which holds nothing but data.
 
-The check reads the core's strings and imports. Docstrings and comments may use a plugin as an example.
+The check reads the agent's strings and imports. Docstrings and comments may use a plugin as an example.
 """
 
 import ast
@@ -12,14 +12,14 @@ import pytest
 from dragoman.standard.plugins import PACKAGES
 
 AGENT = Path(__file__).parents[2] / "core/agent/src/dragoman"
-ABOVE_THE_CORE = {"cli", "builtin", "controller"}
+ABOVE_THE_CORE = {"cli", "controller"}
 
 COMMON_WORDS = {"addresses", "check", "cni", "endpoints", "metadata", "network", "policy", "pool", "pools", "sandbox"}
 """Names of plugins that are also words of Kubernetes or of the core's own records."""
 NAMES = {place.partition(".")[2] for place in PACKAGES if not place.startswith("commands.")}.union(
     PACKAGES.values()
 ) - COMMON_WORDS
-NAME = re.compile(rf"(?<![\w-])(?:(?i:multus)|{'|'.join(map(re.escape, sorted(NAMES)))}|builtin[.-]\w+)(?![\w-])")
+NAME = re.compile(rf"(?<![\w-])(?:(?i:multus)|{'|'.join(map(re.escape, sorted(NAMES)))})(?![\w-])")
 KIT_MODULE_FOR_MULTUS = "dragoman_kit.networks"
 
 OTHER_MEANINGS = {
@@ -70,7 +70,6 @@ def test_that_package_has_no_logic():
         ('if manager.type == "sr-iov": pass', {"sr-iov"}),
         ('KEYS = {"rxQueue": 1}', {"rxQueue"}),
         ('advice = f"install dragoman-policy on {node}"', {"dragoman-policy"}),
-        ('blocked("builtin.health")', {"builtin.health"}),
         ('note = "for Multus networks"', {"Multus"}),
         ("from dragoman_kit.networks import VfCount", {"dragoman_kit.networks"}),
         ("from dragoman_kit import networks", {"dragoman_kit.networks"}),

@@ -250,7 +250,7 @@ class Agent:
 
         await self._while_active.stop()
         await parts.kubelet.pause()
-        await parts.clients.kube.slices.pause()
+        await parts.clients.slices.pause()
         with contextlib.suppress(Unavailable):
             await parts.engine().drain()
         await parts.hooks.stop()
@@ -280,5 +280,5 @@ class Agent:
         await parts.handover.stop()
         await parts.control.close()
         await parts.events.aclose()
-        await parts.clients.kube.close()
+        await parts.clients.close()
         logger.info("the agent has stopped; devices, files and slices stay as they are")

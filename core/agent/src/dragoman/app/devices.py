@@ -43,7 +43,7 @@ class NodeDevices:
     ``inventory`` holds what the managers have found, ``advertised`` decides what is offered, and ``publisher`` writes
     that to the ResourceSlices. ``facts`` follows the Node's labels and addresses.
 
-    ``live.now`` are the settings in force. With ``taints`` and ``amend``, built-ins taint and change the devices that
+    ``live.now`` are the settings in force. ``taints`` and ``amend`` taint and change the devices that
     are about to be published. While ``is_ledger_unwritable()``, all devices get a taint.
     """
 
@@ -84,9 +84,11 @@ class NodeDevices:
             class_refusal=self._class_refusal,
         )
         self.facts = NodeFactsTracker(NodeReader(kube.client, clock, live.now.node), self.inventory, clock)
-        self.publisher = Publisher(source=self._publication, sink=kube.slices, first=self.facts.wait_first, clock=clock)
+        self.publisher = Publisher(
+            source=self._publication, sink=clients.slices, first=self.facts.wait_first, clock=clock
+        )
 
-        kube.slices.on_change(self.publisher.republish)
+        clients.slices.on_change(self.publisher.republish)
         kube.versions.on_server_change(self._server_changed)
         self.facts.on_change(self.publisher.schedule)
 
@@ -114,7 +116,7 @@ class NodeDevices:
 
     async def _has_slices(self) -> bool:
         try:
-            return await self._clients.kube.slices.has_slices()
+            return await self._clients.slices.has_slices()
         except Unavailable:
             return False  # The publisher reports the error, and retries.
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from dragoman.aio import overdue
 from dragoman.aio.clock import Clock
 from dragoman.devices.scanner import ScanTimes
+from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.clients import KubeClients
@@ -36,6 +37,7 @@ class Clients:
     settings: Settings
     clock: Clock
     kube: KubeClients
+    slices: SlicePublisher
     links: HostLinks
     cdi: CdiFolder
     pod_resources: PodResourcesClient
@@ -44,14 +46,21 @@ class Clients:
     def build(cls, settings: Settings, node: str, clock: Clock, continuity: Continuity | None = None) -> Clients:
         """Build the components without connecting anything."""
         access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
+        kube = KubeClients.build(access, driver=settings.driver_name, node=node, clock=clock, continuity=continuity)
         return cls(
             settings=settings,
             clock=clock,
-            kube=KubeClients.build(access, driver=settings.driver_name, node=node, clock=clock, continuity=continuity),
+            kube=kube,
+            slices=SlicePublisher(kube.client, kube.versions, clock, driver=settings.driver_name, node=node),
             links=HostLinks(HostPaths(sys=settings.paths.sys, proc=settings.paths.proc)),
             cdi=CdiFolder(settings.paths.cdi_dir, settings.driver_name, settings.paths.state_dir),
             pod_resources=PodResourcesClient(settings.paths.kubelet_root / "pod-resources" / "kubelet.sock", clock),
         )
+
+    async def close(self) -> None:
+        """Close the connections to the API server. Pending writes are dropped; published slices stay."""
+        await self.slices.aclose()
+        await self.kube.client.aclose()
 
     def engine_context(
         self, ledger: Ledger, hooks: Hooks, node: str, find: Callable[[str], Known | None], events: EventSink

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from dragoman.aio.clock import Clock
-from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.claims.node_claims import NodeClaimReader
 from dragoman.kube.claims.reader import ClaimReader
 from dragoman.kube.claims.status import StatusWriter
@@ -18,14 +17,13 @@ from dragoman.kube.conditions import TransitionTimes
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KubeClients:
-    """Everything that talks to the API server, over one client."""
+    """The readers and writers of claims, over one client."""
 
     client: KubeClient
     versions: Versions
     claims: ClaimReader
     node_claims: NodeClaimReader
     status: StatusWriter
-    slices: SlicePublisher
 
     @classmethod
     def build(
@@ -49,10 +47,4 @@ class KubeClients:
             claims=claims,
             node_claims=NodeClaimReader(client, claims, clock, node=node),
             status=StatusWriter(client, versions, clock, times, driver=driver),
-            slices=SlicePublisher(client, versions, clock, driver=driver, node=node),
         )
-
-    async def close(self) -> None:
-        """Close everything. Pending writes are dropped; published slices stay."""
-        await self.slices.aclose()
-        await self.client.aclose()

@@ -19,8 +19,8 @@ from dragoman.ledger.ledger import Ledger
 from dragoman.linux.cdi import CdiFolder
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState, AttachmentState
-from dragoman.reload.live_settings import KEPT_LAYER
 from dragoman.settings import Loaded, Settings
+from dragoman.settings.layers import KEPT_LAYER
 from dragoman.settings.paths import boot_id, driver_lock
 from dragoman_hookspecs import DragomanError
 

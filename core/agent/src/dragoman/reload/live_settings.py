@@ -24,7 +24,7 @@ from dragoman.settings.environment import PREFIX
 from dragoman.settings.installed import Installed, is_unconfigured
 from dragoman.settings.kinds import NODE_CONFIG, SOURCE_ANNOTATION
 from dragoman.settings.last_good import LastGood, LocalLayers
-from dragoman.settings.layers import Layer, Stack
+from dragoman.settings.layers import KEPT_LAYER, Layer, Stack
 from dragoman.settings.loading import Source, check, merged
 from dragoman.settings.model import LIVE
 from dragoman.settings.verdict import evaluate, many_devices, misspellings, sections_of
@@ -32,9 +32,6 @@ from dragoman.settings.watching import FileWatcher
 from dragoman_hookspecs import DragomanError, InvalidConfig, JsonObject, json_key
 from dragoman_kit.json_access import text_at
 from dragoman_kit.schema import below
-
-KEPT_LAYER = "prepared claims"
-"""The origin of a driver name that ``keep_driver`` has put in force."""
 
 
 class LiveSettings:

@@ -33,6 +33,8 @@ Path = tuple[str, ...]
 """Keys from the top to a value."""
 DEFAULTS: Final = "defaults"
 """Name of the layer of built-in defaults."""
+KEPT_LAYER = "prepared claims"
+"""Name of the layer that keeps the previous driver name while claims are prepared under it."""
 
 
 @dataclass(frozen=True, slots=True)

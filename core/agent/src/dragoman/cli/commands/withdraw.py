@@ -11,6 +11,7 @@ from dragoman.aio.clock import SystemClock
 from dragoman.aio.timeouts import DEFAULT_WAIT
 from dragoman.cli.options import Options
 from dragoman.control.client import AgentUnreachable, Connection
+from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.client.access import Access
 from dragoman.kube.clients import KubeClients
 from dragoman.kubelet.sockets import remove_dead_sockets
@@ -44,9 +45,11 @@ async def _withdraw(settings: Settings, seconds: float) -> None:
     node = settings.node
     access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
     kube = KubeClients.build(access, driver=settings.driver_name, node=node, clock=SystemClock(), timeout=seconds)
+    slices = SlicePublisher(kube.client, kube.versions, SystemClock(), driver=settings.driver_name, node=node)
     try:
         await kube.client.connect()
-        await kube.slices.withdraw()
+        await slices.withdraw()
     finally:
-        await kube.close()
+        await slices.aclose()
+        await kube.client.aclose()
     click.echo(f"the slices of node {node} are deleted")
