@@ -48,6 +48,17 @@ async def test_only_a_class_that_stands_for_the_definition_gets_its_device(make_
     await refused(trial, "other")
 
 
+async def test_the_refusal_of_a_networks_device_names_the_network(make_trial):
+    trial = await make_trial()
+    fragment, _ = converted()
+    trial.apply(fragment | {"metadata": {"name": "network.lan.0123456789"}}, objects.device_class("plain", MACVLAN))
+    await trial.start()
+
+    trial.start_pod("plain", request=objects.request("net", "plain"))
+    refusal = "it belongs to Network lan; use the class lan"
+    await trial.until(lambda: refusal in str(trial.events("plain")), "the pod is refused")
+
+
 async def test_a_pod_keeps_a_device_that_becomes_a_definitions_and_the_check_finds_its_class(make_trial, tmp_path):
     async def check():
         kinds = ("configfragments", "deviceclasses", "resourceslices", "resourceclaims", "resourceclaimtemplates")

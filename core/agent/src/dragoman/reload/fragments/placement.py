@@ -67,17 +67,18 @@ class Placement:
         return (DEFAULT_POOL,)
 
     def class_refusal(self, manager: str, allocation: Allocation) -> str:
-        """Return why a device of a Multus definition does not serve the allocation's class, or ""."""
+        """Return why a device of a Multus definition or a Network does not serve the allocation's class, or ""."""
         key = self._key(allocation.device, manager)
         fragments = self._added[key].fragments if key is not None and key in self._added else []
         entry = DefinitionEntry.of((fragment.object_name, fragment.definition) for fragment in fragments)
         report_as = allocation.parameters.report_as
         if entry is None or entry.serves(allocation.device_class, report_as.name if report_as else ""):
             return ""
-        return (
-            "it belongs to a Multus definition; use that definition's class, or let this class select its own devices "
-            "by pool or entry, and recreate the pod"
-        )
+        owner = "a Multus definition; use that definition's class"
+        if not entry.definitions:
+            network = min(entry.networks)
+            owner = f"Network {network}; use the class {network}"
+        return f"it belongs to {owner}, or let this class select its own devices by pool or entry, and recreate the pod"
 
     def adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
         """Return the lists without those devices of fragments that conflict with a device that has precedence.
