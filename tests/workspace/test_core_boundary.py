@@ -33,6 +33,15 @@ OTHER_MEANINGS = {
 }
 """Where a plugin's name stands for something else, by module and name."""
 
+FOR_GENERATED_FRAGMENTS = {
+    ("plugins/blocked.py", "Multus"),
+    ("reload/fragments/fragment.py", KIT_MODULE_FOR_MULTUS),
+    ("reload/fragments/placement.py", KIT_MODULE_FOR_MULTUS),
+    ("reload/fragments/placement.py", "Multus"),
+    ("status/vf_count/agent.py", KIT_MODULE_FOR_MULTUS),
+}
+"""The exception: the agent keeps other classes from the devices of generated ConfigFragments, and says so."""
+
 
 def named_plugins(source):
     nodes = list(ast.walk(ast.parse(source)))
@@ -54,7 +63,7 @@ def test_the_core_names_plugins_only_in_its_package_of_data():
         if module.parts[0] not in {*ABOVE_THE_CORE, "standard"} and "_proto" not in module.parts:
             found.update((str(module), name) for name in named_plugins(path.read_text()))
 
-    assert found == set(OTHER_MEANINGS)
+    assert found == {*OTHER_MEANINGS, *FOR_GENERATED_FRAGMENTS}
 
 
 def test_that_package_has_no_logic():
