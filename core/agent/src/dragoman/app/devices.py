@@ -30,8 +30,7 @@ from dragoman.plugins.hooks import Hooks
 from dragoman.reconcile.current_ledger import CurrentLedger
 from dragoman.reload.late_managers import LateManagers
 from dragoman.reload.live_settings import LiveSettings
-from dragoman.reload.settings_extension import Lists
-from dragoman_hookspecs import Allocation, Taint
+from dragoman_hookspecs import Allocation, Inventory, Taint
 
 _REGISTRATION_OVERDUE = 10.0
 """Seconds after which the node reports that its devices wait for the kubelet. After a boot they wait for about five."""
@@ -146,7 +145,9 @@ class NodeDevices:
         self._server = _server_of(api)
         self.publisher.republish()
 
-    def _adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
+    def _adjust(
+        self, lists: Mapping[str, Inventory], rows: Sequence[AllocationRow], topology: Topology | None
+    ) -> Mapping[str, Inventory]:
         """Remove from the managers' lists those devices of ConfigFragments that must not be offered.
 
         ``placement`` has the rules for the devices that fragments add. It is None if there are no fragments.

@@ -17,8 +17,9 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
+from dragoman.reload.fragments.extension import FragmentExtension
+from dragoman.reload.fragments.placement import Placement
 from dragoman.reload.kept_sections import KeptSections
-from dragoman.reload.settings_extension import DevicePlacement, SettingsExtension
 from dragoman.settings import Settings, SettingsError, last_good
 from dragoman.settings.environment import PREFIX
 from dragoman.settings.installed import Installed, is_unconfigured
@@ -72,7 +73,7 @@ class LiveSettings:
         self.need_restart: tuple[str, ...] = ()
         """The keys whose new value is accepted but not in force."""
 
-        self.extension: SettingsExtension | None = None
+        self.extension: FragmentExtension | None = None
         self.changing = asyncio.Lock()
         """Held by whoever passes new settings to the plugins."""
         self.on_change: list[Callable[[], None]] = []
@@ -86,7 +87,7 @@ class LiveSettings:
         """Return the settings with the entries of the extension in force."""
         return self.extension.extend(settings) if self.extension else settings
 
-    def placement(self) -> DevicePlacement | None:
+    def placement(self) -> Placement | None:
         """Return the rules for the devices of the extension in force."""
         return self.extension.placement(self.now) if self.extension else None
 

@@ -1,7 +1,7 @@
-"""Presents a set of ConfigFragments to the agent's core, which knows them only as a ``SettingsExtension``.
+"""A fixed set of ConfigFragments, as an *extension* of the node's settings.
 
-The core asks an extension for two things: the settings with the fragments' entries appended (``extend``), and the rules
-that say which of the added devices are offered, and in which pools (``placement``).
+It provides two things: the settings with the fragments' entries appended (``extend``), and the rules that say which of
+the added devices are offered, and in which pools (``placement``).
 """
 
 from __future__ import annotations

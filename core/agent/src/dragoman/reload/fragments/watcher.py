@@ -86,8 +86,7 @@ class Fragments:
 
     @property
     def _in_force(self) -> FragmentExtension:
-        extension = self._live.extension
-        return extension if isinstance(extension, FragmentExtension) else self._empty
+        return self._live.extension or self._empty
 
     def start(self, tasks: Background) -> None:
         """Follow the fragments in ``tasks``."""
