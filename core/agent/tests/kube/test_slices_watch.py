@@ -69,6 +69,12 @@ async def test_wiped_slices_are_back_within_two_seconds(
     wipe(server)
     await noticed(clock)
     await clock.advance(2)
+
+    # Events arrive in real time. If the second comes after the jump, its two seconds begin only then.
+    async with asyncio.timeout(60):
+        while published(server) != ["a", "b"] and not clock.pending():
+            await clock.settle()
+    await clock.advance(2 if published(server) != ["a", "b"] else 0)
     await server.until(lambda: published(server) == ["a", "b"])
     assert {s["spec"]["pool"]["generation"] for s in server.list("resourceslices")} == {1}
 
