@@ -16,7 +16,7 @@ from tests.compat.releases import LAST, V0_1_3, V0_1_4, V0_1_5, V0_1_6, each_rel
 from tests.compat.stored import TRAFFIC_CLASSES, WITH_OPTIONS, edited_copy, restore
 from tests.e2e.setups import numa_tokens
 from tests.e2e.setups.cdi_files import metadata_file, spec_classes
-from tests.e2e.setups.source_check import misjudged
+from tests.e2e.setups.source_check import NO_NET_RAW, misjudged
 from tests.policy import packets
 
 
@@ -48,6 +48,8 @@ async def test_pods_start_from_the_stored_state_with_the_cdi_ids_that_the_kubele
         shutil.copytree(stored.path("state"), trial.node.state_dir, dirs_exist_ok=True)
         shutil.copytree(stored.path("cdi"), trial.node.cdi_dir, dirs_exist_ok=True)
         pods = [pod | {"status": pod["status"] | {"phase": "Pending"}} for pod in stored.all("Pod")]
+        for pod in pods:  # The pods get new sandboxes, in which the source check refuses NET_RAW.
+            pod["spec"]["containers"][0]["securityContext"] = NO_NET_RAW
         restore(trial.api, *stored.all("ResourceClaim"), *pods)
 
         await trial.start()

@@ -59,8 +59,8 @@ async def test_a_pod_waits_for_its_complete_annotation_which_then_follows_its_li
 
     with inside(trial, "db") as netlink:
         netlink.delete_link(netlink.link("net1").index)
-    await trial.until(lambda: reported(trial, "db") != first, "the new link is reported")
-    assert reported(trial, "db") == in_kernel(trial.node.pods.netns("db"))
+    await eventually(lambda: "net1" in trial.pod_links("db"), "the link is restored")
+    assert reported(trial, "db") == in_kernel(trial.node.pods.netns("db")) == first  # It keeps its MAC.
 
     uid, runtime = trial.api.get("pods", "db", "default")["metadata"]["uid"], trial.node.runtime
     second, sandbox = reported(trial, "db"), await runtime.run_sandbox(uid=uid, namespace="default", name="db")

@@ -28,7 +28,9 @@ async def node():
     async with workplace() as make:
         trial = await make(api=ApiServer(extra=EXTRA_KINDS))
         trial.offer_uplink()
-        trial.apply(objects.device_class("reached", objects.manager_is("macvlan"), ACCESS))
+        # The devices of the definition that one test adds would refuse this class.
+        of_settings = f'device.attributes["{objects.DRIVER}"].?pool.orValue("") != "dragoman.dev/fragments"'
+        trial.apply(objects.device_class("reached", f"{objects.manager_is('macvlan')} && {of_settings}", ACCESS))
         ip(f"address add {NODE}/24 dev {UPLINK}")
         await trial.start()
         yield trial
