@@ -67,7 +67,7 @@ def test_pools_that_allow_an_overlap_share_their_addresses(api, start):
     assert [rest(one), rest(two, "copy"), rest(one, "copy")] == [{1, 2, 3, 4}, {5, 6}, set()]
 
 
-def test_a_lease_stays_on_its_network_when_its_pool_moves_and_the_agent_restarts(api, start):
+def test_a_lease_counts_on_both_networks_when_its_pool_moves_and_the_agent_restarts(api, start):
     api.put(POOLS, address_pool("lan", SUBNET, network="blue"))
     lease = start().assign()
     api.put(POOLS, address_pool("lan", SUBNET, network="red"))
@@ -75,7 +75,8 @@ def test_a_lease_stays_on_its_network_when_its_pool_moves_and_the_agent_restarts
 
     provider = start(leases=[lease])
 
-    assert (rest(provider), rest(provider, "new")) == (ALL, ALL - {host(lease)})
+    # "red" may be only a new name for the pod's wire.
+    assert rest(provider) == rest(provider, "new") == ALL - {host(lease)}
 
 
 @pytest.mark.parametrize("network", ["", "blue"])
