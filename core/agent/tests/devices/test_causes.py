@@ -7,13 +7,14 @@ import msgspec
 import pytest
 import yaml
 
-from dragoman.model.causes import Explanation, Facts
+from dragoman.model.causes import Explanation
 from dragoman.model.slices.limits import SliceWarning, WarningKind
 from dragoman.status.diagnosis import device_problems, inventory_problems, publish_problems
 from dragoman.status.node_report.causes import device_causes
 from dragoman.status.problems import summary
 from dragoman_hookspecs import Inventory, Problem
 from dragoman_kit.causes import NodeCauses, not_offered
+from dragoman_kit.reports import Facts
 
 from .publishing_node import DRIVER, Node, device
 

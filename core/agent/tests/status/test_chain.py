@@ -12,7 +12,7 @@ import dragoman_macvlan
 import dragoman_sriov
 from dragoman.cli.cluster_plugins import Row, grouped
 from dragoman.devices.publication import Decision, Intended
-from dragoman.model.causes import Explanation, Facts, warnings_of
+from dragoman.model.causes import Explanation, warnings_of
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.status.chain import Pools, diagnose
@@ -20,6 +20,7 @@ from dragoman.status.manager_progress import ManagerFacts
 from dragoman.status.packages import changed_packages
 from dragoman_explain.command import command
 from dragoman_hookspecs import Device, Inventory, Problem
+from dragoman_kit.reports import Facts
 from dragoman_testkit import objects
 from tests.objects.selectors import spellings
 

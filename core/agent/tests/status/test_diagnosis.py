@@ -2,12 +2,12 @@
 
 import pytest
 
-from dragoman.model.causes import Facts
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.settings import Settings
 from dragoman.status.diagnosis import device_problems, plugin_problems
 from dragoman.status.views import DeviceView
 from dragoman_hookspecs import Health
+from dragoman_kit.reports import Facts
 
 
 def problems(name, state, **sections):

@@ -12,17 +12,15 @@ from typing import NamedTuple
 
 import click
 
-from dragoman.cli.cluster_objects import decode
 from dragoman.cli.formats import show
 from dragoman.cli.scope import Scope
 from dragoman.plugins import PluginState
-from dragoman.status.api_objects import NodeReport
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.causes import NodeChain
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable
-from dragoman_kit.heartbeats import Heartbeat
+from dragoman_kit.reports import NodeReport
 from dragoman_kit.wording import some
 
 
@@ -59,18 +57,14 @@ def grouped(
     now = server_time or dt.datetime.now(dt.UTC)
     chains: dict[str, NodeChain] = {}
     remarks: dict[str, list[str]] = defaultdict(list)
-    for body, report in zip(reports, decode(reports, NodeReport), strict=True):
-        node = report.spec.node_name
-        if report.spec.driver != driver:
-            continue
-        heartbeat = Heartbeat.of(body, "status")
-        if heartbeat.age(now) > report.status.valid_seconds:
-            # The age is certain only if both times are by the API server's clock.
-            doubt = "" if server_time and heartbeat.is_server_time else ", or a clock is off"
+    for report in NodeReport.all_in(reports, driver):
+        node = report.node
+        if report.has_expired(now):
+            doubt = report.clock_caveat(has_server_time=server_time is not None)
             remarks[f"not checked, because the agent does not report{doubt}"].append(node)
-        elif chain := NodeChain.of(body["status"]):
-            chains[node] = chain
-            for problem in report.status.problems:
+        elif report.chain:
+            chains[node] = report.chain
+            for problem in report.problems:
                 if problem.reason == "PackageChanged":
                     remarks[problem.message].append(node)
         else:

@@ -7,50 +7,32 @@ They travel from a plugin or a check to the agent's status and the NodeReport, s
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final, NamedTuple
-
-import msgspec
+from typing import NamedTuple
 
 from dragoman_hookspecs import Device, Inventory, Problem
+from dragoman_kit._problems import NO_FACTS, OptionalFacts
 from dragoman_kit.redaction import redact_text
+from dragoman_kit.reports import Facts
 
 _MAX_NAMES, _MAX_NAME, _MAX_TEXT = 16, 128, 512
 _MAX_PODS = 256
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The fields of a plugin's ``Problem``, and the agent's own. Its JSON is the key ``facts`` beside a message.
-
-    Plugins may send none, so their absence proves nothing.
-    """
-
-    reason: str = ""
-    links: tuple[str, ...] = ()
-    entries: tuple[str, ...] = ()
-    evidence: str = ""
-    advice: str = ""
-    claim_uid: str = msgspec.field(default="", name="claimUID")
-    pod_uids: tuple[str, ...] = msgspec.field(default=(), name="podUIDs")
-    addresses: tuple[str, ...] = ()
-    pool: str = ""
-    missing_managers: tuple[str, ...] = msgspec.field(default=(), name="missingManagers")
-
-    @classmethod
-    def of(cls, cause: Problem, secrets: Sequence[str] = ()) -> Facts:
-        """Return the facts of a cause, bounded and without secrets."""
-        return cls(
-            reason=cause.reason,
-            links=tuple(link[:_MAX_NAME] for link in cause.links[:_MAX_NAMES]),
-            entries=tuple(entry[:_MAX_NAME] for entry in cause.entries[:_MAX_NAMES]),
-            pod_uids=tuple(uid[:_MAX_NAME] for uid in cause.pod_uids[:_MAX_PODS]),
-            addresses=tuple(address[:_MAX_NAME] for address in cause.addresses[:_MAX_NAMES]),
-            evidence=redact_text(cause.evidence, secrets)[:_MAX_TEXT],
-            advice=redact_text(cause.advice, secrets)[:_MAX_TEXT],
-        )
+def facts_of(cause: Problem, secrets: Sequence[str] = ()) -> Facts:
+    """Return the facts of a cause, bounded and without secrets."""
+    return Facts(
+        reason=cause.reason,
+        links=tuple(link[:_MAX_NAME] for link in cause.links[:_MAX_NAMES]),
+        entries=tuple(entry[:_MAX_NAME] for entry in cause.entries[:_MAX_NAMES]),
+        pod_uids=tuple(uid[:_MAX_NAME] for uid in cause.pod_uids[:_MAX_PODS]),
+        addresses=tuple(address[:_MAX_NAME] for address in cause.addresses[:_MAX_NAMES]),
+        evidence=redact_text(cause.evidence, secrets)[:_MAX_TEXT],
+        advice=redact_text(cause.advice, secrets)[:_MAX_TEXT],
+    )
 
 
 def note_on_cut(cause: Problem) -> str:
-    """Return a remark for the cause's message if ``Facts.of`` has had to shorten one of its lists, or ""."""
+    """Return a remark for the cause's message if ``facts_of`` has had to shorten one of its lists, or ""."""
     lists = (
         (cause.links, _MAX_NAMES, "links"),
         (cause.entries, _MAX_NAMES, "entries"),
@@ -59,11 +41,6 @@ def note_on_cut(cause: Problem) -> str:
     )
     cut = [f"{limit} of its {len(names)} {noun}" for names, limit, noun in lists if len(names) > limit]
     return f" (explain shows this for only {' and '.join(cut)})" if cut else ""
-
-
-OptionalFacts = Facts | msgspec.UnsetType
-NO_FACTS: Final = msgspec.UNSET
-"""Stands for missing facts. It is false, and left out of JSON."""
 
 
 class Explanation(NamedTuple):
@@ -89,5 +66,5 @@ def text_only_warnings(listing: Inventory) -> tuple[str, ...]:
 
 def warnings_of(listing: Inventory) -> list[Explanation]:
     """Return all of a manager's warnings."""
-    with_facts = [Explanation(cause.message + note_on_cut(cause), Facts.of(cause)) for cause in listing.causes]
+    with_facts = [Explanation(cause.message + note_on_cut(cause), facts_of(cause)) for cause in listing.causes]
     return [*with_facts, *map(Explanation, text_only_warnings(listing))]

@@ -5,15 +5,15 @@ They cover Dragoman's own kinds, its pods and its Lease, and ResourceSlices. Eac
 
 from __future__ import annotations
 
-import datetime as dt
 from collections.abc import Iterable
 from typing import Final
 
 import msgspec
 
-from dragoman.model.causes import NO_FACTS, OptionalFacts
-from dragoman.status.views import PoolUsage, ProblemView, Record
+from dragoman.status.views import PoolUsage, Record
 from dragoman_hookspecs import JsonObject
+from dragoman_kit._problems import NO_FACTS, OptionalFacts
+from dragoman_kit.reports import ReportedProblem
 
 
 class Metadata(Record, frozen=True, kw_only=True):
@@ -67,7 +67,7 @@ class ConfigStatus(Record, frozen=True, kw_only=True):
     conditions: tuple[Condition, ...] = ()
     devices: DeviceCounts = DeviceCounts()
     pools: tuple[PoolUsage, ...] = ()
-    problems: tuple[ProblemView, ...] = ()
+    problems: tuple[ReportedProblem, ...] = ()
 
 
 class Config(Record, frozen=True, kw_only=True):
@@ -82,38 +82,13 @@ class Config(Record, frozen=True, kw_only=True):
         return self.status.observed_generation == self.metadata.generation
 
 
-class AgentReport(Record, frozen=True, kw_only=True):
-    """What one agent process reports. It holds for ``valid_seconds`` after ``renew_time``."""
-
-    pod_uid: str = msgspec.field(default="", name="podUID")
-    renew_time: dt.datetime | None = None
-    valid_seconds: int = 0
-    problems: tuple[ProblemView, ...] = ()
-
-
-class ReportStatus(AgentReport, frozen=True, kw_only=True):
-    """The report of the active agent. ``candidate`` is that of an agent that fails or waits to become active."""
-
-    conditions: tuple[Condition, ...] = ()
-    notes: tuple[str, ...] = ()
-    notes_time: dt.datetime | None = None
-    candidate: AgentReport | msgspec.UnsetType | None = msgspec.UNSET
-
-
-class UnhealthyDevices(Record, frozen=True, kw_only=True):
-    """Published devices that are unhealthy for one cause."""
+class CauseGroup(Record, frozen=True, kw_only=True, omit_defaults=True):
+    """One cause, with the published ``devices`` that it makes unhealthy, or the ``entries`` that it withholds."""
 
     cause: str
     facts: OptionalFacts = NO_FACTS
-    devices: tuple[str, ...]
-
-
-class WithheldEntries(Record, frozen=True, kw_only=True):
-    """Named entries of the managers' settings that have no published device for one cause."""
-
-    cause: str
-    facts: OptionalFacts = NO_FACTS
-    entries: tuple[str, ...]
+    devices: tuple[str, ...] = ()
+    entries: tuple[str, ...] = ()
 
 
 class DeviceCauses(Record, frozen=True, kw_only=True):
@@ -121,24 +96,10 @@ class DeviceCauses(Record, frozen=True, kw_only=True):
 
     links: tuple[str, ...] | None = None
     """The names of the host's links, or None if they are unknown."""
-    unhealthy: tuple[UnhealthyDevices, ...] = ()
-    withheld: tuple[WithheldEntries, ...] = ()
+    unhealthy: tuple[CauseGroup, ...] = ()
+    withheld: tuple[CauseGroup, ...] = ()
     notes: tuple[str, ...] = ()
     """What was left out of these lists for lack of room. They are added to the report's own notes."""
-
-
-class ReportSpec(Record, frozen=True, kw_only=True):
-    """Whose report it is."""
-
-    node_name: str
-    driver: str
-
-
-class NodeReport(Record, frozen=True, kw_only=True):
-    """The problems of one driver on one node."""
-
-    spec: ReportSpec
-    status: ReportStatus = ReportStatus()
 
 
 # --- pods and leases -----------------------------------------------------------------------------------------------
@@ -246,10 +207,10 @@ class Lease(Record, frozen=True, kw_only=True):
     spec: _LeaseSpec = _LeaseSpec()
 
     @property
-    def problems(self) -> tuple[ProblemView, ...]:
+    def problems(self) -> tuple[ReportedProblem, ...]:
         """What its holder reports; nothing if the annotation is missing or damaged."""
         try:
-            return msgspec.json.decode(self.metadata.annotations[PROBLEMS_ANNOTATION], type=tuple[ProblemView, ...])
+            return msgspec.json.decode(self.metadata.annotations[PROBLEMS_ANNOTATION], type=tuple[ReportedProblem, ...])
         except (KeyError, msgspec.MsgspecError):
             return ()
 

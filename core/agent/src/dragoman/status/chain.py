@@ -20,7 +20,6 @@ from typing import Final, NamedTuple
 import msgspec
 
 from dragoman.devices.publication import Decision, Intended
-from dragoman.model.causes import Facts
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
 from dragoman.model.problems import Problem
 from dragoman.model.spelling import near_miss
@@ -31,6 +30,7 @@ from dragoman.status.manager_progress import ManagerFacts, bounded_stop, loss_st
 from dragoman_kit import schema
 from dragoman_kit._chain import NodeChain, Pool, Step, Stop
 from dragoman_kit.json_access import text_at
+from dragoman_kit.reports import Facts
 from dragoman_kit.wording import some
 
 _MAX_POOLS: Final = 64

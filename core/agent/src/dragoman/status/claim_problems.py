@@ -11,13 +11,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from dragoman.model.causes import Facts
+from dragoman.model.causes import facts_of
 from dragoman.model.claims.claim import Claim, ClaimRef, Consumer
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Failure
 from dragoman.model.packages import package_note
 from dragoman.model.problems import Problem
 from dragoman.reconcile import reallocated
 from dragoman.reconcile.engine import Engine
+from dragoman_kit.reports import Facts
 from dragoman_kit.wording import some
 
 FAILURE_LIFETIME = 180.0
@@ -123,7 +124,7 @@ class ClaimProblems:
                         message=message,
                         advice=warning.advice,
                         claim=uid,
-                        facts=Facts.of(warning),
+                        facts=facts_of(warning),
                     )
 
     def _of_link_plugins(self) -> Iterator[Problem]:

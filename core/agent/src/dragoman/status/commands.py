@@ -18,15 +18,7 @@ from dragoman.settings.redaction import redact_settings
 from dragoman.status.inspector import Inspector
 from dragoman.status.monitoring.scrapes import Monitoring
 from dragoman.status.verify import Verification
-from dragoman.status.views import (
-    AgentStatus,
-    NodeOverview,
-    ProblemView,
-    ReleaseResult,
-    SettingsState,
-    TakenDevice,
-    VerifyResult,
-)
+from dragoman.status.views import AgentStatus, NodeOverview, ReleaseResult, SettingsState, TakenDevice, VerifyResult
 from dragoman_hookspecs import JsonObject, json_key
 
 
@@ -75,7 +67,7 @@ class Commands:
             nri=_json(inspector.nri.state),
             published=_json(inspector.publisher.state),
             settings=SettingsState(error=live.file_error or live.node_config_error, need_restart=live.need_restart),
-            problems=tuple(map(ProblemView.of, inspector.reported.current())),
+            problems=tuple(problem.reported() for problem in inspector.reported.current()),
             monitoring_port=self.monitoring.listeners.port,
             waiting_sandboxes=engine.sandboxes.waiting(),
             pending_status=engine.context.status.pending,
@@ -94,7 +86,7 @@ class Commands:
             node_config_generation=live.node_config["metadata"]["generation"] if live.node_config else None,
             pools=state.pools,
             notes=(*self.notes, *state.notes),
-            problems=tuple(map(ProblemView.of, state.problems)),
+            problems=tuple(problem.reported() for problem in state.problems),
         )
 
     async def _settings(self, call: Call) -> JsonObject:

@@ -11,7 +11,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from dragoman.devices.publication import Decision, Intended
-from dragoman.model.causes import NO_FACTS, Explanation, Facts, note_on_cut
+from dragoman.model.causes import Explanation, facts_of, note_on_cut
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.pools import PoolConfig, matches
 from dragoman.model.packages import package_note
@@ -29,7 +29,9 @@ from dragoman.text import bounded
 from dragoman_hookspecs import Health
 from dragoman_kit import schema
 from dragoman_kit._chain import how_to_install
+from dragoman_kit._problems import NO_FACTS
 from dragoman_kit.redaction import redact_text, secrets_in
+from dragoman_kit.reports import Facts
 from dragoman_kit.wording import some
 
 WITHHELD_ADVICE = "remove the cause, or leave the device out of its manager's settings"
@@ -81,7 +83,7 @@ def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[Problem]:
                 text, advice = (bounded(redact_text(part, secrets)) for part in (problem.message, problem.advice))
                 message = f"plugin {plugin.status.name}: {text}{note_on_cut(problem)}"
                 has_facts = any((problem.links, problem.entries, problem.evidence, problem.pod_uids, problem.addresses))
-                facts = Facts.of(problem, secrets) if has_facts else NO_FACTS
+                facts = facts_of(problem, secrets) if has_facts else NO_FACTS
                 yield Problem(reason=problem.reason, message=message, advice=advice, facts=facts)
 
 

@@ -15,8 +15,8 @@ from dragoman.aio.clock import Clock
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.problems import Problem
 from dragoman.status.api_objects import Condition, condition
-from dragoman.status.views import ProblemView
 from dragoman_kit.redaction import redact_text
+from dragoman_kit.reports import ReportedProblem
 
 _MAX_MESSAGE: Final = 2048
 _MAX_ADVICE: Final = 512
@@ -112,7 +112,7 @@ def _transient_key(problem: Problem) -> tuple[str, str] | None:
     return None
 
 
-def summary(problems: Sequence[Problem], limit: int) -> tuple[ProblemView, ...]:
+def summary(problems: Sequence[Problem], limit: int) -> tuple[ReportedProblem, ...]:
     """Cut problems down for an object's status, in their order. Many of one reason do not crowd out another reason.
 
     The last message counts those that are left out.
@@ -128,7 +128,7 @@ def summary(problems: Sequence[Problem], limit: int) -> tuple[ProblemView, ...]:
 
     shown = [
         msgspec.structs.replace(
-            ProblemView.of(problem),
+            problem.reported(),
             message=redact_text(problem.message)[:_MAX_MESSAGE],
             advice=problem.advice[:_MAX_ADVICE],
         )
@@ -140,7 +140,9 @@ def summary(problems: Sequence[Problem], limit: int) -> tuple[ProblemView, ...]:
     return tuple(shown)
 
 
-def health(problems: Sequence[ProblemView], *, old: Sequence[Condition], now: str, generation: int = 0) -> Condition:
+def health(
+    problems: Sequence[ReportedProblem], *, old: Sequence[Condition], now: str, generation: int = 0
+) -> Condition:
     """Return the condition ``Healthy``, which names the first problem."""
     reason, message = (problems[0].reason, problems[0].message) if problems else ("", "")
     return new_condition("Healthy", reason, message, old=old, now=now, generation=generation)

@@ -13,14 +13,16 @@ from dragoman.devices.scanner import Degraded
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
-from dragoman.model.causes import NO_FACTS, Explanation, Facts
+from dragoman.model.causes import Explanation, facts_of
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.slices.attribute_json import attribute_json
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.status.usage import amount
 from dragoman.status.views import AllocationView, DeviceView
 from dragoman_hookspecs import Health, HealthReport
+from dragoman_kit._problems import NO_FACTS
 from dragoman_kit.redaction import redact
+from dragoman_kit.reports import Facts
 
 
 def plugin_views(statuses: Sequence[PluginStatus], degraded: Mapping[str, Degraded]) -> list[PluginStatus]:
@@ -78,7 +80,7 @@ def _with_scan_state(status: PluginStatus, degraded: Degraded | None) -> PluginS
 
 def _note(decision: Decision, report: HealthReport, degraded: Degraded | None) -> Explanation:
     """Return the note of a device's row: why it is not published, or else what is known of its health."""
-    of_health = Explanation(report.message, Facts.of(report.cause) if report.cause else NO_FACTS)
+    of_health = Explanation(report.message, facts_of(report.cause) if report.cause else NO_FACTS)
     if decision.intended is Intended.DRAINING and report.health is Health.UNHEALTHY:
         return of_health  # the device is no longer offered, but the claims that still use it are affected
     if decision.refusal:

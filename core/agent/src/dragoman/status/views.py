@@ -9,34 +9,13 @@ from __future__ import annotations
 import msgspec
 
 from dragoman.model.allocations.states import AllocationState, AttachmentState
-from dragoman.model.causes import NO_FACTS, Facts, OptionalFacts
-from dragoman.model.problems import Problem
 from dragoman_hookspecs import Health, JsonObject
+from dragoman_kit._problems import NO_FACTS, OptionalFacts
+from dragoman_kit.reports import ReportedProblem
 
 
 class Record(msgspec.Struct, frozen=True, rename="camel"):
     """A record with camelCase keys in JSON."""
-
-
-class ProblemView(Record, frozen=True, kw_only=True):
-    """A problem as it is shown and stored."""
-
-    reason: str
-    message: str
-    advice: str = ""
-    facts: OptionalFacts = NO_FACTS
-
-    @classmethod
-    def of(cls, problem: Problem) -> ProblemView:
-        """Return the view of a problem. The UID of its claim becomes one of the facts."""
-        facts = problem.facts
-        if problem.claim:
-            facts = msgspec.structs.replace(facts or Facts(), claim_uid=problem.claim)
-        return cls(reason=problem.reason, message=problem.message, advice=problem.advice, facts=facts)
-
-    def without_facts(self) -> ProblemView:
-        """Return what an agent of any release would report."""
-        return msgspec.structs.replace(self, facts=NO_FACTS)
 
 
 class Amount(Record, frozen=True, kw_only=True):
@@ -109,7 +88,7 @@ class Overview(Record, frozen=True, kw_only=True):
     """What ``dragoman status`` shows of both a node and the cluster. ``notes`` do not change the exit code."""
 
     pools: tuple[PoolUsage, ...] = ()
-    problems: tuple[ProblemView, ...] = ()
+    problems: tuple[ReportedProblem, ...] = ()
     networks: tuple[NetworkUsage, ...] = ()
     notes: tuple[str, ...] = ()
 
@@ -163,7 +142,7 @@ class AgentStatus(Record, frozen=True, kw_only=True):
     nri: JsonObject
     published: JsonObject
     settings: SettingsState
-    problems: tuple[ProblemView, ...]
+    problems: tuple[ReportedProblem, ...]
     monitoring_port: int | None
     waiting_sandboxes: dict[str, str]
     pending_status: int

@@ -20,18 +20,11 @@ from dragoman.cli.scope import Scope, scope_options
 from dragoman.cli.status import cluster_overview
 from dragoman.cli.status.plugins import StatusPlugins
 from dragoman.settings.kinds import FRAGMENTS_POOL
-from dragoman.status.views import (
-    ClusterOverview,
-    DeviceView,
-    NetworkUsage,
-    NodeOverview,
-    OneNodeOverview,
-    Overview,
-    ProblemView,
-)
+from dragoman.status.views import ClusterOverview, DeviceView, NetworkUsage, NodeOverview, OneNodeOverview, Overview
 from dragoman_hookspecs import Cluster, DragomanError, rules
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable, table
+from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.wording import some
 
 PROBLEMS_FOUND = 3
@@ -120,7 +113,7 @@ def _watch(read: Callable[[], Overview], interval: float, output: str) -> None:
         try:
             overview = read()
         except DragomanError as error:
-            overview = Overview(problems=(ProblemView(reason="Unreachable", message=str(error)),))
+            overview = Overview(problems=(ReportedProblem(reason="Unreachable", message=str(error)),))
 
         if overview != shown:
             if output == "table" and sys.stdout.isatty():

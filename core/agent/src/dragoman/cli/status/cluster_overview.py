@@ -20,22 +20,15 @@ import msgspec
 from dragoman.cli import cluster_devices
 from dragoman.cli.cluster_objects import ClusterObjects, decode
 from dragoman.cli.status.down_nodes import DownNodes
-from dragoman.model.causes import NO_FACTS, OptionalFacts
 from dragoman.model.claims.claim import Claim
 from dragoman.settings.spelling import suggestion
-from dragoman.status.api_objects import (
-    AgentReport,
-    Config,
-    Lease,
-    NodeReport,
-    Pod,
-    ReportStatus,
-    condition,
-)
+from dragoman.status.api_objects import Config, Lease, Pod, condition
 from dragoman.status.usage import pool_usage
-from dragoman.status.views import ClusterOverview, DeviceView, OneNodeOverview, ProblemView
+from dragoman.status.views import ClusterOverview, DeviceView, OneNodeOverview
 from dragoman_hookspecs import DragomanError, Health
+from dragoman_kit._problems import NO_FACTS, OptionalFacts
 from dragoman_kit.heartbeats import Heartbeat
+from dragoman_kit.reports import NodeReport, ReportedProblem
 from dragoman_kit.wording import some
 
 _CONFIG_ADVICE: Final = {
@@ -51,7 +44,7 @@ _TAKEOVER: Final = 25
 """Seconds after a Lease's last renewal by which another replica of the controller should have taken it over."""
 _COMPARE_CLOCKS: Final = "compare the clocks of its node, the API server and this machine"
 
-_ByNode = Mapping[str, Sequence[ProblemView]]
+_ByNode = Mapping[str, Sequence[ReportedProblem]]
 
 
 def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
@@ -80,7 +73,7 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
     elif not devices and not any(node.active or node.pods for node in nodes.values()):
         message = f"no node has an agent or a device of {driver}"
         advice = "install Dragoman, or pass --driver if the driver has another name"
-        problems.append(ProblemView(reason="NoDevices", message=message, advice=advice))
+        problems.append(ReportedProblem(reason="NoDevices", message=message, advice=advice))
 
     return ClusterOverview(
         driver=driver,
@@ -128,20 +121,16 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
     )
 
 
-def _forbidden(objects: ClusterObjects) -> ProblemView:
+def _forbidden(objects: ClusterObjects) -> ReportedProblem:
     message = f"this view is incomplete: you may not list {', '.join(objects.unreadable)}"
-    return ProblemView(reason="Forbidden", message=message, advice="use an account that may")
+    return ReportedProblem(reason="Forbidden", message=message, advice="use an account that may")
 
 
 @dataclass(slots=True)
 class _Node:
     """All that the API server has about the agent of one node."""
 
-    report: ReportStatus | None = None
-    """The status of its NodeReport."""
-    heartbeat: Heartbeat = field(default_factory=Heartbeat)
-    candidate_heartbeat: Heartbeat = field(default_factory=Heartbeat)
-    """The heartbeat of a new agent that is waiting to take over."""
+    report: NodeReport | None = None
     config: Config | None = None
     """Its NodeConfig."""
     pods: dict[str, Pod] = field(default_factory=dict)
@@ -149,9 +138,9 @@ class _Node:
     devices: list[DeviceView] = field(default_factory=list)
 
     @property
-    def active(self) -> ReportStatus | None:
+    def active(self) -> NodeReport | None:
         """The active agent's report, unless its pod was replaced by one in which the reports are blocked."""
-        if self.report is None or self.report.renew_time is None:
+        if self.report is None or not self.report.is_written:
             return None
         has_lost_pod = bool(self.report.pod_uid) and self.report.pod_uid not in self.pods
         if has_lost_pod and any(pod.ready for pod in self.pods.values()):
@@ -169,12 +158,8 @@ def _nodes(
 ) -> Mapping[str, _Node]:
     """Group the reports, NodeConfigs, agent pods and devices by node."""
     nodes: dict[str, _Node] = defaultdict(_Node)
-    for body, report in zip(objects.reports, decode(objects.reports, NodeReport), strict=True):
-        if report.spec.driver == driver:
-            node = nodes[report.spec.node_name]
-            node.report = report.status
-            node.heartbeat = Heartbeat.of(body, "status")
-            node.candidate_heartbeat = Heartbeat.of(body, "status", "candidate")
+    for report in NodeReport.all_in(objects.reports, driver):
+        nodes[report.node].report = report
     for config in decode(objects.node_configs, Config):
         nodes[config.metadata.name].config = config
     for pod in pods:
@@ -210,15 +195,15 @@ def _node_problems(nodes: Mapping[str, _Node], objects: ClusterObjects, pods: Se
     return problems
 
 
-def _merged(of_nodes: _ByNode) -> Iterator[ProblemView]:
+def _merged(of_nodes: _ByNode) -> Iterator[ReportedProblem]:
     """Merge the equal problems of many nodes into one, and yield those about agents that are down first.
 
     A problem's ``facts`` are its details for programs. A merged problem keeps them only if all its nodes have the same.
     """
-    groups: dict[ProblemView, dict[str, OptionalFacts]] = defaultdict(dict)
+    groups: dict[ReportedProblem, dict[str, OptionalFacts]] = defaultdict(dict)
     for name, problems in of_nodes.items():
         for problem in problems:
-            groups[problem.without_facts()][name] = problem.facts
+            groups[msgspec.structs.replace(problem, facts=NO_FACTS)][name] = problem.facts
 
     for problem in sorted(groups, key=lambda group: group.reason != "AgentDown"):
         facts_by_node = groups[problem]
@@ -228,12 +213,12 @@ def _merged(of_nodes: _ByNode) -> Iterator[ProblemView]:
         yield msgspec.structs.replace(problem, message=message, facts=facts)
 
 
-def _stopped_for_uninstall(node: _Node) -> ProblemView | None:
+def _stopped_for_uninstall(node: _Node) -> ReportedProblem | None:
     pods = list(node.pods.values())
     if not pods or not all(pod.uninstalls for pod in pods):
         return None
     options = f"--namespace {pods[0].metadata.namespace} --daemonset {pods[0].daemon_set_name}"
-    return ProblemView(
+    return ReportedProblem(
         reason="AgentDown",
         message="the agent was stopped for an uninstall",
         advice="finish it with helm uninstall or by deleting the manifests, or undo it with: "
@@ -241,21 +226,16 @@ def _stopped_for_uninstall(node: _Node) -> ProblemView | None:
     )
 
 
-def _agent_down(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> ProblemView | None:
+def _agent_down(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> ReportedProblem | None:
     """Return the problem ``AgentDown`` if other objects show that the agent is down, or its heartbeat is too old."""
     message = _why_down(node, objects, runs_in_pods=runs_in_pods)
     advice = "check the agent and its way to the API server; if the node needs none, delete its NodeReport"
-    if not message and node.active and node.heartbeat.age(objects.read_at) > node.active.valid_seconds:
+    if not message and node.active and node.active.has_expired(objects.read_at):
         message = "the agent has stopped reporting"
-        if _compares_two_clocks(node.heartbeat, objects):
-            message += ", or a clock is off"
+        if caveat := node.active.clock_caveat(has_server_time=objects.has_server_time):
+            message += caveat
             advice = f"check the agent and its way to the API server, and {_COMPARE_CLOCKS}"
-    return ProblemView(reason="AgentDown", message=message, advice=advice) if message else None
-
-
-def _compares_two_clocks(heartbeat: Heartbeat, objects: ClusterObjects) -> bool:
-    """Return whether the heartbeat's age depends on another clock than the API server's, and so may be wrong."""
-    return not (heartbeat.is_server_time and objects.has_server_time)
+    return ReportedProblem(reason="AgentDown", message=message, advice=advice) if message else None
 
 
 def _why_down(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> str:
@@ -285,11 +265,11 @@ def _why_down_unreported(node: _Node, objects: ClusterObjects, *, runs_in_pods: 
     return ""
 
 
-def _of_node(node: _Node, down: ProblemView | None) -> Iterator[ProblemView]:
+def _of_node(node: _Node, down: ReportedProblem | None) -> Iterator[ReportedProblem]:
     """Yield a node's problems from the best source that it has: its report, its NodeConfig, or its devices' taints."""
     if node.config and not node.config.observed:
         advice = "check the node's name and that its agent runs"
-        yield ProblemView(reason="NotObserved", message="no agent has read the NodeConfig", advice=advice)
+        yield ReportedProblem(reason="NotObserved", message="no agent has read the NodeConfig", advice=advice)
     if down:
         yield down
     elif node.active:
@@ -297,12 +277,12 @@ def _of_node(node: _Node, down: ProblemView | None) -> Iterator[ProblemView]:
     elif node.config and node.config.observed:
         yield from node.config.status.problems
     elif any(device.health is Health.UNHEALTHY for device in node.devices):
-        yield ProblemView(
+        yield ReportedProblem(
             reason="DeviceUnhealthy", message="devices are tainted", advice="run dragoman status on the node"
         )
 
 
-def _candidate_problems(node: _Node, objects: ClusterObjects, *, alone: bool) -> Sequence[ProblemView]:
+def _candidate_problems(node: _Node, objects: ClusterObjects, *, alone: bool) -> Sequence[ReportedProblem]:
     """Return the problems of a *candidate*: a new agent that is waiting to take over the node.
 
     A candidate that has exited cannot withdraw its report. So the report counts only while the candidate's pod exists
@@ -310,16 +290,15 @@ def _candidate_problems(node: _Node, objects: ClusterObjects, *, alone: bool) ->
     ``alone``, which means that no other agent serves the node.
     """
     candidate = node.report.candidate if node.report else None
-    if not isinstance(candidate, AgentReport):
+    if candidate is None:
         return ()
     if candidate.pod_uid and "pods" not in objects.unreadable:
         pod = node.pods.get(candidate.pod_uid)
         return candidate.problems if pod and not pod.ready else ()
-    is_valid = node.candidate_heartbeat.age(objects.read_at) <= candidate.valid_seconds
-    return candidate.problems if alone or is_valid else ()
+    return candidate.problems if alone or not candidate.has_expired(objects.read_at) else ()
 
 
-def _pod_problems(pods: Sequence[Pod]) -> Iterator[ProblemView]:
+def _pod_problems(pods: Sequence[Pod]) -> Iterator[ReportedProblem]:
     unready = [
         f"{pod.metadata.path} on {pod.spec.node_name or 'no node'}"
         for pod in pods
@@ -327,7 +306,7 @@ def _pod_problems(pods: Sequence[Pod]) -> Iterator[ProblemView]:
     ]
     if unready:
         advice = "kubectl describe pod shows the answer of the readiness probe"
-        yield ProblemView(reason="PodNotReady", message=f"not ready: pod {some(unready)}", advice=advice)
+        yield ReportedProblem(reason="PodNotReady", message=f"not ready: pod {some(unready)}", advice=advice)
 
 
 @dataclass(frozen=True, slots=True)
@@ -338,10 +317,10 @@ class _Election:
     age: float
     """Seconds since the Lease was renewed."""
     compares_two_clocks: bool
-    problems: Sequence[ProblemView]
+    problems: Sequence[ReportedProblem]
 
 
-def _controller_problems(objects: ClusterObjects, pods: Sequence[Pod], down: DownNodes) -> Iterator[ProblemView]:
+def _controller_problems(objects: ClusterObjects, pods: Sequence[Pod], down: DownNodes) -> Iterator[ReportedProblem]:
     """Yield the problems that the leading controller reports, or that there is no leader.
 
     Nothing is yielded if there is neither a Lease nor a pod of the controller: then none is installed, or it runs
@@ -368,14 +347,14 @@ def _controller_leases(objects: ClusterObjects, controllers: Sequence[Pod]) -> I
             yield _Election(
                 has_holder=bool(lease.spec.holder_identity),
                 age=heartbeat.age(objects.read_at),
-                compares_two_clocks=_compares_two_clocks(heartbeat, objects),
+                compares_two_clocks=not (heartbeat.is_server_time and objects.has_server_time),
                 problems=lease.problems,
             )
 
 
 def _without_leader(
     objects: ClusterObjects, controllers: Sequence[Pod], leases: Sequence[_Election]
-) -> Iterator[ProblemView]:
+) -> Iterator[ReportedProblem]:
     """Yield the problem that no replica of the controller holds a fresh Lease.
 
     Nothing is yielded if a pod is ready, and either leader election is off or the user may not list the Leases.
@@ -398,23 +377,23 @@ def _without_leader(
     if any(lease.has_holder and lease.compares_two_clocks for lease in leases):
         message = f"unless a clock is off, {message}"
         advice = f"{_COMPARE_CLOCKS}; if they agree, {advice}"
-    yield ProblemView(reason=reason, message=message, advice=advice)
+    yield ReportedProblem(reason=reason, message=message, advice=advice)
 
 
-def _config_problems(configs: Sequence[Config]) -> Iterator[ProblemView]:
+def _config_problems(configs: Sequence[Config]) -> Iterator[ReportedProblem]:
     for config in configs:
         title, applied = f"ClusterConfig {config.metadata.name}", condition(config.status.conditions, "Applied")
         if not config.observed:
             advice = "check that dragoman controller runs, with the plugin dragoman-cluster-config"
-            yield ProblemView(reason="NotObserved", message=f"{title} has not been processed", advice=advice)
+            yield ReportedProblem(reason="NotObserved", message=f"{title} has not been processed", advice=advice)
         elif applied.message:
             # A condition that is not false has a message only to say that the selector matches no node.
             reason = applied.reason if applied.status == "False" else "NoNodes"
             advice = _CONFIG_ADVICE.get(reason, "compare it with the nodes' labels")
-            yield ProblemView(reason=reason, message=f"{title}: {applied.message}", advice=advice)
+            yield ReportedProblem(reason=reason, message=f"{title}: {applied.message}", advice=advice)
 
 
-def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: _ByNode) -> Iterator[ProblemView]:
+def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: _ByNode) -> Iterator[ReportedProblem]:
     """Yield the failing claims that no node's report names: a report may be cut short, or an agent may write none."""
     reported = [problem for problems in of_nodes.values() for problem in problems if problem.reason == "ClaimFailing"]
     uids = {problem.facts.claim_uid for problem in reported if problem.facts}
@@ -425,4 +404,4 @@ def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: _ByNode) -> 
         failure = next((entry.failure for entry in claim.entries_of(driver) if entry.failure), "")
         message = f"{claim.ref}: {failure}"
         if failure and claim.ref.uid not in uids and message not in shown:
-            yield ProblemView(reason="ClaimFailing", message=message, advice="see the events of its pod")
+            yield ReportedProblem(reason="ClaimFailing", message=message, advice="see the events of its pod")

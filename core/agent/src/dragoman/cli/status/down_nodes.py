@@ -13,8 +13,8 @@ from dataclasses import replace
 from dragoman.cli.cluster_objects import ClusterObjects
 from dragoman.model.claims.claim import Claim
 from dragoman.status.api_objects import Pod
-from dragoman.status.views import ProblemView
 from dragoman_kit.nodes import NODE_DOWN, NodeState
+from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.wording import some
 
 _SYMPTOMS = ("PodNotReady", "AgentDown")
@@ -46,7 +46,7 @@ class DownNodes:
         """Return the claims of other nodes."""
         return [claim for claim in claims if not any(result.pool in self for result in claim.results_of(driver))]
 
-    def problems(self) -> Iterator[ProblemView]:
+    def problems(self) -> Iterator[ReportedProblem]:
         """Yield one problem for each group of nodes that are in the same state."""
         groups: dict[str, list[NodeState]] = defaultdict(list)
         for _, state in sorted(self._states.items()):
@@ -58,9 +58,9 @@ class DownNodes:
                 message += "; the controller has not moved from there yet"
             # One advice serves all nodes of the group, so its commands have a placeholder instead of a node's name.
             example = replace(states[0], name="NAME") if len(states) > 1 else states[0]
-            yield ProblemView(reason=NODE_DOWN, message=message, advice=example.advice)
+            yield ReportedProblem(reason=NODE_DOWN, message=message, advice=example.advice)
 
-    def notes(self, problems: Sequence[ProblemView]) -> Iterator[str]:
+    def notes(self, problems: Sequence[ReportedProblem]) -> Iterator[str]:
         """Yield a note if the user may not list Nodes, and a problem could come from a node that is down."""
         if not self._is_checked and any(problem.reason in _SYMPTOMS for problem in problems):
             yield "whether a whole node is down was not checked: you may not list nodes"
@@ -70,8 +70,8 @@ class DownNodes:
 
 
 def without_failed_prepares(
-    problems: Sequence[ProblemView], pod_uids: Collection[str], claims: Sequence[Claim]
-) -> tuple[ProblemView, ...]:
+    problems: Sequence[ReportedProblem], pod_uids: Collection[str], claims: Sequence[Claim]
+) -> tuple[ReportedProblem, ...]:
     """Leave out the ``PrepareFailed`` problems of the pods with these UIDs, which wait for a node that is down.
 
     The agents that report those problems do not know about that node, so they cannot name the real cause.

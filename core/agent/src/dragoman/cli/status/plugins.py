@@ -17,13 +17,14 @@ from dragoman.cli.cluster_devices import DeviceId
 from dragoman.cli.cluster_objects import ClusterObjects, DeviceUsage, list_slices
 from dragoman.cli.status.down_nodes import without_failed_prepares
 from dragoman.status.usage import link_counts
-from dragoman.status.views import DeviceView, NetworkUsage, NodeOverview, Overview, ProblemView
+from dragoman.status.views import DeviceView, NetworkUsage, NodeOverview, Overview
 from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, ObjectKind, Problem
 from dragoman_kit.commands.kinds import EVENTS, PODS, RESOURCE_CLAIMS, RESOURCE_SLICES
 from dragoman_kit.commands.reader import CompactReader, Forbidden
 from dragoman_kit.commands.terminal import status_line
 from dragoman_kit.nodes import NODE_DOWN
 from dragoman_kit.redaction import described, redact_text
+from dragoman_kit.reports import ReportedProblem
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,7 +88,7 @@ class StatusPlugins:
                     networks.append(_usage(record, usage.devices, knows_claims=RESOURCE_CLAIMS not in denied))
                 case Problem() if record.reason not in reported:
                     message, advice = redact_text(record.message), redact_text(record.advice)
-                    problems.append(ProblemView(reason=record.reason, message=message, advice=advice))
+                    problems.append(ReportedProblem(reason=record.reason, message=message, advice=advice))
                 case Cause():
                     notes.append(f"{record.text}; {record.advice}" if record.advice else record.text)
 

@@ -27,7 +27,6 @@ from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import LogOnce
 from dragoman.model.allocations.rebuild import own_entries
 from dragoman.model.allocations.records import AllocationRow
-from dragoman.model.causes import Facts
 from dragoman.model.claims.claim import Claim, NodeClaimsRead
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
@@ -40,6 +39,7 @@ from dragoman.reconcile.ledger_check.rows import RowCorrector, has_other_consume
 from dragoman.reconcile.rebuild import CALL_TIMEOUT
 from dragoman.reconcile.worker import Request
 from dragoman_hookspecs import DragomanError
+from dragoman_kit.reports import Facts
 from dragoman_kit.wording import some
 
 ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]

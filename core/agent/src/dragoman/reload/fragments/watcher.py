@@ -24,7 +24,7 @@ from dragoman.aio.tasks import Background
 from dragoman.aio.wakeup import Wakeup
 from dragoman.devices.node_facts import NodeFactsTracker
 from dragoman.kube.client.rest import KubeClient
-from dragoman.model.causes import Explanation, Facts
+from dragoman.model.causes import Explanation
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.packages import INSTALL_OR_UNBLOCK, no_plugin_for, package_note
 from dragoman.model.problems import Problem
@@ -38,6 +38,7 @@ from dragoman.reload.live_settings import LiveSettings
 from dragoman.settings import Loaded, Settings
 from dragoman.settings.installed import MANAGER_PART, Installed
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_kit.reports import Facts
 
 REASON = "FragmentNotApplied"
 SETTLE = 0.2

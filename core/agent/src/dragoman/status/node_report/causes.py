@@ -17,11 +17,12 @@ from typing import Final
 import msgspec
 
 from dragoman.devices.publication import Decision
-from dragoman.model.causes import Explanation, OptionalFacts
+from dragoman.model.causes import Explanation
 from dragoman.model.devices.host_links import moved_link
-from dragoman.status.api_objects import DeviceCauses, UnhealthyDevices, WithheldEntries
+from dragoman.status.api_objects import CauseGroup, DeviceCauses
 from dragoman.status.views import DeviceView
 from dragoman_hookspecs import Health
+from dragoman_kit._problems import OptionalFacts
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.redaction import redact_text
 
@@ -64,12 +65,8 @@ def device_causes(
     return DeviceCauses(
         notes=tuple(notes),
         links=own_links,
-        unhealthy=tuple(
-            UnhealthyDevices(cause=why, facts=facts, devices=names) for why, facts, names in _grouped(unhealthy)
-        ),
-        withheld=tuple(
-            WithheldEntries(cause=why, facts=facts, entries=names) for why, facts, names in _grouped(withheld)
-        ),
+        unhealthy=tuple(CauseGroup(cause=why, facts=facts, devices=names) for why, facts, names in _grouped(unhealthy)),
+        withheld=tuple(CauseGroup(cause=why, facts=facts, entries=names) for why, facts, names in _grouped(withheld)),
     )
 
 

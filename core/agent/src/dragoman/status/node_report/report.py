@@ -38,13 +38,14 @@ from dragoman.kube.client.retry import OverloadBackoff
 from dragoman.kube.events import EventWriter
 from dragoman.model.problems import Problem
 from dragoman.settings import Settings
-from dragoman.status.api_objects import AgentReport, Condition, DeviceCauses, ReportStatus
+from dragoman.status.api_objects import Condition, DeviceCauses
 from dragoman.status.chain import Diagnosis
 from dragoman.status.node_report.client import NodeReportClient
 from dragoman.status.problems import health, node_subject, problem_event, summary
-from dragoman.status.views import ProblemView
+from dragoman.status.views import Record
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.causes import NodeChain
+from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.timestamps import format_time
 
 _HEARTBEAT_IN_POD, _HEARTBEAT = 300.0, 10.0
@@ -69,6 +70,15 @@ _EXIT_TIMEOUT: Final = 3.0
 _NO_CAUSES: Final = DeviceCauses()
 
 
+class _Renewal(Record, frozen=True, kw_only=True):
+    """What both the active agent and a candidate write. It holds for ``valid_seconds`` after ``renew_time``."""
+
+    pod_uid: str = msgspec.field(name="podUID")
+    renew_time: dt.datetime
+    valid_seconds: int
+    problems: tuple[ReportedProblem, ...]
+
+
 class NodeReportWriter:
     """Writes the NodeReport when a write is due, however often it is called.
 
@@ -82,7 +92,7 @@ class NodeReportWriter:
         self._clock = clock
         self._settings = settings
         self._notes = notes
-        self._written: tuple[ProblemView, ...] | None = None
+        self._written: tuple[ReportedProblem, ...] | None = None
         """The problems of the last write, or None if what the stored report holds is not known."""
         self._written_at = -math.inf
         """The monotonic time of the last write."""
@@ -127,19 +137,16 @@ class NodeReportWriter:
             return
 
         conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
+        body = msgspec.to_builtins(causes) | msgspec.to_builtins(report)
+        body |= msgspec.to_builtins({"conditions": conditions, "notes": notes})
         # Only an agent's first write removes the ``candidate``. An old agent that has taken the node back leaves the
         # field, which shows why the upgrade failed.
+        if is_first_write:
+            body["candidate"] = None
+
         # ``notesTime`` and ``chainTime`` are for the commands and the controller of 0.1.7, which otherwise ignore the
         # notes and the chain. That controller would then generate Multus networks without their routing parameters.
-        status = ReportStatus(
-            **msgspec.structs.asdict(report),
-            conditions=conditions,
-            notes=notes,
-            notes_time=report.renew_time if notes else None,
-            candidate=None if is_first_write else msgspec.UNSET,
-        )
-
-        body = msgspec.to_builtins(causes) | msgspec.to_builtins(status)
+        body["notesTime"] = body["renewTime"] if notes else None
         if chain:
             body |= {"chain": _with_defaults(chain), "chainTime": body["renewTime"]}
         if await self._send(body, report):
@@ -154,7 +161,7 @@ class NodeReportWriter:
 
     def _report_if_due(
         self, problems: Sequence[Problem], *, at_once: bool = False, details_changed: bool = False
-    ) -> AgentReport | None:
+    ) -> _Renewal | None:
         """Return the report to write now, or None if none is due."""
         settings = self._settings()
         now = self._clock.monotonic()
@@ -173,14 +180,14 @@ class NodeReportWriter:
 
         # The report stays valid if up to three heartbeats are missed, within limits.
         grace = min(max(3 * heartbeat, _MIN_GRACE), _MAX_GRACE)
-        return AgentReport(
+        return _Renewal(
             pod_uid=settings.pod_uid,
             renew_time=dt.datetime.fromtimestamp(round(self._clock.now()), dt.UTC),
             valid_seconds=math.ceil(heartbeat + grace),
             problems=shown,
         )
 
-    async def _send(self, status: JsonObject, report: AgentReport) -> bool:
+    async def _send(self, status: JsonObject, report: _Renewal) -> bool:
         """Write the status, and return whether that worked. A failure delays the next attempt."""
         try:
             await self._client.write(status)
@@ -229,7 +236,7 @@ async def report_exit(settings: Settings, error: DragomanError, driver: str = ""
                 await events.flush()
 
 
-def _reasons(problems: Sequence[ProblemView]) -> set[str]:
+def _reasons(problems: Sequence[ReportedProblem]) -> set[str]:
     return {problem.reason for problem in problems}
 
 

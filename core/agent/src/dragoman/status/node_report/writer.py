@@ -211,7 +211,9 @@ class NodeStatusWriter:
 
         # The problems' ``facts``, their details for programs, are left out because the CRD may prune them. The status
         # would then always differ from the stored one, and be written again and again.
-        shown = tuple(problem.without_facts() for problem in summary(problems, _MAX_PROBLEMS))
+        shown = tuple(
+            msgspec.structs.replace(problem, facts=msgspec.UNSET) for problem in summary(problems, _MAX_PROBLEMS)
+        )
         old = stored.status.conditions
         now = format_time(self._clock.now())
         reason, message = self._not_applied()
