@@ -44,7 +44,7 @@ from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.runner import LedgerCheckRunner
 from dragoman.reconcile.pod_reports import PodReports
 from dragoman.reload.apply import apply_sections
-from dragoman.reload.fragments.watcher import Fragments
+from dragoman.reload.fragment_watcher import Fragments
 from dragoman.reload.late_managers import LateManagers
 from dragoman.reload.live_settings import LiveSettings
 from dragoman.reload.node_config.watcher import NodeConfigWatcher

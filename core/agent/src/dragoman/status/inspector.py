@@ -24,7 +24,7 @@ from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet, PluginStatus
 from dragoman.plugins.hooks import Hooks
 from dragoman.reconcile.engine import CurrentEngine
-from dragoman.reload.fragments.watcher import Fragments
+from dragoman.reload.fragment_watcher import Fragments
 from dragoman.reload.live_settings import LiveSettings
 from dragoman.settings.kinds import CLUSTER_CONFIG, NODE_CONFIG, SOURCE_ANNOTATION
 from dragoman.settings.loading import layer_name
