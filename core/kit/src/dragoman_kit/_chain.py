@@ -14,6 +14,7 @@ their stop, such as "has no settings", when the report is read.
 from __future__ import annotations
 
 import enum
+import functools
 import re
 from collections.abc import Collection, Sequence
 
@@ -116,7 +117,11 @@ class NodeChain(_Record, frozen=True, kw_only=True):
     @classmethod
     def of(cls, status: JsonObject) -> NodeChain | None:
         """Read a NodeReport's status. Return None if it has no usable chain."""
-        return converted(status.get("chain"), cls)
+        try:
+            return _decoded(msgspec.json.encode(status.get("chain")))
+        except (msgspec.MsgspecError, UnicodeError, TypeError, RecursionError):
+            # A file may hold what JSON cannot, such as a lone surrogate.
+            return converted(status.get("chain"), cls)
 
     def first_failure(
         self, managers: Collection[str], values: Collection[str] = (), pools: Collection[str] = ()
@@ -171,6 +176,12 @@ class NodeChain(_Record, frozen=True, kw_only=True):
         others = f", only {some([pool.name for pool in self.pools])}" if self.pools else ""
         advice = "add it to the list pools in the node's settings, or correct the selector"
         return Stop(Step.IN_POOL, f"the settings have no pool {' or '.join(names)}{others}", advice)
+
+
+@functools.lru_cache(maxsize=64)
+def _decoded(text: bytes) -> NodeChain | None:
+    """Return one record for all nodes with the same chain. That saves memory: a chain takes about 10 kB."""
+    return converted(msgspec.json.decode(text), NodeChain)
 
 
 def how_to_install(package: str, *, in_pod: bool) -> str:
