@@ -5,7 +5,7 @@ A plugin is a distribution whose entry point in the group ``dragoman.plugins`` n
 Import all types from this package. Where a docstring says "core", it means Dragoman itself, as opposed to its plugins.
 
 Each kind of plugin has one module with its hooks and their requests: ``manager``, ``link_plugin``,
-``address_provider``, ``writer``, ``controller`` and ``commands``. ``lifecycle`` has the hooks that all kinds share.
+``address_provider``, ``writer``, ``node_service``, ``controller`` and ``commands``. ``lifecycle`` has the hooks that all kinds share.
 """
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector
@@ -131,6 +131,8 @@ from dragoman_hookspecs.link_plugin import (
     VerifyLinks,
 )
 from dragoman_hookspecs.manager import (
+    AmendDevices,
+    Amendment,
     AttachDevice,
     CheckConfig,
     DescribeDevice,
@@ -149,6 +151,7 @@ from dragoman_hookspecs.manager import (
     WatchHealth,
 )
 from dragoman_hookspecs.naming import json_key
+from dragoman_hookspecs.node_service import Observation, ObservePod, PodEvent
 from dragoman_hookspecs.writer import (
     MetadataClaim,
     MetadataDevice,
@@ -169,6 +172,8 @@ __all__ = [
     "AddressProvider",
     "AdmitDevice",
     "Allocation",
+    "AmendDevices",
+    "Amendment",
     "ApiRefused",
     "ApplySettings",
     "AssignAddresses",
@@ -255,6 +260,8 @@ __all__ = [
     "NodeService",
     "ObjectKind",
     "ObjectReader",
+    "Observation",
+    "ObservePod",
     "Origin",
     "ParameterFindings",
     "Parameters",
@@ -263,6 +270,7 @@ __all__ = [
     "Plugin",
     "Pod",
     "PodDevice",
+    "PodEvent",
     "Prepared",
     "PreviewChange",
     "Problem",

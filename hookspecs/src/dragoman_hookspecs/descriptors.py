@@ -225,8 +225,15 @@ class Writer(Descriptor):
 class NodeService(Descriptor):
     """Descriptor of a plugin that runs in the agent from ``start`` to ``stop``, and has no part in any claim.
 
-    It needs both hooks, and is stopped while its section has ``enabled: false``.
+    It needs both hooks unless it has ``observe_pod``, and is stopped while its section has ``enabled: false``.
     """
+
+    pod_label: str = ""
+    """If set, ``observe_pod`` is called only for pods that have a label with this key."""
+    device_attribute: str = ""
+    """If set, ``observe_pod`` is called only for pods that have a device with this attribute."""
+    concurrent: int = 1
+    """How many calls of ``observe_pod`` for different pods may overlap."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

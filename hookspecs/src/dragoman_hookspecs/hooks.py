@@ -4,10 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from dragoman_hookspecs import address_provider, commands, controller, lifecycle, link_plugin, manager, writer
+from dragoman_hookspecs import (
+    address_provider,
+    commands,
+    controller,
+    lifecycle,
+    link_plugin,
+    manager,
+    node_service,
+    writer,
+)
 from dragoman_hookspecs._markers import PROJECT, Hook, hookimpl, hooks_in, hookspec
 
-HOOKS: Mapping[str, Hook] = hooks_in(lifecycle, manager, link_plugin, address_provider, writer, controller, commands)
+HOOKS: Mapping[str, Hook] = hooks_in(
+    lifecycle, manager, link_plugin, address_provider, writer, node_service, controller, commands
+)
 """All hooks by name, grouped by the kind of plugin."""
 
 RESERVED_NAMES = frozenset(

@@ -1,7 +1,7 @@
 """Hooks of every plugin.
 
 They start a plugin, stop it, and change its settings. All are optional, except that a ``NodeService`` needs ``start``
-and ``stop``.
+and ``stop`` unless it has ``observe_pod``.
 """
 
 from __future__ import annotations

@@ -22,15 +22,15 @@ from __future__ import annotations
 
 import enum
 import threading
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from dragoman_hookspecs._container_edits import ContainerEdits
 from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.allocations import Allocation, Attached, JsonObject, Metadata, Netns, Prepared, Record
 from dragoman_hookspecs.descriptors import DeviceManager
-from dragoman_hookspecs.devices import Device, Inventory
+from dragoman_hookspecs.devices import AttributeValue, Capacity, Device, Inventory
 from dragoman_hookspecs.errors import InvalidConfig
 
 # --- The six hooks ----------------------------------------------------------------------------------------------------
@@ -202,6 +202,18 @@ def container_edits(request: DescribeDevice) -> ContainerEdits:
     May already be true: the settings have changed since the device was prepared.
     Never: change the node, or read the settings instead of the record.
     Raises: any error fails the claim.
+    """
+
+
+@hook_of(DeviceManager)
+def amend_devices(request: AmendDevices) -> Mapping[str, Amendment]:
+    """Return additions to this manager's devices, by name, that depend on the node's other devices. Optional.
+
+    When: before each publication that has a device of this manager. The publication waits for the call; no claim does.
+    How often: any number of times, on a separate thread, concurrently with other hooks.
+    May already be true: nothing has changed since the last call.
+    Never: change anything, or wait for I/O.
+    Raises: any error is shown by ``dragoman status``, and the last result is published until a retry succeeds.
     """
 
 
@@ -385,3 +397,32 @@ class WatchDevices:
     """Call it from any thread to request a scan."""
     stopped: threading.Event
     """Set when the watch is to end. Return soon after that."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AmendDevices:
+    """The devices that are about to be published, with their taints and the attributes that core and pools add."""
+
+    devices: Mapping[str, Device]
+    """This manager's devices, by name."""
+    others: Mapping[str, Device] = field(default_factory=dict)
+    """The devices of all other managers, by name."""
+    in_use: Mapping[str, Sequence[Mapping[str, str]]] = field(default_factory=dict)
+    """For each prepared device of any manager, the ``consumed_capacity`` of each of its allocations. Those with admin
+    access are left out."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Amendment:
+    """What ``amend_devices`` adds to one published device. Allocations do not have these additions.
+
+    A name that the device has already keeps its value. If the additions exceed the API's limits, the device is
+    published without them, with a warning.
+    """
+
+    attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
+    """Further attributes."""
+    capacity: Mapping[str, Capacity] = field(default_factory=dict)
+    """Further capacities."""
+    unneeded: str = ""
+    """Why the device has no use on this node at present. It is then not published, which is not a problem."""

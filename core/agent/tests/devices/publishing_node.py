@@ -85,7 +85,10 @@ class Node:
             rules=lambda: self.rules,
         )
         self.publisher = Publisher(
-            source=self.advertised.publication, sink=self.sink, first=self.inventory.wait_first, clock=self.clock
+            source=self.advertised.amended_publication,
+            sink=self.sink,
+            first=self.inventory.wait_first,
+            clock=self.clock,
         )
         self.inventory.on_change(self.publisher.schedule)
         self.health.on_change(self.publisher.schedule)

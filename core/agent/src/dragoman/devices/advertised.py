@@ -9,7 +9,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
-from dragoman.devices.publication import Amend, Decision, DecisionCache, Publication, Publishing, publication
+from dragoman.devices.amendments import Amendments
+from dragoman.devices.publication import Decision, DecisionCache, Publication, Publishing, publication
 from dragoman.devices.scanner import NodeInventory
 from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow
@@ -22,9 +23,9 @@ from dragoman_hookspecs import Allocation, Taint
 class Advertised:
     """The advertised devices, computed from memory on each call.
 
-    ``rules`` returns the current settings for publishing, and ``rows`` the ledger's prepared devices. ``amend`` may
-    change what is decided for a device. A prepared device is *pinned* to the device pool that it was allocated from.
-    ``class_refusal`` returns why a manager's device does not serve an allocation's class, or "".
+    ``rules`` returns the current settings for publishing, and ``rows`` the ledger's prepared devices. A prepared
+    device is *pinned* to the device pool that it was allocated from. ``class_refusal`` returns why a manager's device
+    does not serve an allocation's class, or "".
     """
 
     def __init__(
@@ -35,7 +36,6 @@ class Advertised:
         taints: Callable[[], Mapping[str, Taint]],
         rows: Callable[[], Sequence[AllocationRow]],
         rules: Callable[[], Publishing],
-        amend: Amend | None = None,
         class_refusal: Callable[[str, Allocation], str] = lambda *_: "",
     ) -> None:
         self._hooks = hooks
@@ -43,16 +43,26 @@ class Advertised:
         self._taints = taints
         self._rows = rows
         self._rules = rules
-        self._amend = amend
+        self._amendments = Amendments(hooks)
         self._class_refusal = class_refusal
         self._decisions: DecisionCache = {}
 
     def publication(self) -> Publication:
-        """Decide for every device whether and how it is published."""
-        merged, taints = self._inventory.merged(), self._taints()
-        return publication(
-            self._rules(), merged, pinned=pins(self._rows()), taints=taints, cache=self._decisions, amend=self._amend
-        )
+        """Decide for every device whether and how it is published, with the managers' last amendments."""
+        return self._with_present_inputs()(amendments=self._amendments.by_manager)
+
+    async def amended_publication(self) -> Publication:
+        """Like ``publication``, but ask the managers for their amendments first."""
+        # The devices and their amendments are published together, so both come from the same inputs.
+        decide = self._with_present_inputs()
+        plain = decide()
+        is_complete = await self._amendments.refresh(plain.decisions, self._rows())
+        amended = decide(amendments=self._amendments.by_manager) if self._amendments.by_manager else plain
+        return replace(amended, is_complete=is_complete)
+
+    def _with_present_inputs(self) -> partial[Publication]:
+        merged, taints, pinned = self._inventory.merged(), self._taints(), pins(self._rows())
+        return partial(publication, self._rules(), merged, pinned=pinned, taints=taints, cache=self._decisions)
 
     def find(self, name: str) -> Known | None:
         """Find a device to prepare, without the attributes that the agent adds.

@@ -24,7 +24,8 @@ from dragoman.model.slices.fitting import fit_counter_sets, fit_device
 from dragoman.model.slices.limits import Server, SliceWarning, WarningKind, is_qualified_name
 from dragoman.model.slices.order import Interleaving
 from dragoman.model.slices.slice import Placed, PoolSpec, split
-from dragoman_hookspecs import CounterSet, Device, Taint
+from dragoman.text import bounded
+from dragoman_hookspecs import Amendment, CounterSet, Device, Taint
 
 DRAINING = "it is no longer offered; the shares in use keep working"
 """The reason for not publishing a shared device that claims still use, but that the settings no longer offer.
@@ -41,7 +42,7 @@ class Intended(enum.StrEnum):
     NO_POOL = "NoPool"
     """No device pool takes the device."""
     UNNEEDED = "Unneeded"
-    """See the class ``Unneeded``."""
+    """See ``Amendment.unneeded``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,6 +71,8 @@ class Publication:
     pool: PoolSpec
     decisions: tuple[Decision, ...]
     warnings: tuple[SliceWarning, ...]
+    is_complete: bool = True
+    """False if a manager's ``amend_devices`` has failed, so that the publication is to be repeated."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,17 +94,6 @@ class Publishing:
         return own or self.pools
 
 
-@dataclass(frozen=True, slots=True)
-class Unneeded:
-    """Replaces a device that has no use on this node, which is then not published."""
-
-    why: str
-
-
-Amend = Callable[[Mapping[str, Device]], Mapping[str, Device | Unneeded]]
-"""Given all devices that are about to be published, by name, returns replacements for some."""
-
-
 class _CachedDecision(NamedTuple):
     inputs: object
     decision: Decision
@@ -119,14 +111,14 @@ def publication(
     pinned: Mapping[str, frozenset[str | None]] | None = None,
     taints: Mapping[str, Taint] | None = None,
     cache: DecisionCache | None = None,
-    amend: Amend | None = None,
+    amendments: Mapping[str, Mapping[str, Amendment]] | None = None,
 ) -> Publication:
     """Decide for every device whether and how it is published.
 
     ``pinned`` has the device pools in which claims hold a device, which stays in its pool until it is free. ``taints``
     has the taints of unhealthy devices. Both are by device name.
 
-    ``amend`` may replace or withhold devices once all are decided.
+    ``amendments`` has the results of the managers' hook ``amend_devices``, by manager.
 
     Each prepared or freed claim causes a publication. With the same ``cache`` each time, only the devices that have
     changed are decided again.
@@ -137,25 +129,13 @@ def publication(
 
     build = _PublicationBuilder(rules, merged, pinned or {}, taints or {})
     decisions = [build.decide(item, cache) for item in merged.devices]
-    if amend:
-        decisions = _amended(decisions, amend)
+    if amendments:
+        decisions = [build.amend(decision, amendments.get(decision.manager, {})) for decision in decisions]
 
     placed = [build.place(decision) for decision in decisions if not decision.refusal]
     sets = [item for of_manager in build.sets.values() for item in of_manager.values()]
     pool = split(rules.node, placed, sets, Interleaving(rules.driver) if rules.interleave else None)
     return Publication(pool=pool, decisions=tuple(decisions), warnings=tuple(sorted(set(build.warnings))))
-
-
-def _amended(decisions: Sequence[Decision], amend: Amend) -> list[Decision]:
-    changed = amend({decision.device.name: decision.device for decision in decisions if not decision.refusal})
-    amended = list(decisions)
-    for index, decision in enumerate(decisions):
-        replacement = None if decision.refusal else changed.get(decision.device.name)
-        if isinstance(replacement, Unneeded):
-            amended[index] = replace(decision, refusal=replacement.why, intended=Intended.UNNEEDED)
-        elif replacement:
-            amended[index] = replace(decision, device=replacement)
-    return amended
 
 
 class _PublicationBuilder:
@@ -244,6 +224,28 @@ class _PublicationBuilder:
         return Decision(
             device=fitted.device or device, manager=item.manager, pool=assignment.pool, refusal=fitted.refusal
         )
+
+    def amend(self, decision: Decision, amendments: Mapping[str, Amendment]) -> Decision:
+        """Return the decision with its device's amendment, if there is one and it fits the API's limits."""
+        device = decision.device
+        amendment = None if decision.refusal else amendments.get(device.name)
+        if amendment is None:
+            return decision
+        if amendment.unneeded:
+            return replace(decision, refusal=bounded(amendment.unneeded), intended=Intended.UNNEEDED)
+
+        attributes, capacity = {**amendment.attributes, **device.attributes}, {**amendment.capacity, **device.capacity}
+        fitted = fit_device(
+            replace(device, attributes=attributes, capacity=capacity),
+            driver=self._rules.driver,
+            server=self._rules.server,
+            sets=self.sets.get(decision.manager, {}),
+        )
+        if fitted.device and not fitted.warnings:
+            return replace(decision, device=fitted.device)
+        cause = fitted.warnings[0]
+        self._warn(device.name, f"amendment of {decision.manager}", bounded(f"dropped: {cause.what}: {cause.why}"))
+        return decision
 
     def place(self, decision: Decision) -> Placed:
         """Return the device with the partition type attribute that its slice is to name, if any.

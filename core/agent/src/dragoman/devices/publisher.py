@@ -22,6 +22,8 @@ from dragoman.model.slices.slice import PoolSpec
 
 _DEBOUNCE_SECONDS, _MAX_DEBOUNCE_SECONDS = 0.1, 1.0
 """The shortest and the longest pause between two publications, in which further changes are collected."""
+_INCOMPLETE_SECONDS = 10.0
+"""The pause after which an incomplete publication is repeated, even if nothing has changed."""
 _CPU_SHARE = 0.03
 """The share of the time that computing publications may take during a burst.
 
@@ -68,7 +70,7 @@ class Publisher:
     def __init__(
         self,
         *,
-        source: Callable[[], Publication],
+        source: Callable[[], Awaitable[Publication]],
         sink: SliceSink,
         first: Callable[[], Awaitable[None]],
         clock: Clock,
@@ -84,6 +86,7 @@ class Publisher:
         """Warnings about the fields that the server dropped at the last write."""
         self._cost = 0.0
         """Seconds that the last computation of the pool took."""
+        self._is_complete = True
         self._warn = LogOnce(logger.warning)
         self.warnings: tuple[SliceWarning, ...] = ()
         self.state = PublishState()
@@ -124,14 +127,15 @@ class Publisher:
 
             # Wait for the next change, and then a little longer for more.
             earliest = self._clock.monotonic() + min(self._cost / _CPU_SHARE, _MAX_DEBOUNCE_SECONDS)
-            await self._changed.wait(self._clock)
+            await self._changed.wait(self._clock, None if self._is_complete else _INCOMPLETE_SECONDS)
             await self._clock.sleep(max(_DEBOUNCE_SECONDS, earliest - self._clock.monotonic()))
             self._changed.clear()
 
     async def _publish(self) -> bool:
         """Publish the current pool. Return False if a retry may help."""
         started = self._clock.monotonic()
-        wanted = self._source()
+        wanted = await self._source()
+        self._is_complete = wanted.is_complete
         self._cost = self._clock.monotonic() - started
 
         try:

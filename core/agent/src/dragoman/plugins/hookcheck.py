@@ -77,7 +77,7 @@ def _missing_hooks(hooks: set[str], kind: str) -> Iterator[str]:
         required = set()
     if kind == "commands" and not specific:  # It must register something, and a command is the usual thing.
         required = {"register_commands"}
-    if kind == "service":  # These hooks are optional for the other kinds.
+    if kind == "service" and not specific:  # These hooks are optional for the other kinds.
         required = {"start", "stop"}
 
     if missing := sorted(required - hooks):

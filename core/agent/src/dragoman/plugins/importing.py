@@ -112,6 +112,10 @@ def _descriptor_errors(descriptor: Descriptor) -> Iterator[str]:
 def _type_errors(descriptor: DeviceManager | AddressProvider | LinkPlugin) -> Iterator[str]:
     if not isinstance(descriptor.type, str) or not _NAME.fullmatch(descriptor.type):
         yield f"type is {descriptor.type!r}: it must be letters, digits, '.', '_' and '-'"
+    yield from _concurrency_errors(descriptor)
+
+
+def _concurrency_errors(descriptor: DeviceManager | AddressProvider | LinkPlugin | NodeService) -> Iterator[str]:
     if type(descriptor.concurrent) is not int or descriptor.concurrent < 1:
         yield f"concurrent is {descriptor.concurrent!r}: it must be a whole number from 1"
 

@@ -98,6 +98,7 @@ class Limits:
     verify_devices: Seconds = 10
     device_metadata: Seconds = 2
     container_edits: Seconds = 2
+    amend_devices: Seconds = 5
     check_link: Seconds = 2
     admit_device: Seconds = 5
     plan_link: Seconds = 5
@@ -120,6 +121,7 @@ class Limits:
     remove_metadata: Seconds = 10
     prune_metadata: Seconds = 60
     report_pod: Seconds = 30
+    observe_pod: Seconds = 60
     register_commands: Seconds = 5
     """Has no effect: the command line registers commands before it reads any settings."""
 

@@ -53,12 +53,13 @@ _HARMLESS = frozenset(
     }
 )
 """Hooks that change no device or file. An abandoned call of one of these can do no harm."""
-_REPEATED = frozenset({"verify_devices", "check_standby"})
+_REPEATED = frozenset({"verify_devices", "check_standby", "amend_devices", "observe_pod"})
 """Hooks that are called until they succeed. An expected error that comes twice in a row counts like a crash."""
 _UNATTENDED = _REPEATED | {"recover_addresses", "detach_addresses", "prune_metadata"}
 """Hooks whose failure fails no claim, and so would only be in the log."""
 _UNNAMED = frozenset(name for name, hook in HOOKS.items() if hook.kind in {DeviceManager, AddressProvider, Writer}) - {
-    "discover_devices"
+    "discover_devices",
+    "amend_devices",
 }
 """Hooks whose errors are shown with a claim, where nothing else names the plugin."""
 _BUG_SECONDS = 60.0
@@ -125,8 +126,10 @@ class PluginCalls:
             "discover_devices": _runner(f"{plugin.status.name}-scan", 1, inline=inline),
             "verify_devices": _runner(f"{plugin.status.name}-verify", 1, inline=inline),
             "verify_links": _runner(f"{plugin.status.name}-verify", 1, inline=inline),
+            "amend_devices": _runner(f"{plugin.status.name}-amend", 1, inline=inline),
+            "observe_pod": _runner(f"{plugin.status.name}-observe", threads, inline=inline),
         }
-        """The separate threads for the periodic hooks that only read, by hook. All others run on ``_worker``."""
+        """The separate threads for the hooks that no claim may wait behind, by hook. All others run on ``_worker``."""
 
     def problem(self) -> str:
         """Return why the plugin is degraded, or ""."""
@@ -177,7 +180,12 @@ class PluginCalls:
 
         self._bugs.pop(hook, None)
         self._failed_last.discard(hook)
-        if hook not in {"verify_devices", "verify_links", "check_standby"}:  # they run every few seconds
+        if hook not in {
+            "verify_devices",
+            "verify_links",
+            "check_standby",
+            "amend_devices",
+        }:  # they run every few seconds
             bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
         return result
 

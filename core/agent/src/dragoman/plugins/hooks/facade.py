@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
@@ -30,6 +30,8 @@ from dragoman.plugins.hooks.watches import WatchClock
 from dragoman.settings import Limits
 from dragoman_hookspecs import (
     Allocation,
+    AmendDevices,
+    Amendment,
     AttachDevice,
     Attached,
     CheckConfig,
@@ -49,6 +51,9 @@ from dragoman_hookspecs import (
     MetadataClaim,
     MetadataDevice,
     Netns,
+    NodeService,
+    Observation,
+    ObservePod,
     PlanDevice,
     Prepared,
     PruneMetadata,
@@ -324,6 +329,15 @@ class Hooks:
         edits: ContainerEdits = await calls.call("container_edits", request, about=about(record.allocation))
         return edits
 
+    def amending_managers(self) -> set[str]:
+        """Return the types of the managers that have the hook ``amend_devices``."""
+        return {calls.plugin.status.type for calls in self._lifecycle.served if calls.plugin.has("amend_devices")}
+
+    async def amend_devices(self, type_: str, request: AmendDevices) -> Mapping[str, Amendment]:
+        """Return a manager's additions to its published devices, by device name."""
+        amendments: Mapping[str, Amendment] = await self._with(type_, "amend_devices").call("amend_devices", request)
+        return amendments
+
     async def write_metadata(
         self, claim: MetadataClaim, devices: Sequence[MetadataDevice], *, accepts_edits: bool = False
     ) -> Sequence[WrittenMetadata]:
@@ -381,6 +395,27 @@ class Hooks:
         for calls in self._lifecycle.served:
             if calls.plugin.has("report_pod") and calls.plugin.enabled:
                 await calls.call("report_pod", request, about=About(key=request.uid), wait_for_abandoned=True)
+
+    def pod_observers(self) -> dict[str, NodeService]:
+        """Return the descriptors of the enabled services that have the hook ``observe_pod``, by settings key."""
+        return {service.settings_key: service for service, _ in self._observers()}
+
+    async def observe_pod(self, settings_key: str, sandbox_id: str, request: ObservePod) -> Observation:
+        """Have one of the ``pod_observers`` look at a pod."""
+        for service, calls in self._observers():
+            if service.settings_key == settings_key:
+                observed: Observation = await calls.call("observe_pod", request, about=About(key=sandbox_id))
+                return observed
+        raise PluginMissing(f"the service {settings_key} no longer observes pods")
+
+    def _observers(self) -> list[tuple[NodeService, PluginCalls]]:
+        return [
+            (service, calls)
+            for calls in self._lifecycle.served
+            if isinstance(service := calls.plugin.descriptor, NodeService)
+            and calls.plugin.enabled
+            and calls.plugin.has("observe_pod")
+        ]
 
     def _writers(self) -> list[PluginCalls]:
         return [calls for calls in self._lifecycle.served if calls.plugin.has("write_metadata")]

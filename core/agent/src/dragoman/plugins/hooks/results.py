@@ -6,13 +6,14 @@ JSON. ``values`` then checks sizes and values, and ``messages`` cleans the texts
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence, Sized
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence, Sized
 from typing import Any
 
 from dragoman.plugins.hooks.messages import cleaned, first
 from dragoman.plugins.hooks.values import size_errors, value_errors
 from dragoman.text import bounded
 from dragoman_hookspecs import (
+    Amendment,
     AssignedAddresses,
     Attached,
     ContainerEdits,
@@ -23,6 +24,7 @@ from dragoman_hookspecs import (
     Inventory,
     JsonObject,
     Metadata,
+    Observation,
     Prepared,
     Record,
     Recovered,
@@ -47,6 +49,7 @@ _TYPES: dict[str, Any] = {
     "attach_addresses": AssignedAddresses,
     "check_standby": bool,
     "write_metadata": WrittenMetadata,
+    "observe_pod": Observation,
 }
 """Required result types. The other hooks return nothing or are checked separately."""
 _ONE_FOR_EACH = {"verify_links": ("links", str), "describe_claim": ("devices", DeviceDescription)}
@@ -59,7 +62,7 @@ class WrongResult(Exception):
 
 def has_result(hook: str) -> bool:
     """Return whether the agent uses what a hook returns."""
-    return hook in {*_TYPES, *_ONE_FOR_EACH, "verify_devices", "check_config", "check_link"}
+    return hook in {*_TYPES, *_ONE_FOR_EACH, "verify_devices", "check_config", "check_link", "amend_devices"}
 
 
 def accepted(hook: str, request: Any, result: Any) -> Any:
@@ -72,7 +75,8 @@ def accepted(hook: str, request: Any, result: Any) -> Any:
     if isinstance(result, InvalidConfig):
         return result
     answers = result if isinstance(result, list) else [result]
-    for answer, record in zip(answers, _records(request, len(answers)), strict=True):
+    records = [None] if hook == "observe_pod" else _records(request, len(answers))
+    for answer, record in zip(answers, records, strict=True):
         _refuse(size_errors(answer, record))
         _refuse(value_errors(answer))
     return result
@@ -111,6 +115,8 @@ def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
         return _type_error(result, InvalidConfig) if result is not None else ()
     if hook in {"recover_devices", "verify_devices"}:
         return _answer_errors(request.records, result, Recovered if hook == "recover_devices" else Verified)
+    if hook == "amend_devices":
+        return _amendment_errors(request.devices, result)
     if hook in _ONE_FOR_EACH:
         list_name, answer_type = _ONE_FOR_EACH[hook]
         return _list_errors(result, answer_type) or _count_errors(getattr(request, list_name), result, list_name)
@@ -156,6 +162,13 @@ def _answer_errors(records: Sequence[object], result: Any, expected: type) -> It
         yield from _state_errors(f"[{index}].prepared", answer.prepared)
         if answer.outcome is Recovery.RESTORED and answer.prepared is None:
             yield Fault(f"[{index}].prepared", "must hold the new state of a restored device")
+
+
+def _amendment_errors(own: Collection[str], result: Any) -> Sequence[Fault]:
+    if not isinstance(result, Mapping):
+        return [Fault("", f"must be a mapping from names to Amendment, not {type(result).__name__}")]
+    foreign = [Fault(str(name), "is not one of request.devices") for name in result if name not in own]
+    return foreign or type_errors(dict[str, Amendment], dict(result))
 
 
 def _count_errors(asked: Sequence[object], result: Sequence[object], what: str) -> list[Fault]:

@@ -1,0 +1,70 @@
+"""Hooks of a node service.
+
+A ``NodeService`` runs in the agent, and has no part in any claim. It runs a server or loop from ``start`` to ``stop``,
+or looks at running pods with ``observe_pod``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from dragoman_hookspecs._markers import hook_of
+from dragoman_hookspecs.allocations import Record
+from dragoman_hookspecs.descriptors import NodeService
+
+# --- Hooks ------------------------------------------------------------------------------------------------------------
+
+
+@hook_of(NodeService)
+def observe_pod(request: ObservePod) -> Observation:  # type: ignore[empty-body]
+    """Look at a pod that has its devices, and return events for it. Optional; a service may have this hook alone.
+
+    When: once all devices are in a pod that the descriptor's ``pod_label`` and ``device_attribute`` select, when the
+    pod gets a further device, and after ``Observation.repeat_after``. Nothing waits for the call.
+    How often: any number of times, one call at a time for a sandbox, on separate threads.
+    May already be true: an earlier run of the agent observed the pod, the pod has ended, or ``stop`` was called.
+    Never: do what a pod depends on, because its containers start without this hook.
+    Raises: any error is shown by ``dragoman status``, and the call is repeated with backoff.
+    """
+
+
+# --- Requests and results ---------------------------------------------------------------------------------------------
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObservePod:
+    """A running pod sandbox and its devices."""
+
+    namespace: str
+    """The pod's namespace."""
+    name: str
+    """The pod's name."""
+    labels: Mapping[str, str] = field(default_factory=dict)
+    """The pod's labels when its sandbox was created. Whoever creates the pod chooses them."""
+    records: Sequence[Record] = ()
+    """The pod's devices, of any manager. A link that is in the pod has ``attached`` and ``netns``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PodEvent:
+    """A Kubernetes event about the observed pod. A repeated one raises the count of the earlier one."""
+
+    reason: str
+    """A constant in CamelCase."""
+    message: str
+    """A sentence for people. It is cut at 1,024 bytes."""
+    warning: bool = True
+    """Whether its type is Warning, and not Normal."""
+    annotations: Mapping[str, str] = field(default_factory=dict)
+    """The event's annotations, for programs."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Observation:
+    """Result of ``observe_pod``."""
+
+    events: tuple[PodEvent, ...] = ()
+    """Core writes them in the background."""
+    repeat_after: float | None = None
+    """Seconds until the next call for this pod, at least 0.1. With None, only a further device causes one."""
