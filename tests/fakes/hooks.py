@@ -11,7 +11,7 @@ left behind, and every call is recorded in order. Failures and delays are script
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TypeVar, cast
 
@@ -21,6 +21,8 @@ from dragoman.plugins.hooks.link_plugins import LinkHooks
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     Allocation,
+    AmendDevices,
+    Amendment,
     Attached,
     ContainerEdits,
     Device,
@@ -285,6 +287,12 @@ class FakeHooks(Hooks):
     async def device_metadata(self, type_: str, record: Record) -> Metadata:
         """Return nothing more."""
         return await self._run("device_metadata", type_, record.allocation.device.name, Metadata, record)
+
+    def amending_managers(self) -> set[str]:
+        return {type_ for type_, fake in self.fakes.items() if "amend_devices" in fake.answers}
+
+    async def amend_devices(self, type_: str, request: AmendDevices) -> Mapping[str, Amendment]:
+        return await self._run("amend_devices", type_, "", dict, request)
 
     async def container_edits(self, type_: str, record: Record) -> ContainerEdits:
         """Edit nothing."""

@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman.status.address_holders.kernel import cilium_links
+from dragoman_connectivity._kernel import cilium_links
 from dragoman_testkit import netns
 from tests.ebpf import vlan_filter
 from tests.lab.features import TCX, needs

@@ -5,7 +5,8 @@ A plugin is a distribution whose entry point in the group ``dragoman.plugins`` n
 Import all types from this package. Where a docstring says "core", it means Dragoman itself, as opposed to its plugins.
 
 Each kind of plugin has one module with its hooks and their requests: ``manager``, ``link_plugin``,
-``address_provider``, ``writer``, ``node_service``, ``controller`` and ``commands``. ``lifecycle`` has the hooks that all kinds share.
+``address_provider``, ``writer``, ``node_service``, ``controller`` and ``commands``. ``lifecycle`` has the hooks that
+all kinds share.
 """
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector

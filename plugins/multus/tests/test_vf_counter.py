@@ -1,11 +1,7 @@
-from dataclasses import replace
+import re
 
-from dragoman.devices.publication import Unneeded
-from dragoman.model.slices.limits import is_qualified_name
-from dragoman.status.vf_count.agent import amend_devices
-from dragoman_hookspecs import Device, Taint
-
-from .publishing_node import device, row
+from dragoman_hookspecs import AmendDevices, Device, Taint
+from dragoman_multus._vf_counter import amendments
 
 COUNTER = Device(name="vf-count", identity="tag", allow_multiple_allocations=True)
 
@@ -14,10 +10,14 @@ def vf(resource, **fields):
     return {"attributes": {"resourceName": resource}, **fields}
 
 
-def counts(*vfs, rows=()):
-    devices = [COUNTER, *(Device(name=f"vf{n}", identity=f"vf{n}", **fields) for n, fields in enumerate(vfs))]
-    counter = amend_devices({each.name: each for each in devices}, rows).get("vf-count")
-    return counter and {name: int(capacity.value) for name, capacity in counter.capacity.items()}
+def amendment(*vfs, in_use=None):
+    others = {f"vf{n}": Device(name=f"vf{n}", identity=f"vf{n}", **fields) for n, fields in enumerate(vfs)}
+    return amendments(AmendDevices(devices={"vf-count": COUNTER}, others=others, in_use=in_use or {})).get("vf-count")
+
+
+def counts(*vfs, in_use=None):
+    found = amendment(*vfs, in_use=in_use)
+    return found and (found.unneeded or {name: int(capacity.value) for name, capacity in found.capacity.items()})
 
 
 def test_only_vfs_that_a_claim_can_get_are_counted():
@@ -31,26 +31,23 @@ def test_a_shared_device_serves_a_full_claim():
 
 def test_each_resource_gets_a_valid_name_of_its_own():
     resources = ("a-b", "a.b", "a_b", "1", "x" * 62, "x" * 63)
-    assert sum(map(is_qualified_name, counts(*map(vf, resources)))) == len(resources)
+    assert sum(bool(re.fullmatch(r"[A-Za-z_]\w{0,31}", name)) for name in counts(*map(vf, resources))) == len(resources)
 
 
 def test_a_node_with_too_many_resources_counts_none():
     assert counts(*(vf(f"r{number}") for number in range(32))) is None
 
 
-def test_a_claim_with_admin_access_holds_neither_its_vf_nor_a_part_of_the_count():
-    of_vf = row(device("vf0"))
-    of_count = replace(row(COUNTER), consumed_capacity={"vfs_a": "1"})
-    assert counts(vf("a"), vf("a"), rows=[of_vf]) == {"vfs_a": 1}
-    for held in (of_vf, of_count):
-        assert counts(vf("a"), vf("a"), rows=[replace(held, admin_access=True)]) == {"vfs_a": 2}
+def test_a_held_vf_lowers_the_count_unless_its_claim_has_consumed_it():
+    assert counts(vf("a"), vf("a"), in_use={"vf0": [{}]}) == {"vfs_a": 1}
+    assert counts(vf("a"), vf("a"), in_use={"vf0": [{}], "vf-count": [{"vfs_a": "1"}]}) == {"vfs_a": 2}
 
 
 def test_a_node_without_vfs_needs_no_count():
-    assert isinstance(amend_devices({"vf-count": COUNTER, "nic": device("nic")}, [])["vf-count"], Unneeded)
+    assert amendment({}).unneeded
 
 
 def test_the_count_stays_while_all_vfs_are_held_or_tainted_or_a_claim_has_it():
-    assert counts(vf("a"), rows=[row(device("vf0"))]) == {}
+    assert counts(vf("a"), in_use={"vf0": [{}]}) == {}
     assert counts(vf("a", taints=(Taint(key="k"),))) == {}
-    assert counts(rows=[replace(row(COUNTER), consumed_capacity={"vfs_a": "1"})]) == {}
+    assert counts(in_use={"vf-count": [{"vfs_a": "1"}]}) == {}

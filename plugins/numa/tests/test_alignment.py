@@ -1,7 +1,6 @@
 import pytest
 
-from dragoman.kubelet.podresources import ContainerCpus
-from dragoman.status.numa_check.alignment import mismatches, read_cpu_nodes
+from dragoman_numa._alignment import ContainerCpus, mismatches, read_cpu_nodes
 from dragoman_testkit.sysfs import write_files
 
 

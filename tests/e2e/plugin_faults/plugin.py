@@ -17,7 +17,7 @@ from dragoman_kit.managers import NetdevManager
 
 TEXTS = {"huge": "x" * 5_000_000, "latin1": os.fsdecode(b"caf\xe9")}
 _NO_FAULT = object()
-_ONLY_AS_POINT = {"apply_settings", "check_addresses", "report_pod", "watch_health"}
+_ONLY_AS_POINT = {"apply_settings", "check_addresses", "observe_pod", "report_pod", "watch_health"}
 """These would keep a reload from recreating the plugin, or would involve it in other plugins' pods."""
 
 
@@ -42,6 +42,8 @@ ANSWERS = {
     "watch_health": lambda request, text: request.report([api.HealthReport(device=text, health=api.Health.HEALTHY)]),
     "device_metadata": lambda _, text: api.Metadata(attributes={"text": text}),
     "container_edits": lambda _, text: api.ContainerEdits(env={"TEXT": text}),
+    "amend_devices": lambda request, text: dict.fromkeys(request.devices, api.Amendment(attributes={"text": text})),
+    "observe_pod": lambda _, text: api.Observation(events=(api.PodEvent(reason="Seen", message=text),)),
     "check_link": lambda _, text: api.InvalidConfig([api.Fault("", text)]),
     "plan_link": lambda _, text: {"text": text},
     "describe_claim": lambda request, text: [api.DeviceDescription(env={"TEXT": text}) for _ in request.devices],
@@ -110,6 +112,8 @@ class Saboteur:
             case "describe_claim":
                 return [api.DeviceDescription()] * len(request.devices)
         return {
+            "amend_devices": {},
+            "observe_pod": api.Observation(),
             "plan_link": {},
             "check_standby": False,
             "attach_addresses": api.AssignedAddresses(),

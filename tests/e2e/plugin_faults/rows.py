@@ -66,6 +66,7 @@ POINTS = {
         "verify_devices": _ANSWER,
         "device_metadata": _START_ANSWER,
         "container_edits": _START_ANSWER,
+        "amend_devices": _ANSWER,
     },
     "LinkPlugin": {
         **LIFE_CYCLE,
@@ -98,7 +99,10 @@ POINTS = {
         "prune_metadata": Expected(moments=("start",)),
         "report_pod": _START,
     },
-    "NodeService": {point: replace(expected, pods=Pods.WORK) for point, expected in LIFE_CYCLE.items()},
+    "NodeService": {
+        **{point: replace(expected, pods=Pods.WORK) for point, expected in LIFE_CYCLE.items()},
+        "observe_pod": _ANSWER,
+    },
     # A controller reads its settings only at its start, and the command line has no later.
     "Controller": {
         "import": replace(_ANSWER, moments=("start",)),

@@ -8,4 +8,5 @@ and the command infers from the results where the faults are. Start reading at `
 - ``_plan`` and ``_rounds`` choose the paths and have them measured.
 - ``_diagnosis`` turns the results into findings, through ``_evidence``, ``_places``, ``_inference`` and ``_findings``.
 - ``_output`` and ``_html`` render the report.
+- ``_address_holders`` and ``_kernel`` run in the agent, and do for a probe what takes privileges.
 """

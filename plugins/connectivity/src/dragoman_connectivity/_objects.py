@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman_connectivity._api import MissingRight, Resource
+from dragoman_connectivity._labels import BY_BROADCAST, HOLDERS
 from dragoman_connectivity._model import PROBE_LABEL
 from dragoman_connectivity._network import Network
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
@@ -18,15 +19,6 @@ from dragoman_kit.commands.kinds import DAEMON_SETS
 
 ORDER: Final = "connectivity.dragoman.dev/order"
 """The pod's annotation through which the command tells a probe what to measure."""
-HOLDERS: Final = "dragoman.dev/address-holders"
-"""A pod label that makes the agent ask the network who else has the pod's addresses.
-
-The agent reports the answers in an event, in an annotation of the same name.
-"""
-CILIUM: Final = "dragoman.dev/cilium-links"
-"""Another annotation of that event: the host links under the pod's link that have Cilium's programs, with VLAN or 0."""
-_BY_BROADCAST: Final = "dragoman.dev/resolve-by-broadcast"
-"""A pod label that, together with ``HOLDERS``, makes the agent set the pod to confirm its neighbours by broadcast."""
 CONTAINER: Final = "probe"
 MODULE: Final = "dragoman_connectivity"
 _NOBODY: Final = 65532
@@ -121,7 +113,7 @@ class Objects:
         metadata = self._metadata(f"{self.run}-{number}", job)
         # A mesh would redirect the probe's TCP to its proxy.
         metadata |= {
-            "labels": self.labels | _NO_MESH_LABELS | {HOLDERS: "true", _BY_BROADCAST: "true"},
+            "labels": self.labels | _NO_MESH_LABELS | {HOLDERS: "true", BY_BROADCAST: "true"},
             "annotations": dict(_NO_MESH_ANNOTATIONS),
         }
 

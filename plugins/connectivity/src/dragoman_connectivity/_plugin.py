@@ -1,11 +1,22 @@
-"""The plugin that adds ``dragoman connectivity``.
+"""The plugin that adds ``dragoman connectivity``, and a service in the agent that helps its probe pods.
 
 The agent imports this module too, so the command is imported only when it is registered.
 """
 
 from __future__ import annotations
 
-from dragoman_hookspecs import Commands, Context, NoSettings, RegisterCommands, RegisterExplainers, hookimpl
+from dragoman_connectivity._labels import HOLDERS
+from dragoman_hookspecs import (
+    Commands,
+    Context,
+    NodeService,
+    NoSettings,
+    Observation,
+    ObservePod,
+    RegisterCommands,
+    RegisterExplainers,
+    hookimpl,
+)
 
 
 class ConnectivityCommands:
@@ -29,4 +40,22 @@ class ConnectivityCommands:
         request.add(suggest_test)
 
 
-plugin = Commands(settings_key="connectivity", create=ConnectivityCommands)
+class ProbeService:
+    """Does for a probe pod what takes the agent's privileges."""
+
+    def __init__(self, context: Context, settings: NoSettings) -> None:
+        self._context = context
+
+    @hookimpl
+    def observe_pod(self, request: ObservePod) -> Observation:
+        """Find the other hosts that have the pod's addresses."""
+        from dragoman_connectivity._address_holders import observe  # noqa: PLC0415 - slow to import, and seldom needed
+
+        return observe(self._context, request)
+
+
+plugin = (
+    Commands(settings_key="connectivity", create=ConnectivityCommands),
+    # While one call asks the network, the other can set the sysctls of a new pod.
+    NodeService(settings_key="connectivityProbes", create=ProbeService, pod_label=HOLDERS, concurrent=2),
+)

@@ -19,9 +19,10 @@ import msgspec
 
 from dragoman_connectivity import _pod_status
 from dragoman_connectivity._api import JOBS, MissingRight, Resource
+from dragoman_connectivity._labels import CILIUM, HOLDERS
 from dragoman_connectivity._messages import Order, Reply
 from dragoman_connectivity._model import Node, grouped
-from dragoman_connectivity._objects import CILIUM, CONTAINER, HOLDERS, ORDER, Objects
+from dragoman_connectivity._objects import CONTAINER, ORDER, Objects
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, ObjectKind
 from dragoman_kit.commands.kinds import CLAIM_TEMPLATES, EVENTS, PODS, RESOURCE_CLAIMS

@@ -3,7 +3,7 @@
 Two translations are the base, and neither reads a cluster: ``_definition`` turns a NetworkAttachmentDefinition into a
 class, a fragment and a pool, and ``_pod`` turns a pod's annotation into a claim. ``_controller`` applies them to a live
 cluster, and ``_migration`` to manifests. ``_checks`` and ``_explain`` repeat them to show mistakes, so all four agree.
-Only ``_status`` and ``_node_tags`` run in the agent.
+Only ``_status``, ``_node_tags`` and ``_vf_counter`` run in the agent.
 
 This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """

@@ -7,10 +7,12 @@ selectors, and has room for only 32 attributes. A tag takes nothing from any oth
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from dragoman_hookspecs import (
+    AmendDevices,
+    Amendment,
     Capacity,
     Context,
     Device,
@@ -29,6 +31,8 @@ from dragoman_hookspecs import (
 )
 from dragoman_hookspecs.rules import dns_label
 from dragoman_kit import entries
+from dragoman_kit.networks import VfCount
+from dragoman_multus import _vf_counter
 
 TYPE = "nodeTag"
 
@@ -84,6 +88,19 @@ class _NodeTags:
         return [Recovered(outcome=Recovery.INTACT) for _ in request.records]
 
 
+class _CountingNodeTags(_NodeTags):
+    @hookimpl
+    def amend_devices(self, request: AmendDevices) -> Mapping[str, Amendment]:
+        """Give the tag ``vf-count`` the node's numbers of VFs."""
+        return _vf_counter.amendments(request)
+
+
+def _create(context: Context, settings: NodeTagSettings) -> _NodeTags:
+    # Only a node that counts its VFs gets the hook, because each publication waits for it.
+    counts_vfs = any(tag.name == VfCount.DEVICE for tag in settings.tags)
+    return (_CountingNodeTags if counts_vfs else _NodeTags)(context, settings)
+
+
 def _device(name: str) -> Device:
     return Device(
         name=name,
@@ -99,7 +116,7 @@ manager = DeviceManager(
     type=TYPE,
     settings_key=TYPE,
     settings=NodeTagSettings,
-    create=_NodeTags,
+    create=_create,
     applies=frozenset(),
     attributes=frozenset({entries.ATTRIBUTE}),
 )

@@ -1,7 +1,7 @@
 """Publishes how many free VFs the node has, so that the scheduler can reject a node with too few at once.
 
-The counts are capacities of the shared device ``vf-count``, if the settings offer that device. There is one count for
-each *resource*, which is the VFs that have the same attribute ``resourceName``.
+The counts are capacities of the shared device ``vf-count``, if the settings offer that node tag. There is one count
+for each *resource*, which is the VFs that have the same attribute ``resourceName``.
 
 The scheduler subtracts from a capacity what claims have consumed of it. To leave the right remainder, the published
 value is the number of free, healthy VFs plus what the node's claims have consumed. So preparing a claim that asks for
@@ -15,56 +15,48 @@ that has any slice by its devices alone, and would take a busy node without VFs 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from typing import Final
 
-from dragoman.devices.publication import Unneeded
-from dragoman.model.allocations.records import AllocationRow
-from dragoman.model.slices.capacities import amount
-from dragoman.model.slices.limits import ENTRIES_PER_DEVICE
-from dragoman_hookspecs import Capacity, Device, RequestPolicy
+from dragoman_allocator.quantity import parse_text
+from dragoman_hookspecs import AmendDevices, Amendment, Capacity, RequestPolicy
 from dragoman_kit.networks import VfCount
 
+_MAX_ENTRIES: Final = 32
+"""The API's limit for the attributes and capacities of a device."""
 _UNLIMITED: Final = 1_000_000
 """What a shared device adds to a count, since it serves any number of claims."""
 _ONLY_IF_REQUESTED: Final = RequestPolicy(default="0", minimum="0")
 """Without a default, a request consumes all of each capacity that it does not name."""
 
 
-def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Mapping[str, Device | Unneeded]:
-    """Return the device ``vf-count`` with its counts, to be published in the place of the one in ``published``.
-
-    ``rows`` are the ledger's prepared devices. An empty result leaves the device as it is.
-    """
-    counter = published.get(VfCount.DEVICE)
-    if counter is None or not counter.allow_multiple_allocations:
+def amendments(request: AmendDevices) -> dict[str, Amendment]:
+    """Return the counts, as the amendment of the device ``vf-count``. An empty result leaves the device as it is."""
+    counter = request.devices.get(VfCount.DEVICE)
+    if counter is None:
         return {}
 
-    holding = [row for row in rows if not row.admin_access]
-    free = _free(published, holding)
-    consumed = _consumed(holding)
+    free = _free(request)
+    consumed = Counter[str]()
+    for share in request.in_use.get(counter.name, ()):
+        consumed.update({name: parse_text(text).units for name, text in share.items()})
     if not free and not consumed:
-        return {counter.name: Unneeded("the node has no VFs to count")}
+        return {counter.name: Amendment(unneeded="the node has no VFs to count")}
+    if len({*counter.attributes, VfCount.ATTRIBUTE}) + len(counter.capacity) + len(free) > _MAX_ENTRIES:
+        return {}
 
-    attributes = {**counter.attributes, VfCount.ATTRIBUTE: True}
-    if len(attributes) + len(counter.capacity) + len(free) > ENTRIES_PER_DEVICE:
-        return {}  # the API limits the attributes and capacities of a device
-
-    capacity = dict(counter.capacity)
+    capacity = {}
     for name in sorted(free):
         # Leave out a count of 0. A claim that was allocated just before its VFs failed would consume more than that,
         # and the scheduler would then allocate nothing more of the whole device.
         if total := free[name] + consumed[name]:
             capacity[name] = Capacity(value=str(total), policy=_ONLY_IF_REQUESTED)
-    return {counter.name: replace(counter, attributes=attributes, capacity=capacity)}
+    return {counter.name: Amendment(attributes={VfCount.ATTRIBUTE: True}, capacity=capacity)}
 
 
-def _free(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Counter[str]:
+def _free(request: AmendDevices) -> Counter[str]:
     """Count what a new claim could get. Each of the node's resources has an entry."""
-    held = {row.key.device for row in rows}
     free = Counter[str]()
-    for device in published.values():
+    for device in (*request.devices.values(), *request.others.values()):
         resource = device.attributes.get("resourceName")
         if not isinstance(resource, str):
             continue
@@ -74,15 +66,6 @@ def _free(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Cou
             continue
         if device.allow_multiple_allocations:
             free[name] += _UNLIMITED
-        elif device.name not in held:
+        elif device.name not in request.in_use:
             free[name] += 1
     return free
-
-
-def _consumed(rows: Sequence[AllocationRow]) -> Counter[str]:
-    """Sum what the node's claims have consumed of each capacity of the counting device."""
-    consumed = Counter[str]()
-    for row in rows:
-        if row.key.device == VfCount.DEVICE:
-            consumed.update({name: amount(text).units for name, text in row.consumed_capacity.items()})
-    return consumed

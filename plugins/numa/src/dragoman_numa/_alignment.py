@@ -3,9 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
-from dragoman.kubelet.podresources import ContainerCpus
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ContainerCpus:
+    """The CPUs that the kubelet has reserved for a container, and whether the container names a claim."""
+
+    name: str
+    exclusive_cpus: tuple[int, ...]
+    has_claims: bool
 
 
 def read_cpu_nodes(sys: Path) -> dict[int, int]:

@@ -1,4 +1,4 @@
-"""The hooks of the NUMA plugin: a service in the agent that offers the kubelet NUMA tokens, and causes for ``explain``.
+"""The hooks of the NUMA plugin: services in the agent that offer tokens and warn pods, and causes for ``explain``.
 
 Every command imports this module, so the others are imported on use.
 """
@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from dragoman_hookspecs import ApplySettings, Context, RegisterExplainers, hookimpl
+from dragoman_hookspecs import ApplySettings, Context, NoSettings, RegisterExplainers, hookimpl
+from dragoman_numa._alignment import read_cpu_nodes
 from dragoman_numa._settings import NumaSettings
 
 if TYPE_CHECKING:
@@ -47,6 +48,26 @@ class NumaService:
         offers, self._offers = self._offers, None
         if offers:
             offers.stop()
+
+
+def create_check(context: Context, _settings: NoSettings) -> object:
+    """Return the service that warns misaligned pods. On a machine with one NUMA node it observes no pod."""
+    cpu_nodes = read_cpu_nodes(context.host.sys)
+    if len(set(cpu_nodes.values())) < 2:
+        return _NothingToCheck()
+    from dragoman_numa._check import NumaCheck  # noqa: PLC0415 - gRPC is slow to import
+
+    return NumaCheck(context, cpu_nodes)
+
+
+class _NothingToCheck:
+    @hookimpl
+    def start(self) -> None:
+        """There is nothing to start."""
+
+    @hookimpl
+    def stop(self) -> None:
+        """There is nothing to stop."""
 
 
 class NumaCommands:

@@ -15,7 +15,7 @@ from dragoman.aio.retries import caller_retries
 from dragoman.app import wiring
 from dragoman.devices.advertised import Advertised
 from dragoman.devices.node_facts import NodeFactsTracker
-from dragoman.devices.publication import Amend, Publication, Publishing
+from dragoman.devices.publication import Publication, Publishing
 from dragoman.devices.publisher import Publisher
 from dragoman.devices.scanner import NodeInventory
 from dragoman.kube.client.retry import OverloadBackoff
@@ -54,7 +54,6 @@ class NodeDevices:
         ledger: CurrentLedger,
         late: LateManagers,
         taints: Callable[[], Mapping[str, Taint]],
-        amend: Amend,
         is_ledger_unwritable: Callable[[], bool],
     ) -> None:
         clock, kube = clients.clock, clients.kube
@@ -79,7 +78,6 @@ class NodeDevices:
             taints=taints,
             rows=ledger.rows,
             rules=self._rules,
-            amend=amend,
             class_refusal=self._class_refusal,
         )
         self.facts = NodeFactsTracker(NodeReader(kube.client, clock, live.now.node), self.inventory, clock)
@@ -134,8 +132,8 @@ class NodeDevices:
                 self.publisher.clear_error()
                 return
 
-    def _publication(self) -> Publication:
-        publication = self.advertised.publication()
+    async def _publication(self) -> Publication:
+        publication = await self.advertised.amended_publication()
         if not self._is_ledger_unwritable():
             return publication
         taint = Taint(key=f"{self._live.now.driver_name}/ledger-unwritable", effect="NoSchedule")

@@ -1,9 +1,8 @@
-"""The client of the kubelet's pod-resources socket: which devices and CPUs belong to a pod."""
+"""The client of the kubelet's pod-resources socket: which devices belong to a pod."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
@@ -20,23 +19,12 @@ FIRST_DELAY: Final = 0.02
 MAX_DELAY: Final = 0.2
 TRANSIENT: Final = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.RESOURCE_EXHAUSTED)
 """Transient errors: a missing socket, a kubelet restart, or its shared limit of 100 calls a second."""
-BACKGROUND_TIMEOUT: Final = 10.0
-"""Seconds for a call that no pod waits for."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ContainerCpus:
-    """The CPUs that the kubelet has reserved for a container, and whether the container names a claim."""
-
-    name: str
-    exclusive_cpus: tuple[int, ...]
-    has_claims: bool
 
 
 class PodResourcesClient:
-    """Asks the kubelet for a pod's devices and CPUs, and retries transient errors.
+    """Asks the kubelet for a pod's devices, and retries transient errors.
 
-    A request for devices takes at most ``timeout`` seconds, because a starting pod may be waiting.
+    A request takes at most ``timeout`` seconds, because a starting pod may be waiting.
     """
 
     def __init__(self, socket: Path, clock: Clock, timeout: float = 0.5) -> None:
@@ -49,23 +37,11 @@ class PodResourcesClient:
 
         Raises ``Unavailable``.
         """
-        return list(dict.fromkeys(_devices(await self._resources(namespace, pod, self._timeout))))
+        return list(dict.fromkeys(_devices(await self._resources(namespace, pod))))
 
-    async def cpus_of(self, namespace: str, pod: str) -> list[ContainerCpus]:
-        """List the pod's containers; a pod unknown to the kubelet has none. Raises ``Unavailable``."""
-        resources = await self._resources(namespace, pod, BACKGROUND_TIMEOUT)
-        return [
-            ContainerCpus(
-                name=container.name,
-                exclusive_cpus=tuple(container.cpu_ids),
-                has_claims=bool(container.dynamic_resources),
-            )
-            for container in resources.containers
-        ]
-
-    async def _resources(self, namespace: str, pod: str, seconds: float) -> Any:
+    async def _resources(self, namespace: str, pod: str) -> Any:
         request = podresources_pb2.GetPodResourcesRequest(pod_name=pod, pod_namespace=namespace)
-        deadline = self._clock.monotonic() + seconds
+        deadline = self._clock.monotonic() + self._timeout
         backoff = Backoff(FIRST_DELAY, MAX_DELAY)
 
         while True:

@@ -25,6 +25,7 @@ from dragoman_hookspecs import (
     DeviceManager,
     DragomanError,
     LinkPlugin,
+    NodeService,
 )
 from dragoman_kit.redaction import described
 from dragoman_kit.schema import UnusableSchema, check_schema, keys
@@ -103,6 +104,10 @@ def _descriptor_errors(descriptor: Descriptor) -> Iterator[str]:
     yield from _schema_errors("settings", descriptor.settings, frozenset({RESERVED_KEY}))
     if isinstance(descriptor, DeviceManager | AddressProvider | LinkPlugin):
         yield from _type_errors(descriptor)
+    if type(concurrent := getattr(descriptor, "concurrent", 1)) is not int or concurrent < 1:
+        yield f"concurrent is {concurrent!r}: it must be a whole number from 1"
+    if isinstance(descriptor, NodeService):
+        yield from _service_errors(descriptor)
     if isinstance(descriptor, LinkPlugin):
         yield from _link_plugin_errors(descriptor)
     if isinstance(descriptor, DeviceManager):
@@ -112,12 +117,12 @@ def _descriptor_errors(descriptor: Descriptor) -> Iterator[str]:
 def _type_errors(descriptor: DeviceManager | AddressProvider | LinkPlugin) -> Iterator[str]:
     if not isinstance(descriptor.type, str) or not _NAME.fullmatch(descriptor.type):
         yield f"type is {descriptor.type!r}: it must be letters, digits, '.', '_' and '-'"
-    yield from _concurrency_errors(descriptor)
 
 
-def _concurrency_errors(descriptor: DeviceManager | AddressProvider | LinkPlugin | NodeService) -> Iterator[str]:
-    if type(descriptor.concurrent) is not int or descriptor.concurrent < 1:
-        yield f"concurrent is {descriptor.concurrent!r}: it must be a whole number from 1"
+def _service_errors(service: NodeService) -> Iterator[str]:
+    for name, value in (("pod_label", service.pod_label), ("device_attribute", service.device_attribute)):
+        if not isinstance(value, str):
+            yield f"{name} is {value!r}: it must be a string"
 
 
 def _manager_errors(manager: DeviceManager) -> Iterator[str]:

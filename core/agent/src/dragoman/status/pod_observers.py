@@ -20,6 +20,7 @@ from dragoman.model.claims.status import Event
 from dragoman.plugins.hooks import Hooks
 from dragoman.reconcile.engine import Engine
 from dragoman_hookspecs import DragomanError, NodeService, Observation, ObservePod
+from dragoman_kit.redaction import redact_text
 
 _RESYNC_SECONDS: Final = 30.0
 """How often all pods are looked at, which finds services that were enabled, disabled or loaded late."""
@@ -133,7 +134,7 @@ class PodObservers:
 def _events(sandbox: Sandbox, observed: Observation) -> Sequence[Event]:
     return [
         replace(
-            Event.on_pod(sandbox, event.reason, event.message),
+            Event.on_pod(sandbox, event.reason, redact_text(event.message)),
             warning=event.warning,
             annotations=tuple(event.annotations.items()),
         )

@@ -6,7 +6,7 @@ also on the nodes that fit. So a *counted* claim begins with a request for the n
 its number of VFs from a capacity for each resource. That request has no other choice, and if it succeeds, so do those
 for the VFs.
 
-The counting device is a node tag: a placeholder device without hardware. The agent's built-in ``vf_count`` gives
+The counting device is a node tag: a placeholder device without hardware. In the agent, ``_vf_counter`` gives
 it its capacities.
 
 An extended resource of the node would not do: admission does not know a definition's resource, a pod's limits cannot be

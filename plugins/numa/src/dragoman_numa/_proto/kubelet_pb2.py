@@ -24,7 +24,7 @@ _sym_db = _symbol_database.Default()
 
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\"dragoman_numa/_proto/kubelet.proto\x12\rdragoman_numa\"\x07\n\x05\x45mpty\"V\n\nPluginInfo\x12\x0c\n\x04type\x18\x01 \x01(\t\x12\x0c\n\x04name\x18\x02 \x01(\t\x12\x10\n\x08\x65ndpoint\x18\x03 \x01(\t\x12\x1a\n\x12supported_versions\x18\x04 \x03(\t\">\n\x12RegistrationStatus\x12\x19\n\x11plugin_registered\x18\x01 \x01(\x08\x12\r\n\x05\x65rror\x18\x02 \x01(\t\"4\n\nDeviceList\x12&\n\x07\x64\x65vices\x18\x01 \x03(\x0b\x32\x15.dragoman_numa.Device\"O\n\x06\x44\x65vice\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0e\n\x06health\x18\x02 \x01(\t\x12)\n\x08topology\x18\x03 \x01(\x0b\x32\x17.dragoman_numa.Topology\"2\n\x08Topology\x12&\n\x05nodes\x18\x01 \x03(\x0b\x32\x17.dragoman_numa.NumaNode\"\x16\n\x08NumaNode\x12\n\n\x02id\x18\x01 \x01(\x03\"6\n\nContainers\x12(\n\ncontainers\x18\x01 \x03(\x0b\x32\x14.dragoman_numa.Emptyb\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\"dragoman_numa/_proto/kubelet.proto\x12\rdragoman_numa\"\x07\n\x05\x45mpty\"V\n\nPluginInfo\x12\x0c\n\x04type\x18\x01 \x01(\t\x12\x0c\n\x04name\x18\x02 \x01(\t\x12\x10\n\x08\x65ndpoint\x18\x03 \x01(\t\x12\x1a\n\x12supported_versions\x18\x04 \x03(\t\">\n\x12RegistrationStatus\x12\x19\n\x11plugin_registered\x18\x01 \x01(\x08\x12\r\n\x05\x65rror\x18\x02 \x01(\t\"4\n\nDeviceList\x12&\n\x07\x64\x65vices\x18\x01 \x03(\x0b\x32\x15.dragoman_numa.Device\"O\n\x06\x44\x65vice\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0e\n\x06health\x18\x02 \x01(\t\x12)\n\x08topology\x18\x03 \x01(\x0b\x32\x17.dragoman_numa.Topology\"2\n\x08Topology\x12&\n\x05nodes\x18\x01 \x03(\x0b\x32\x17.dragoman_numa.NumaNode\"\x16\n\x08NumaNode\x12\n\n\x02id\x18\x01 \x01(\x03\"6\n\nContainers\x12(\n\ncontainers\x18\x01 \x03(\x0b\x32\x14.dragoman_numa.Empty\"*\n\x07PodName\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x11\n\tnamespace\x18\x02 \x01(\t\",\n\tPodAnswer\x12\x1f\n\x03pod\x18\x01 \x01(\x0b\x32\x12.dragoman_numa.Pod\"3\n\x03Pod\x12,\n\ncontainers\x18\x03 \x03(\x0b\x32\x18.dragoman_numa.Container\"M\n\tContainer\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x0c\n\x04\x63pus\x18\x03 \x03(\x03\x12$\n\x06\x63laims\x18\x05 \x03(\x0b\x32\x14.dragoman_numa.Emptyb\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
@@ -47,4 +47,12 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_NUMANODE']._serialized_end=423
   _globals['_CONTAINERS']._serialized_start=425
   _globals['_CONTAINERS']._serialized_end=479
+  _globals['_PODNAME']._serialized_start=481
+  _globals['_PODNAME']._serialized_end=523
+  _globals['_PODANSWER']._serialized_start=525
+  _globals['_PODANSWER']._serialized_end=569
+  _globals['_POD']._serialized_start=571
+  _globals['_POD']._serialized_end=622
+  _globals['_CONTAINER']._serialized_start=624
+  _globals['_CONTAINER']._serialized_end=701
 # @@protoc_insertion_point(module_scope)

@@ -63,3 +63,33 @@ class Containers(_message.Message):
     CONTAINERS_FIELD_NUMBER: _ClassVar[int]
     containers: _containers.RepeatedCompositeFieldContainer[Empty]
     def __init__(self, containers: _Optional[_Iterable[_Union[Empty, _Mapping]]] = ...) -> None: ...
+
+class PodName(_message.Message):
+    __slots__ = ("name", "namespace")
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    NAMESPACE_FIELD_NUMBER: _ClassVar[int]
+    name: str
+    namespace: str
+    def __init__(self, name: _Optional[str] = ..., namespace: _Optional[str] = ...) -> None: ...
+
+class PodAnswer(_message.Message):
+    __slots__ = ("pod",)
+    POD_FIELD_NUMBER: _ClassVar[int]
+    pod: Pod
+    def __init__(self, pod: _Optional[_Union[Pod, _Mapping]] = ...) -> None: ...
+
+class Pod(_message.Message):
+    __slots__ = ("containers",)
+    CONTAINERS_FIELD_NUMBER: _ClassVar[int]
+    containers: _containers.RepeatedCompositeFieldContainer[Container]
+    def __init__(self, containers: _Optional[_Iterable[_Union[Container, _Mapping]]] = ...) -> None: ...
+
+class Container(_message.Message):
+    __slots__ = ("name", "cpus", "claims")
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    CPUS_FIELD_NUMBER: _ClassVar[int]
+    CLAIMS_FIELD_NUMBER: _ClassVar[int]
+    name: str
+    cpus: _containers.RepeatedScalarFieldContainer[int]
+    claims: _containers.RepeatedCompositeFieldContainer[Empty]
+    def __init__(self, name: _Optional[str] = ..., cpus: _Optional[_Iterable[int]] = ..., claims: _Optional[_Iterable[_Union[Empty, _Mapping]]] = ...) -> None: ...

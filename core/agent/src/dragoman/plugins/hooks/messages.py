@@ -18,7 +18,6 @@ from dragoman_hookspecs import (
     HealthReport,
     InvalidConfig,
     Inventory,
-    Observation,
     Problem,
     Recovered,
     Verified,
@@ -48,9 +47,6 @@ def cleaned(result: Any) -> Any:
             result = replace(result, message=cleaned(result.message), cause=cleaned(result.cause))
         case Recovered() if result.message:
             result = replace(result, message=cleaned(result.message))
-        case Observation():
-            events = (replace(event, message=cleaned(event.message)) for event in result.events)
-            result = replace(result, events=tuple(events))
         case Problem():
             message, advice, evidence = cleaned([result.message, result.advice, result.evidence])
             result = replace(result, message=message, advice=advice, evidence=evidence)
