@@ -17,7 +17,7 @@ from dragoman_hookspecs.descriptors import NodeService
 
 
 @hook_of(NodeService)
-def observe_pod(request: ObservePod) -> Observation:  # type: ignore[empty-body]
+def observe_pod(request: ObservePod) -> Observation:
     """Look at a pod that has its devices, and return events for it. Optional; a service may have this hook alone.
 
     When: once all devices are in a pod that the descriptor's ``pod_label`` and ``device_attribute`` select, when the

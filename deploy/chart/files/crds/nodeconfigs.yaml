@@ -1162,6 +1162,19 @@ spec:
                         description: '`false` turns it off. Devices in use keep working.'
                         nullable: true
                     nullable: true
+                  connectivityProbes:
+                    type: object
+                    description: Settings of a plugin that has none.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                    nullable: true
                   endpoints:
                     type: object
                     description: Settings of a plugin that has none.
@@ -1257,6 +1270,19 @@ spec:
                   numa:
                     type: object
                     description: Tokens from which the kubelet learns the NUMA node of a resource's devices.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                    nullable: true
+                  numaCheck:
+                    type: object
+                    description: Settings of a plugin that has none.
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       enabled:
@@ -1658,6 +1684,11 @@ spec:
                       ?){1,5})$
                     x-kubernetes-preserve-unknown-fields: true
                     nullable: true
+                  amendDevices:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
                   checkLink:
                     pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                       ?){1,5})$
@@ -1764,6 +1795,11 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     nullable: true
                   reportPod:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  observePod:
                     pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                       ?){1,5})$
                     x-kubernetes-preserve-unknown-fields: true

@@ -151,8 +151,7 @@ class Agent:
         parts.ledger_check.begin()
         if not self._is_blocked(blocked.FRAGMENTS):
             parts.fragments.start(tasks)
-        tasks.start(parts.health.run)
-        parts.isolation.call(parts.numa_check.start, tasks)
+        tasks.start(parts.health.run, parts.pod_observers.run)
 
         if self._runtime:
             await self.catch_up()  # an agent that has been active before is still connected to the runtime
@@ -243,7 +242,6 @@ class Agent:
         parts = self._parts
         parts.monitoring.listeners.set_passive(passive=True)
         parts.standby.role_changed.set()
-        parts.address_holders.cancel()
         parts.device_node_warnings.cancel()
         parts.ledger_check.end()
         parts.pod_reports.cancel()

@@ -50,7 +50,6 @@ from dragoman.reload.live_settings import LiveSettings
 from dragoman.reload.node_config.watcher import NodeConfigWatcher
 from dragoman.settings import Settings
 from dragoman.settings.paths import control_socket, driver_lock
-from dragoman.status.address_holders.agent import AddressHolders
 from dragoman.status.claim_problems import ClaimProblems
 from dragoman.status.commands import Commands
 from dragoman.status.device_nodes import DeviceNodeWarnings
@@ -63,9 +62,8 @@ from dragoman.status.monitoring.metrics import AgentMetrics
 from dragoman.status.monitoring.scrapes import Monitoring
 from dragoman.status.node_problems import ReportedProblems
 from dragoman.status.node_report.writer import NodeStatusWriter
-from dragoman.status.numa_check.agent import NumaCheck
+from dragoman.status.pod_observers import PodObservers
 from dragoman.status.preflight.checks import Preflight
-from dragoman.status.vf_count.agent import amend_devices
 from dragoman.upgrade import forwarding, namespace_check, protocol, succession
 from dragoman.upgrade.coordinator import Handover, Node
 from dragoman.upgrade.gate import Gate
@@ -129,7 +127,6 @@ class Components:
             self.ledger,
             self.late_managers,
             taints=lambda: isolation.call(self.health.taints) or {},
-            amend=lambda published: isolation.call(amend_devices, published, self.ledger.rows()) or {},
             is_ledger_unwritable=lambda: self.ledger_monitor.problem is not None,
         )
         self._networks = NetworkFinder(self.clients.kube.client, clock, lambda: self.devices.facts.current)
@@ -235,8 +232,7 @@ class Components:
         )
 
         self.device_node_warnings = DeviceNodeWarnings(self.engine, clients.cdi, self.side_client, clock)
-        self.address_holders = AddressHolders(self.engine, paths.proc)
-        self.numa_check = NumaCheck(self.engine, clients.pod_resources, paths.sys)
+        self.pod_observers = PodObservers(self.engine, self.hooks, clock)
 
     def _build_control_socket(self) -> None:
         """Build the socket on which commands and another agent call this one."""
@@ -350,9 +346,8 @@ class Components:
 
     def _claim_reconciled(self, uid: str) -> None:
         self.pod_reports.claim_reconciled(uid)
-        self.isolation.call(self.address_holders.claim_reconciled, uid)
+        self.isolation.call(self.pod_observers.claim_reconciled, uid)
         self.isolation.call(self.device_node_warnings.claim_reconciled, uid)
-        self.numa_check.claim_reconciled()
 
     def _retry_lost_devices(self) -> None:
         if self._engine:

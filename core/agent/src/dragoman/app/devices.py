@@ -42,8 +42,8 @@ class NodeDevices:
     ``inventory`` holds what the managers have found, ``advertised`` decides what is offered, and ``publisher`` writes
     that to the ResourceSlices. ``facts`` follows the Node's labels and addresses.
 
-    ``live.now`` are the settings in force. ``taints`` and ``amend`` taint and change the devices that
-    are about to be published. While ``is_ledger_unwritable()``, all devices get a taint.
+    ``live.now`` are the settings in force. ``taints`` returns the taints of unhealthy devices. While
+    ``is_ledger_unwritable()``, all devices get a taint.
     """
 
     def __init__(

@@ -35,12 +35,11 @@ class _Observer(NamedTuple):
 
 
 class PodObservers:
-    """Observes pods while ``run`` runs. ``engine`` returns the reconcile loop, and ``emit`` writes an event."""
+    """Observes pods while ``run`` runs. ``engine`` returns the reconcile loop."""
 
-    def __init__(self, engine: Callable[[], Engine], hooks: Hooks, emit: Callable[[Event], None], clock: Clock) -> None:
+    def __init__(self, engine: Callable[[], Engine], hooks: Hooks, clock: Clock) -> None:
         self._engine = engine
         self._hooks = hooks
-        self._emit = emit
         self._clock = clock
         self._is_running = False
         self._observers: dict[tuple[str, str], _Observer] = {}
@@ -111,7 +110,7 @@ class PodObservers:
 
             backoff.reset()
             for event in _events(sandbox, observed):
-                self._emit(event)
+                self._engine().context.events.enqueue(event)
             if observed.repeat_after is None:
                 return
             await self._clock.sleep(max(observed.repeat_after, _MIN_PAUSE_SECONDS))
