@@ -38,7 +38,6 @@ FOR_GENERATED_FRAGMENTS = {
     ("reload/fragments/fragment.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", "Multus"),
-    ("status/vf_count/agent.py", KIT_MODULE_FOR_MULTUS),
 }
 """The exception: the agent keeps other classes from the devices of generated ConfigFragments, and says so."""
 
