@@ -35,7 +35,7 @@ def selectors(path):
     """Find selectors in YAML, in Markdown's code and in the chart's printf formats."""
     text = path.read_text()
     if "templates" in path.parts:
-        formats = re.findall(r'printf ("[^"]*device\.[^"]*")', text)
+        formats = re.findall(r'printf ("[^"]*device\.(?:[^"\\]|\\.)*")', text)
         with_pools = (re.sub(r"(pool [=!]=) %q", r'\1 "a"', json.loads(each)) for each in formats)
         return [each.replace("%q", f'"{DRIVER}"') for each in with_pools]
     blocks = re.findall(r"(?s)```yaml\n(.*?)```", text) if path.suffix == ".md" else [text]
@@ -73,6 +73,8 @@ def devices(selector):
     """Yield driver and attributes, with each attribute that the selector reads missing, or as it wants it."""
     wanted = dict.fromkeys(READ.findall(selector), True)
     wanted |= {name: json.loads(value) for name, value in re.findall(r'\]\.(\w+) [=!<>]= ("[^"]*"|\d+)', selector)}
+    if "^network-" in selector:
+        wanted["entry"] = "network-lan-0123456789"  # as a Network names its entries
     pools = [None, "other", wanted.pop("pool", "a")]
     wanted.pop("deviceManager", None)
     yield "gpu.example.com", {"model": "a"}
