@@ -74,11 +74,11 @@ class Placement:
         report_as = allocation.parameters.report_as
         if entry is None or entry.serves(allocation.device_class, report_as.name if report_as else ""):
             return ""
-        owner = "a Multus definition; use that definition's class"
+        refusal = "it belongs to a Multus definition; use that definition's class"
         if not entry.definitions:
             network = min(entry.networks)
-            owner = f"Network {network}; use the class {network}"
-        return f"it belongs to {owner}, or let this class select its own devices by pool or entry, and recreate the pod"
+            refusal = f"it belongs to Network {network}; use the class {network}"
+        return f"{refusal}, or let this class select its own devices by pool or entry, and recreate the pod"
 
     def adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
         """Return the lists without those devices of fragments that conflict with a device that has precedence.
