@@ -9,15 +9,14 @@ import pytest
 from dragoman.aio.clock import SystemClock
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
-from dragoman.model.causes import Explanation
-from dragoman.model.problems import Problem
+from dragoman.model.causes import devices_not_offered
 from dragoman.settings import Settings
 from dragoman.status.chain import Pools, diagnose
 from dragoman.status.manager_progress import ManagerFacts
 from dragoman.status.node_report.causes import device_causes
 from dragoman.status.node_report.client import NodeReportClient
 from dragoman.status.node_report.report import NodeReportWriter
-from dragoman_kit.reports import Facts
+from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.compat.releases import LAST, each_release
 from tests.compat.stored import NETWORKS, RELEASES
@@ -65,11 +64,13 @@ async def written_report():
         reports = NodeReportClient(client, node="n", driver=DRIVER)
         active, candidate = (NodeReportWriter(reports, SystemClock(), Settings, ("a note",)) for _ in range(2))
         await active.write(
-            [Problem(reason="ClaimFailing", message="it fails", claim="uid")],
-            device_causes(["eth0"], (), (), (), {"lab": Explanation("no plugin", Facts(reason="PluginMissing"))}),
+            [ReportedProblem(reason="ClaimFailing", message="it fails", facts=Facts(claim_uid="uid"))],
+            device_causes(
+                ["eth0"], (), (), (), {"lab": devices_not_offered("no plugin", Facts(reason="PluginMissing"))}
+            ),
             diagnose(ManagerFacts(plugins=(), sections={}, in_pod=True), Pools(), Pools()),
         )
-        await candidate.write_candidate([Problem(reason="StartFailed", message="it does not start")])
+        await candidate.write_candidate([ReportedProblem(reason="StartFailed", message="it does not start")])
         return api.list("nodereports")[0]
 
 

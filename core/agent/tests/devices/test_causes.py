@@ -7,9 +7,9 @@ import msgspec
 import pytest
 import yaml
 
-from dragoman.model.causes import Explanation
+from dragoman.model.causes import devices_not_offered
 from dragoman.model.slices.limits import SliceWarning, WarningKind
-from dragoman.status.diagnosis import device_problems, inventory_problems, publish_problems
+from dragoman.status.diagnosis import device_problems, publish_problems
 from dragoman.status.node_report.causes import device_causes
 from dragoman.status.problems import summary
 from dragoman_hookspecs import Inventory, Problem
@@ -28,7 +28,7 @@ async def status_for(inventory, links=()):
     async with node.running():
         views, warnings = node.views(), node.inventory.warnings()
         causes = device_causes(links, node.advertised.publication().decisions, views, warnings, {})
-    problems = summary([*device_problems(views), *inventory_problems(warnings)], 20)
+    problems = summary([*device_problems(views), *warnings], 20)
     return msgspec.json.decode(msgspec.json.encode(msgspec.to_builtins(causes) | {"problems": problems}))
 
 
@@ -100,14 +100,14 @@ async def test_a_link_that_a_manager_names_is_listed_although_its_name_looks_lik
 
 
 def test_one_cause_arrives_for_hundreds_of_entries():
-    left_out = {f"vlan{number}": Explanation("xyzzy") for number in range(600)}
+    left_out = {f"vlan{number}": devices_not_offered("xyzzy") for number in range(600)}
     causes = device_causes((), (), (), (), left_out)
     assert read(msgspec.json.decode(msgspec.json.encode(causes))).withheld.keys() == left_out.keys()
     assert not causes.notes
 
 
 def test_notes_say_what_the_report_has_no_room_for():
-    left_out = {f"vlan{number}": Explanation(f"xyzzy {number}") for number in range(25)}
+    left_out = {f"vlan{number}": devices_not_offered(f"xyzzy {number}") for number in range(25)}
     causes = device_causes([f"bond0.{number}" for number in range(513)], (), (), (), left_out)
     of_entries, of_links = causes.notes
     assert "5 of 25 entries" in of_entries

@@ -11,6 +11,7 @@ import pytest
 from dragoman.aio.tasks import cancel_and_wait
 from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.problems import BlockingProblem
 from dragoman.status.ledger_monitor import LedgerMonitor
 from tests.disks import fill, small_disk, use_up_inodes
 from tests.e2e.workplace import private_host
@@ -148,7 +149,8 @@ async def test_a_failure_is_found_without_a_claim_and_ends_by_itself(monitored):
     with no_file_can_be_written():
         await clock.advance(60)
     assert monitor.problem.reason == "LedgerUnwritable"
-    assert not monitor.problem.blocks_readiness
+    assert monitor.problem
+    assert not isinstance(monitor.problem, BlockingProblem)
 
     await clock.advance(10)
     assert (monitor.problem, len(changes)) == (None, 2)

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.model.problems import Problem
 from dragoman.upgrade.baseline import Baseline, KnownPlugin, failing_plugins, lost_plugins
+from dragoman_kit.reports import ReportedProblem
 
 MANAGER = KnownPlugin(name="sriov", state="loaded", kind="manager", type="sr-iov")
 WRITER = KnownPlugin(name="metadata", state="loaded", kind="writer")
@@ -65,4 +65,4 @@ def test_a_degraded_manager_counts_if_it_served_devices_before(state, use, faili
     ],
 )
 def test_a_problem_is_shared_only_while_the_path_behind_it_is_the_same(reason, old, moved, shared):
-    assert old.shares(Problem(reason=reason, message=""), frozenset(moved)) is shared
+    assert old.shares(ReportedProblem(reason=reason, message=""), frozenset(moved)) is shared

@@ -12,7 +12,7 @@ import dragoman_macvlan
 import dragoman_sriov
 from dragoman.cli.cluster_plugins import Row, grouped
 from dragoman.devices.publication import Decision, Intended
-from dragoman.model.causes import Explanation, warnings_of
+from dragoman.model.causes import devices_not_offered, warnings_of
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.status.chain import Pools, diagnose
@@ -26,7 +26,7 @@ from tests.objects.selectors import spellings
 
 NOW = dt.datetime(2030, 1, 1, tzinfo=dt.UTC)
 NIC = f'device.attributes["{objects.DRIVER}"]'
-MISSPELT_PARENT = {"macvlan": [Explanation("link eht2 is missing", Facts(links=("eht2",)))]}
+MISSPELT_PARENT = {"macvlan": [devices_not_offered("link eht2 is missing", Facts(links=("eht2",)))]}
 
 
 def plugin(name, type_="", state="loaded", version="1"):
@@ -165,7 +165,9 @@ def test_the_chain_does_not_grow_with_the_devices():
 
 
 def test_a_warning_beyond_those_of_the_chain_is_not_lost_in_silence(explain):
-    warnings = [Explanation(f"link wan{number} is missing", Facts(links=(f"wan{number}",))) for number in range(6)]
+    warnings = [
+        devices_not_offered(f"link wan{number} is missing", Facts(links=(f"wan{number}",))) for number in range(6)
+    ]
     first, *_ = explain(f'{NIC}.parentIfName == "wan5"', a=facts(warnings={"macvlan": warnings}))
     assert "macvlan has 6 warnings" in first
 

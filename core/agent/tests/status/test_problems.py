@@ -1,23 +1,25 @@
 """How problems become events and a NodeReport, and how many writes that takes."""
 
+import msgspec
 import pytest
 
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
-from dragoman.model.problems import Problem
+from dragoman.model.problems import BlockingProblem
 from dragoman.settings import Settings
 from dragoman.status.chain import Pools, diagnose
 from dragoman.status.manager_progress import ManagerFacts
 from dragoman.status.node_report.client import NodeReportClient
 from dragoman.status.node_report.report import NodeReportWriter
 from dragoman.status.problems import Persistence, ProblemEvents, node_subject, summary
+from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.fakes.clock import VirtualClock
 
 
 def problem(reason="EmptyPool", message="why", **more):
-    return Problem(reason=reason, message=message, **more)
+    return ReportedProblem(reason=reason, message=message, **more)
 
 
 @pytest.fixture
@@ -118,16 +120,20 @@ async def test_events_are_few_and_only_for_what_lasts(clock):
     problems = ProblemEvents(node_subject("n"), events.append, clock)
     problems.announce([problem("Brief")])
     for second in range(20):
-        problems.announce([problem(message=f"try {second}"), problem("ClaimFailing", claim="uid")])
+        problems.announce([problem(message=f"try {second}"), problem("ClaimFailing", facts=Facts(claim_uid="uid"))])
         await clock.advance(1)
     problems.announce([])
     assert [each.reason for each in events] == ["EmptyPool", "EmptyPool", "ProblemResolved"]
 
 
 async def test_claims_that_each_fail_for_a_moment_are_no_lasting_problem(clock):
-    persistence, stuck, other = Persistence(clock), problem("ClaimFailing", claim="stuck"), problem("PluginFailed")
+    persistence, stuck, other = (
+        Persistence(clock),
+        problem("ClaimFailing", facts=Facts(claim_uid="stuck")),
+        problem("PluginFailed"),
+    )
     for second in range(5):
-        shown = persistence.filter([other, stuck, problem("ClaimFailing", claim=str(second))], 2.5)
+        shown = persistence.filter([other, stuck, problem("ClaimFailing", facts=Facts(claim_uid=str(second)))], 2.5)
         assert shown == ([other, stuck] if second > 2.5 else [other])
         await clock.advance(1)
 
@@ -149,3 +155,9 @@ def test_many_problems_of_one_reason_do_not_hide_another():
     problems = [*(problem("ClaimFailing", str(number)) for number in range(50)), problem()]
     assert [each.reason for each in summary(problems, 3)] == ["ClaimFailing", "ClaimFailing", "EmptyPool"]
     assert "only 3 of 51 problems" in summary(problems, 3)[-1].message
+
+
+def test_the_summary_of_a_blocking_problem_equals_what_is_read_back():
+    blocking = BlockingProblem(reason="NetnsNotVisible", message="why", advice="mount it")
+    stored = msgspec.json.decode(msgspec.json.encode([blocking]), type=tuple[ReportedProblem, ...])
+    assert summary([blocking], 3) == stored

@@ -35,7 +35,6 @@ from dragoman.ledger.lock import NodeLock
 from dragoman.model.allocations.records import AttachmentRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman.model.problems import Problem
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet, blocked
 from dragoman.plugins.hooks import Hooks
@@ -53,7 +52,6 @@ from dragoman.settings.paths import control_socket, driver_lock
 from dragoman.status.claim_problems import ClaimProblems
 from dragoman.status.commands import Commands
 from dragoman.status.device_nodes import DeviceNodeWarnings
-from dragoman.status.diagnosis import inventory_problems
 from dragoman.status.inspector import Inspector
 from dragoman.status.isolation import Isolation
 from dragoman.status.ledger_monitor import LedgerMonitor
@@ -69,6 +67,7 @@ from dragoman.upgrade.coordinator import Handover, Node
 from dragoman.upgrade.gate import Gate
 from dragoman.upgrade.services import GatedClaims, GatedSandboxes, LocalServices
 from dragoman.upgrade.standby import Standby
+from dragoman_kit.reports import ReportedProblem
 
 _NO_LEDGER = "this agent has not opened the ledger; it is starting or another agent is active"
 
@@ -322,7 +321,7 @@ class Components:
             raise Unavailable(f"this agent is {self.handover.state} ({self.handover.reason}); ask again")
         return self.ledger.opened.attachments()
 
-    def _polled_problems(self) -> list[Problem]:
+    def _polled_problems(self) -> list[ReportedProblem]:
         problems = (
             self.ledger_check.problem(),
             self.pod_reports.problem(),
@@ -338,7 +337,7 @@ class Components:
         self.devices.publisher.schedule()
         self.node_status.refresh()
         with self.isolation.step("inventory_problems"):
-            self.problems.report("inventory", inventory_problems(self.devices.inventory.warnings()))
+            self.problems.report("inventory", self.devices.inventory.warnings())
 
     def _ledger_problem_changed(self) -> None:
         self.problems.report("ledger", filter(None, [self.ledger_monitor.problem]))

@@ -23,7 +23,6 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.events import EventWriter
 from dragoman.model.claims.status import Subject
-from dragoman.model.problems import Problem
 from dragoman.plugins import PluginSet, PluginState
 from dragoman.plugins.hooks import Hooks
 from dragoman.settings.documents import check_document
@@ -33,6 +32,7 @@ from dragoman.status.api_objects import PROBLEMS_ANNOTATION
 from dragoman.status.diagnosis import broken_plugins, reported_by_plugins
 from dragoman.status.problems import ProblemEvents, problem_event, summary
 from dragoman_hookspecs import Controller, DragomanError, RunController
+from dragoman_kit.reports import ReportedProblem
 
 FIELD_MANAGER = "dragoman-controller"
 _CONNECTIONS = 32
@@ -41,7 +41,7 @@ _LONGEST_PAUSE = 30.0
 """Seconds between the attempts to create a plugin that keeps failing."""
 _MAX_PROBLEMS = 10
 """How many problems the Lease's annotation lists."""
-_NO_ELECTION = Problem(
+_NO_ELECTION = ReportedProblem(
     reason="NoLeaderElection",
     message="the controller is running without leader election",
     advice="allow it to get, create and update leases, and run one replica until then",
@@ -175,16 +175,16 @@ class ControllerHost:
             await tasks.stop()
             listener.close()
 
-    def _problems(self) -> Iterator[Problem]:
+    def _problems(self) -> Iterator[ReportedProblem]:
         if self._election and self._election.bypassed:
             yield _NO_ELECTION
         if self._election and self._election.error:
-            yield Problem(reason="LeaseUnavailable", message=self._election.error)
+            yield ReportedProblem(reason="LeaseUnavailable", message=self._election.error)
         yield from broken_plugins(self._hooks.statuses())
         if self._leading:
             yield from reported_by_plugins(self._plugins)
             for plugin, reason in self._readiness.reasons().items():
-                yield Problem(reason="ControllerNotReady", message=f"{plugin}: {reason}")
+                yield ReportedProblem(reason="ControllerNotReady", message=f"{plugin}: {reason}")
 
     def _publish_problems(self) -> dict[str, str]:
         """Emit events for the plugins' problems, and return them as an annotation for the next write of the Lease."""

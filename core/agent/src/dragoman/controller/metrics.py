@@ -9,13 +9,13 @@ from loguru import logger
 from prometheus_client import CollectorRegistry, Gauge, Metric, ProcessCollector, generate_latest
 from prometheus_client.core import GaugeMetricFamily
 
-from dragoman.model.problems import Problem
+from dragoman_kit.reports import ReportedProblem
 
 
 class ControllerMetrics:
     """The process's own metrics, followed by each plugin's text. A plugin that fails loses only its own."""
 
-    def __init__(self, leading: Callable[[], bool], problems: Callable[[], Iterable[Problem]]) -> None:
+    def __init__(self, leading: Callable[[], bool], problems: Callable[[], Iterable[ReportedProblem]]) -> None:
         self._problems = problems
         self.plugins: dict[str, Callable[[], str]] = {}
         """Each plugin's function that returns its metrics, by the plugin's name."""

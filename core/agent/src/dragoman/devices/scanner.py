@@ -25,10 +25,11 @@ from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.devices.inventory import MergedInventory, listing_error, merge, merge_one
 from dragoman.model.allocations.records import AllocationRow
-from dragoman.model.causes import Explanation, warnings_of
+from dragoman.model.causes import warnings_of
 from dragoman.model.devices.host_links import Topology, taken
 from dragoman.plugins.hooks import Hooks, PluginError
 from dragoman_hookspecs import DragomanError, Inventory, LinkSource
+from dragoman_kit.reports import ReportedProblem
 
 Adjust = Callable[[Mapping[str, Inventory], Sequence[AllocationRow], Topology | None], Mapping[str, Inventory]]
 """Changes the managers' lists before they are merged. It is called often."""
@@ -239,11 +240,11 @@ class NodeInventory:
         # If no manager lists the device and no claim holds it, it may have just been freed (see ``returned``).
         return inventory if inventory.devices else merge_one(name, self._lists(), returned)
 
-    def warnings(self) -> Sequence[Explanation]:
+    def warnings(self) -> Sequence[ReportedProblem]:
         """Return the warnings of each manager's last scan."""
         return [warning for listing in self._lists().values() for warning in warnings_of(listing)]
 
-    def warnings_by_manager(self) -> Mapping[str, Sequence[Explanation]]:
+    def warnings_by_manager(self) -> Mapping[str, Sequence[ReportedProblem]]:
         """Return the warnings of each manager's last scan, by the manager's type."""
         return {type_: warnings_of(listing) for type_, listing in self._lists().items()}
 

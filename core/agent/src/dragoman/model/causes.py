@@ -7,19 +7,18 @@ They travel from a plugin or a check to the agent's status and the NodeReport, s
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import NamedTuple
 
 from dragoman_hookspecs import Device, Inventory, Problem
 from dragoman_kit._problems import NO_FACTS, OptionalFacts
 from dragoman_kit.redaction import redact_text
-from dragoman_kit.reports import Facts
+from dragoman_kit.reports import Facts, ReportedProblem
 
 _MAX_NAMES, _MAX_NAME, _MAX_TEXT = 16, 128, 512
 _MAX_PODS = 256
 
 
 def facts_of(cause: Problem, secrets: Sequence[str] = ()) -> Facts:
-    """Return the facts of a cause, bounded and without secrets."""
+    """Return the facts of a cause, bounded and without secrets. This is the only conversion of a plugin's record."""
     return Facts(
         reason=cause.reason,
         links=tuple(link[:_MAX_NAME] for link in cause.links[:_MAX_NAMES]),
@@ -43,11 +42,12 @@ def note_on_cut(cause: Problem) -> str:
     return f" (explain shows this for only {' and '.join(cut)})" if cut else ""
 
 
-class Explanation(NamedTuple):
-    """A message for people, and its facts if there are any."""
-
-    message: str
-    facts: OptionalFacts = NO_FACTS
+def devices_not_offered(message: str, facts: OptionalFacts = NO_FACTS) -> ReportedProblem:
+    """Return the problem that something is configured, but cannot be offered."""
+    advice = "check the node's links with ip link, or correct the network's definition or deviceManagerConfigs"
+    if facts and facts.advice:
+        advice = facts.advice
+    return ReportedProblem(reason="DevicesNotOffered", message=message, advice=advice, facts=facts)
 
 
 def current_cause(device: Device) -> Problem | None:
@@ -64,7 +64,7 @@ def text_only_warnings(listing: Inventory) -> tuple[str, ...]:
     return tuple(warning for warning in listing.warnings if warning not in explained)
 
 
-def warnings_of(listing: Inventory) -> list[Explanation]:
+def warnings_of(listing: Inventory) -> list[ReportedProblem]:
     """Return all of a manager's warnings."""
-    with_facts = [Explanation(cause.message + note_on_cut(cause), facts_of(cause)) for cause in listing.causes]
-    return [*with_facts, *map(Explanation, text_only_warnings(listing))]
+    with_facts = [devices_not_offered(cause.message + note_on_cut(cause), facts_of(cause)) for cause in listing.causes]
+    return [*with_facts, *map(devices_not_offered, text_only_warnings(listing))]

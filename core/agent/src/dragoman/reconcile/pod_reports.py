@@ -22,10 +22,10 @@ from dragoman.model.allocations.descriptions import is_available, metadata_devic
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.errors import Failure
-from dragoman.model.problems import Problem
 from dragoman.plugins.hooks import Hooks
 from dragoman.reconcile.engine import CurrentEngine
 from dragoman_hookspecs import Cluster, PodDevice, ReportPod
+from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.wording import some
 
 FIRST_RETRY, LAST_RETRY = 0.5, 5.0
@@ -106,13 +106,13 @@ class PodReports:
         for sandbox_id in list(self._pods):
             self._forget(sandbox_id)
 
-    def problem(self) -> Problem | None:
+    def problem(self) -> ReportedProblem | None:
         """Return why reports fail."""
         if not (failing := [pod for pod in self._pods.values() if pod.error]):
             return None
         message = f"the networks of pod {some([pod.sandbox.label for pod in failing])} are not reported"
         advice = "it is retried; check the API server and the agent's permissions"
-        return Problem(reason="PodNotReported", message=f"{message}: {failing[0].error}", advice=advice)
+        return ReportedProblem(reason="PodNotReported", message=f"{message}: {failing[0].error}", advice=advice)
 
     def _update(self, sandbox: Sandbox, *, even_if_unchanged: bool = False) -> _Pod | None:
         """Start a report if one is due. Return None if the pod has nothing to report, or lacks a device."""

@@ -24,10 +24,9 @@ from dragoman.aio.tasks import Background
 from dragoman.aio.wakeup import Wakeup
 from dragoman.devices.node_facts import NodeFactsTracker
 from dragoman.kube.client.rest import KubeClient
-from dragoman.model.causes import Explanation
+from dragoman.model.causes import devices_not_offered
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.packages import INSTALL_OR_UNBLOCK, no_plugin_for, package_note
-from dragoman.model.problems import Problem
 from dragoman.plugins import PluginSet
 from dragoman.reload.fragments import saved
 from dragoman.reload.fragments.client import FragmentClient
@@ -38,7 +37,7 @@ from dragoman.reload.live_settings import LiveSettings
 from dragoman.settings import Loaded, Settings
 from dragoman.settings.installed import MANAGER_PART, Installed
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
-from dragoman_kit.reports import Facts
+from dragoman_kit.reports import Facts, ReportedProblem
 
 REASON = "FragmentNotApplied"
 SETTLE = 0.2
@@ -67,7 +66,7 @@ class Fragments:
         clock: Clock,
         *,
         apply_settings: Callable[[Settings, Background], Awaitable[None]],
-        report: Callable[[Iterable[Problem]], None],
+        report: Callable[[Iterable[ReportedProblem]], None],
     ) -> None:
         self._live = live
         self._plugins = plugins
@@ -111,11 +110,11 @@ class Fragments:
         """Return the pools of the fragments in force."""
         return [pool for fragment in self._in_force.fragments for pool in fragment.pools]
 
-    def withheld_entries(self) -> Mapping[str, Explanation]:
+    def withheld_entries(self) -> Mapping[str, ReportedProblem]:
         """Return why entries that were to be added to the settings reach no manager, by their name."""
         settings = self._live.now
         composition = self._in_force.compose(settings)
-        reasons: dict[str, Explanation] = {}
+        reasons: dict[str, ReportedProblem] = {}
         for fragment in self._in_force.fragments:
             # ``unknown`` are the fragment's settings keys that no installed manager reads.
             for key in fragment.unknown:
@@ -123,10 +122,12 @@ class Fragments:
             for entry in fragment.entries:
                 if not is_usable(settings, entry.manager):
                     section = f"{MANAGER_PART}.{entry.manager.settings_key}"
-                    reasons[entry.name] = Explanation(f"{section} is disabled or invalid in the node's settings")
+                    reasons[entry.name] = devices_not_offered(
+                        f"{section} is disabled or invalid in the node's settings"
+                    )
 
         for fragment, faults in {**composition.left_out, **self._refused}.items():
-            reasons |= dict.fromkeys(fragment.entry_names, Explanation(_why(fragment, faults)))
+            reasons |= dict.fromkeys(fragment.entry_names, devices_not_offered(_why(fragment, faults)))
         return reasons
 
     async def _follow(self, tasks: Background) -> None:
@@ -225,7 +226,7 @@ class Fragments:
     def _extension(self, fragments: Sequence[Fragment]) -> FragmentExtension:
         return FragmentExtension(_oldest_first(fragments), self._plugins.installed)
 
-    def _problems(self) -> Iterator[Problem]:
+    def _problems(self) -> Iterator[ReportedProblem]:
         """Yield a problem for each fragment that is not applied in full, and one if fragments cannot be read."""
         settings, fragments = self._live.now, self._in_force.fragments
         for fragment, faults in {**self._in_force.compose(settings).left_out, **self._refused}.items():
@@ -235,7 +236,7 @@ class Fragments:
                 if fragment.origin
                 else "correct it; dragoman config check tests it"
             )
-            yield Problem(reason=REASON, message=message, advice=advice)
+            yield ReportedProblem(reason=REASON, message=message, advice=advice)
 
         # A missing manager is not reported here if it is blocked on purpose, or the node's own settings name it too.
         blocked = {canonicalize_name(name).removeprefix("dragoman-") for name in settings.blocked_plugins}
@@ -244,11 +245,13 @@ class Fragments:
                 if key.lower() not in blocked and key not in settings.device_manager_configs:
                     message = f"{fragment.title} has entries for {key}, which no manager on this node reads"
                     message += package_note(MANAGER_PART, key)
-                    yield Problem(reason=REASON, message=message, advice="install it, or narrow the nodeSelector")
+                    yield ReportedProblem(
+                        reason=REASON, message=message, advice="install it, or narrow the nodeSelector"
+                    )
 
         if self._client.denied and not all(fragment.is_drop_in for fragment in fragments):
             message = f"{KIND}s cannot be read, so the last ones stay in force"
-            yield Problem(reason=REASON, message=message, advice="allow list and watch on configfragments")
+            yield ReportedProblem(reason=REASON, message=message, advice="allow list and watch on configfragments")
 
 
 def _oldest_first(fragments: Iterable[Fragment]) -> list[Fragment]:
@@ -256,8 +259,10 @@ def _oldest_first(fragments: Iterable[Fragment]) -> list[Fragment]:
     return sorted(fragments, key=lambda fragment: fragment.age)
 
 
-def _plugin_missing(key: str) -> Explanation:
-    return Explanation(no_plugin_for(MANAGER_PART, key), Facts(reason="PluginMissing", advice=INSTALL_OR_UNBLOCK))
+def _plugin_missing(key: str) -> ReportedProblem:
+    return devices_not_offered(
+        no_plugin_for(MANAGER_PART, key), Facts(reason="PluginMissing", advice=INSTALL_OR_UNBLOCK)
+    )
 
 
 def _why(fragment: Fragment, faults: Sequence[Fault]) -> str:

@@ -21,7 +21,6 @@ import msgspec
 
 from dragoman.devices.publication import Decision, Intended
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
-from dragoman.model.problems import Problem
 from dragoman.model.spelling import near_miss
 from dragoman.plugins import PluginState
 from dragoman.status import manager_progress
@@ -30,7 +29,7 @@ from dragoman.status.manager_progress import ManagerFacts, bounded_stop, loss_st
 from dragoman_kit import schema
 from dragoman_kit._chain import NodeChain, Pool, Step, Stop
 from dragoman_kit.json_access import text_at
-from dragoman_kit.reports import Facts
+from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_kit.wording import some
 
 _MAX_POOLS: Final = 64
@@ -79,11 +78,13 @@ class Diagnosis:
     """The node's chain, and the problems and notes that ``dragoman status`` shows of it."""
 
     chain: NodeChain
-    pool_problems: Sequence[Problem] = ()
+    pool_problems: Sequence[ReportedProblem] = ()
     notes: tuple[str, ...] = ()
 
 
-def diagnose(facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Iterable[Problem] = ()) -> Diagnosis:
+def diagnose(
+    facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Iterable[ReportedProblem] = ()
+) -> Diagnosis:
     """Return the chain of a node.
 
     ``own`` are the pools and devices from the node's settings, and ``of_fragments`` those from ConfigFragments.
@@ -132,7 +133,7 @@ def _replaced_pools(facts: ManagerFacts, in_force: Sequence[PoolConfig]) -> dict
     return stops
 
 
-def _stops_of_all(problems: Iterable[Problem]) -> Iterator[Stop]:
+def _stops_of_all(problems: Iterable[ReportedProblem]) -> Iterator[Stop]:
     """Yield a stop for each of the agent's problems that affects all managers."""
     for problem in problems:
         if problem.reason in _STEPS_OF_ALL:
@@ -166,7 +167,7 @@ def _types(pool: PoolConfig, chain: NodeChain) -> Sequence[str]:
     return pool.filter.device_managers or [manager.type for manager in chain.managers]
 
 
-def _empty_pool(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> Problem:
+def _empty_pool(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> ReportedProblem:
     stop = _why_empty(pool, candidates, chain)
     types = _types(pool, chain)
     # A manager without a settings key is one whose code was not imported.
@@ -176,7 +177,7 @@ def _empty_pool(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> 
         for manager in chain.managers
         if manager.used and not manager.settings_key and manager.type in types
     ]
-    return Problem(
+    return ReportedProblem(
         reason="EmptyPool",
         message=f"pool {pool.name} matches no device: {stop.cause}",
         advice=stop.advice,

@@ -11,14 +11,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+import msgspec
+
 from dragoman.model.causes import facts_of
 from dragoman.model.claims.claim import Claim, ClaimRef, Consumer
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Failure
 from dragoman.model.packages import package_note
-from dragoman.model.problems import Problem
 from dragoman.reconcile import reallocated
 from dragoman.reconcile.engine import Engine
-from dragoman_kit.reports import Facts
+from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_kit.wording import some
 
 FAILURE_LIFETIME = 180.0
@@ -65,7 +66,7 @@ class ClaimProblems:
         """Forget the claim."""
         self._failed.pop(ref.uid, None)
 
-    def current(self) -> list[Problem]:
+    def current(self) -> list[ReportedProblem]:
         """Return the problems."""
         return [*self._of_claims(), *self._of_pods(), *self._of_devices(), *self._of_link_plugins(), *self._of_status()]
 
@@ -83,51 +84,52 @@ class ClaimProblems:
         oldest = self._context.clock.monotonic() - FAILURE_LIFETIME
         return {uid: failed for uid, failed in self._failed.items() if failed.at > oldest}
 
-    def _of_claims(self) -> Iterator[Problem]:
+    def _of_claims(self) -> Iterator[ReportedProblem]:
         for failed in self._recent().values():
             pods = some([consumer.name for consumer in failed.consumers])
             of_pods = f" of {pods}" if pods else ""
-            yield Problem(
+            yield ReportedProblem(
                 reason="PrepareFailed",
                 message=f"{failed.claim}{of_pods} cannot be prepared: {failed.reason}",
                 advice="remove the cause; the kubelet retries within 90 s, but with the parameters of the allocation, "
                 "so recreate the pod after correcting a class, a network or a claim",
-                claim=failed.claim.uid,
+                facts=Facts(claim_uid=failed.claim.uid),
             )
 
-    def _of_pods(self) -> Iterator[Problem]:
+    def _of_pods(self) -> Iterator[ReportedProblem]:
         for uid, worker in self._workers.items():
             if not worker.reporter.problems:  # otherwise the cause is reported already, as a problem of the claim
                 for reason in worker.reporter.waiting.values():
                     advice = "see the pod's events"
-                    yield Problem(reason="PodWaiting", message=reason, advice=advice, claim=uid)
+                    yield ReportedProblem(
+                        reason="PodWaiting", message=reason, advice=advice, facts=Facts(claim_uid=uid)
+                    )
 
         for running in self._context.sandboxes.running.values():
             sandbox = running.sandbox
             for entry in self.engine.sandboxes.lookup.reallocations(running):
-                yield Problem(
+                yield ReportedProblem(
                     reason=reallocated.REASON,
                     message=f"{sandbox}: {entry.message(sandbox.pod_uid)}",
                     advice=reallocated.ADVICE,
-                    claim=entry.claim.uid,
+                    facts=Facts(claim_uid=entry.claim.uid),
                 )
 
-    def _of_devices(self) -> Iterator[Problem]:
+    def _of_devices(self) -> Iterator[ReportedProblem]:
         for uid, worker in self._workers.items():
             if not any(worker.reporter.warnings.values()):
                 continue
             for row in self._context.ledger.of_claim(uid):
                 for warning in worker.reporter.warnings.get(row.key, ()):
                     message = f"device {row.key.device} of {row.claim}: {warning.message}"
-                    yield Problem(
+                    yield ReportedProblem(
                         reason=warning.reason,
                         message=message,
                         advice=warning.advice,
-                        claim=uid,
-                        facts=facts_of(warning),
+                        facts=msgspec.structs.replace(facts_of(warning), claim_uid=uid),
                     )
 
-    def _of_link_plugins(self) -> Iterator[Problem]:
+    def _of_link_plugins(self) -> Iterator[ReportedProblem]:
         """Yield the link plugins that attached links still use but that are not loaded, and those that fail."""
         attachments, loaded = self._context.ledger.attachments(), self._context.hooks.link_plugins.loaded()
         # An attachment has one *plan* for each link plugin that has worked on its link.
@@ -135,7 +137,7 @@ class ClaimProblems:
         for type_ in sorted(used - loaded.keys()):
             sandboxes = [attachment.sandbox for attachment in attachments if attachment.link_plan(type_)]
             pods = some(sorted({sandbox.label for sandbox in sandboxes}))
-            yield Problem(
+            yield ReportedProblem(
                 reason="LinkPluginMissing",
                 message=f"link plugin {type_} is not loaded, so nothing verifies or undoes its work for {pods}"
                 + package_note("linkPlugins", type_),
@@ -144,17 +146,17 @@ class ClaimProblems:
             )
 
         for type_, error in self.engine.verifier.link_errors.items():
-            yield Problem(
+            yield ReportedProblem(
                 reason="LinkPluginFailing",
                 message=f"link plugin {type_} cannot verify its links or remove its leftovers: {error}",
                 advice="remove the cause; it is retried",
             )
 
-    def _of_status(self) -> Iterator[Problem]:
+    def _of_status(self) -> Iterator[ReportedProblem]:
         errors = [error for uid, error in self._context.status.errors.items() if self._context.ledger.of_claim(uid)]
         if errors:
             claims = "a claim" if len(errors) == 1 else f"{len(errors)} claims"
-            yield Problem(
+            yield ReportedProblem(
                 reason="StatusNotWritten",
                 message=f"the device status of {claims} is out of date: {errors[0]}",
                 advice="check the API server, its admission rules and the agent's permissions",

@@ -67,7 +67,7 @@ class Commands:
             nri=_json(inspector.nri.state),
             published=_json(inspector.publisher.state),
             settings=SettingsState(error=live.file_error or live.node_config_error, need_restart=live.need_restart),
-            problems=tuple(problem.reported() for problem in inspector.reported.current()),
+            problems=tuple(inspector.reported.current()),
             monitoring_port=self.monitoring.listeners.port,
             waiting_sandboxes=engine.sandboxes.waiting(),
             pending_status=engine.context.status.pending,
@@ -86,7 +86,7 @@ class Commands:
             node_config_generation=live.node_config["metadata"]["generation"] if live.node_config else None,
             pools=state.pools,
             notes=(*self.notes, *state.notes),
-            problems=tuple(problem.reported() for problem in state.problems),
+            problems=tuple(state.problems),
         )
 
     async def _settings(self, call: Call) -> JsonObject:

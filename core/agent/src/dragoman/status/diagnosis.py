@@ -1,6 +1,6 @@
 """Derives a node's problems from the state of its pools, plugins, devices and claims.
 
-Each function takes what the agent has already collected, does no I/O, and yields ``Problem``s with advice.
+Each function takes what the agent has already collected, does no I/O, and yields problems with advice.
 A problem's *facts* are its details in a form for programs. A *section* is a plugin's part of the settings, under the
 plugin's *settings key*. A *standard* manager is one of Dragoman's own packages.
 """
@@ -11,11 +11,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from dragoman.devices.publication import Decision, Intended
-from dragoman.model.causes import Explanation, facts_of, note_on_cut
+from dragoman.model.causes import facts_of, note_on_cut
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.pools import PoolConfig, matches
 from dragoman.model.packages import package_note
-from dragoman.model.problems import Problem
 from dragoman.model.slices.limits import SliceWarning, WarningKind
 from dragoman.model.spelling import letters
 from dragoman.plugins import LoadedPlugin, PluginState, PluginStatus
@@ -29,9 +28,9 @@ from dragoman.text import bounded
 from dragoman_hookspecs import Health
 from dragoman_kit import schema
 from dragoman_kit._chain import how_to_install
-from dragoman_kit._problems import NO_FACTS
+from dragoman_kit._problems import NO_FACTS, OptionalFacts
 from dragoman_kit.redaction import redact_text, secrets_in
-from dragoman_kit.reports import Facts
+from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_kit.wording import some
 
 WITHHELD_ADVICE = "remove the cause, or leave the device out of its manager's settings"
@@ -50,7 +49,7 @@ PLUGIN_PROBLEMS: Mapping[PluginState, tuple[str, str]] = {
 """For each state of a plugin that is a problem: the problem's reason, and the advice."""
 
 
-def overlapping_pools(pools: Sequence[PoolConfig], decisions: Sequence[Decision]) -> Iterator[Problem]:
+def overlapping_pools(pools: Sequence[PoolConfig], decisions: Sequence[Decision]) -> Iterator[ReportedProblem]:
     """Find devices that match several filters."""
     by_pools: dict[tuple[str, ...], list[str]] = defaultdict(list)
     for decision in decisions:
@@ -59,22 +58,22 @@ def overlapping_pools(pools: Sequence[PoolConfig], decisions: Sequence[Decision]
 
     for names, devices in by_pools.items():
         if len(names) > 1:
-            yield Problem(
+            yield ReportedProblem(
                 reason="OverlappingPools",
                 message=f"pools {' and '.join(names)} match the same devices: {some(devices)}",
                 advice=f"narrow a filter; until then free devices go to {names[0]}",
             )
 
 
-def broken_plugins(plugins: Iterable[PluginStatus]) -> Iterator[Problem]:
+def broken_plugins(plugins: Iterable[PluginStatus]) -> Iterator[ReportedProblem]:
     """Find plugins that do not work."""
     for plugin in plugins:
         if plugin.state in PLUGIN_PROBLEMS:
             reason, advice = PLUGIN_PROBLEMS[plugin.state]
-            yield Problem(reason=reason, message=f"plugin {plugin.name}: {plugin.reason}", advice=advice)
+            yield ReportedProblem(reason=reason, message=f"plugin {plugin.name}: {plugin.reason}", advice=advice)
 
 
-def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[Problem]:
+def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[ReportedProblem]:
     """Yield what plugins have passed to ``report_problems``, without the secrets of their settings."""
     for plugin in plugins:
         if problems := plugin.reported.problems:
@@ -84,10 +83,10 @@ def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[Problem]:
                 message = f"plugin {plugin.status.name}: {text}{note_on_cut(problem)}"
                 has_facts = any((problem.links, problem.entries, problem.evidence, problem.pod_uids, problem.addresses))
                 facts = facts_of(problem, secrets) if has_facts else NO_FACTS
-                yield Problem(reason=problem.reason, message=message, advice=advice, facts=facts)
+                yield ReportedProblem(reason=problem.reason, message=message, advice=advice, facts=facts)
 
 
-def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iterator[Problem]:
+def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iterator[ReportedProblem]:
     """Find plugins that do not work, and sections of the settings that no plugin reads."""
     yield from broken_plugins(plugins)
 
@@ -105,7 +104,7 @@ def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iter
 
 def _unread_sections(
     part: str, settings: Settings, read: Sequence[str], unimported: Sequence[str]
-) -> Iterator[Problem]:
+) -> Iterator[ReportedProblem]:
     """Find the sections under ``part`` whose key is not in ``read``. ``unimported`` names plugins that may read one."""
     sections = settings.device_manager_configs if part == MANAGER_PART else settings.plugin_configs
     # A plugin that was not imported has no known settings key. Most are named like their key.
@@ -124,10 +123,12 @@ def _unread_sections(
 
         message = f"no plugin on this node reads {part}.{key}{package_remark or suggestion(key, read)}"
         facts = Facts(missing_managers=(MANAGER_TYPES[key],)) if is_standard_manager else NO_FACTS
-        yield Problem(reason="PluginMissing", message=message, advice=advice, facts=facts)
+        yield ReportedProblem(reason="PluginMissing", message=message, advice=advice, facts=facts)
 
 
-def device_problems(devices: Sequence[DeviceView], origins: Mapping[str, str] | None = None) -> Iterator[Problem]:
+def device_problems(
+    devices: Sequence[DeviceView], origins: Mapping[str, str] | None = None
+) -> Iterator[ReportedProblem]:
     """Find devices that are unhealthy, or withheld for another reason than matching no pool.
 
     ``origins`` has, by device name, the object that the user wrote and from which the device was generated. Messages
@@ -140,15 +141,17 @@ def device_problems(devices: Sequence[DeviceView], origins: Mapping[str, str] | 
         elif not device.published and not _is_intended(device):
             withheld.append(device)
 
-    for (note, facts), subject in _by_cause(unhealthy, origins or {}):
+    for subject, note, facts in _by_cause(unhealthy, origins or {}):
         advice = "it recovers when that cause is gone; for a link, check the cable and ip link"
         if facts and facts.advice:
             advice = facts.advice
-        yield Problem(reason="DeviceUnhealthy", message=f"{subject} unhealthy: {note}", advice=advice, facts=facts)
+        yield ReportedProblem(
+            reason="DeviceUnhealthy", message=f"{subject} unhealthy: {note}", advice=advice, facts=facts
+        )
 
-    for (note, facts), subject in _by_cause(withheld, origins or {}):
+    for subject, note, facts in _by_cause(withheld, origins or {}):
         message = f"{subject} not published: {note}"
-        yield Problem(reason="DeviceWithheld", message=message, advice=WITHHELD_ADVICE, facts=facts)
+        yield ReportedProblem(reason="DeviceWithheld", message=message, advice=WITHHELD_ADVICE, facts=facts)
 
 
 def _is_intended(device: DeviceView) -> bool:
@@ -156,28 +159,19 @@ def _is_intended(device: DeviceView) -> bool:
     return isinstance(device.facts, Facts) and device.facts.reason in tuple(Intended)
 
 
-def _by_cause(devices: Iterable[DeviceView], origins: Mapping[str, str]) -> Iterator[tuple[Explanation, str]]:
-    """Yield each cause with the start of a sentence about its devices, such as ``a, b are``."""
-    groups: dict[Explanation, list[str]] = defaultdict(list)
+def _by_cause(devices: Iterable[DeviceView], origins: Mapping[str, str]) -> Iterator[tuple[str, str, OptionalFacts]]:
+    """Group devices by cause. Yield the start of a sentence, such as ``a, b are``, and the cause's note and facts."""
+    groups: dict[tuple[str, OptionalFacts], list[str]] = defaultdict(list)
     for device in devices:
         title = f"the device of {origins[device.device]}" if device.device in origins else device.device
-        groups[Explanation(device.note, device.facts)].append(title)
+        groups[device.note, device.facts].append(title)
 
-    for cause, titles in groups.items():
+    for (note, facts), titles in groups.items():
         distinct = list(dict.fromkeys(titles))
-        yield cause, f"{some(distinct)} {'is' if len(distinct) == 1 else 'are'}"
+        yield f"{some(distinct)} {'is' if len(distinct) == 1 else 'are'}", note, facts
 
 
-def inventory_problems(warnings: Iterable[Explanation]) -> Iterator[Problem]:
-    """Report what is configured, but cannot be offered."""
-    for message, facts in warnings:
-        advice = "check the node's links with ip link, or correct the network's definition or deviceManagerConfigs"
-        if facts and facts.advice:
-            advice = facts.advice
-        yield Problem(reason="DevicesNotOffered", message=message, advice=advice, facts=facts)
-
-
-def publish_problems(warnings: Sequence[SliceWarning]) -> Iterator[Problem]:
+def publish_problems(warnings: Sequence[SliceWarning]) -> Iterator[ReportedProblem]:
     """Find what was changed or left out of the published devices. One warning about many devices is one problem."""
     groups: dict[tuple[WarningKind, str], list[str]] = {}
     for warning in warnings:
@@ -191,11 +185,13 @@ def publish_problems(warnings: Sequence[SliceWarning]) -> Iterator[Problem]:
         if kind is WarningKind.DROPPED_BY_SERVER:
             advice = "turn the feature on in the control plane, or do not use it in the settings"
         message = f"device {some(devices)}: {text}" if devices else text
-        yield Problem(reason="PublishWarning", message=message, advice=advice)
+        yield ReportedProblem(reason="PublishWarning", message=message, advice=advice)
 
 
-def claim_problems(failures: Iterable[tuple[ClaimRef, str]]) -> Iterator[Problem]:
+def claim_problems(failures: Iterable[tuple[ClaimRef, str]]) -> Iterator[ReportedProblem]:
     """Report the claims whose device cannot be attached, detached or freed, given as claim and failure."""
     for claim, failure in dict.fromkeys(failures):
         advice = "the agent retries what it can; see the pod's events and dragoman allocations --verify"
-        yield Problem(reason="ClaimFailing", message=f"{claim}: {failure}", advice=advice, claim=claim.uid)
+        yield ReportedProblem(
+            reason="ClaimFailing", message=f"{claim}: {failure}", advice=advice, facts=Facts(claim_uid=claim.uid)
+        )

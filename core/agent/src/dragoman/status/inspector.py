@@ -19,7 +19,7 @@ from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.errors import Unavailable
 from dragoman.model.handover import State
-from dragoman.model.problems import Problem
+from dragoman.model.problems import BlockingProblem
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet, PluginStatus
 from dragoman.plugins.hooks import Hooks
@@ -39,10 +39,11 @@ from dragoman.status.usage import pool_usage
 from dragoman.status.views import AllocationView, DeviceView, PoolUsage
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.json_access import text_at
+from dragoman_kit.reports import ReportedProblem
 
 _MAX_LOSSES = 20
 _WHILE_STARTING = "the other plugins are served meanwhile; SIGUSR1 logs where it waits"
-_NOT_REGISTERED = Problem(
+_NOT_REGISTERED = ReportedProblem(
     reason="NotRegistered",
     message="not registered with the kubelet",
     advice="check that the kubelet runs and paths.kubeletRoot is its root folder",
@@ -69,7 +70,7 @@ class HandoverState(Protocol):
 class NodeState:
     """The problems, devices and pools of a node. An agent that is not ``active`` has no devices and pools."""
 
-    problems: Sequence[Problem]
+    problems: Sequence[ReportedProblem]
     """All problems, those that block readiness first."""
     active: bool = False
     devices: Sequence[DeviceView] = ()
@@ -96,7 +97,7 @@ class Inspector:
     claim_tracker: Callable[[], ClaimProblems]
     """Raises ``Unavailable``, as ``engine`` does."""
     reported: ReportedProblems
-    polled_problems: Callable[[], Iterable[Problem]]
+    polled_problems: Callable[[], Iterable[ReportedProblem]]
     """Returns the problems of the parts that do not report theirs."""
 
     @property
@@ -148,13 +149,13 @@ class Inspector:
             pools=pool_usage((pool.name for pool in self.live.now.pools), devices),
         )
 
-    def agent_problems(self) -> list[Problem]:
+    def agent_problems(self) -> list[ReportedProblem]:
         """Return what is wrong with the agent, its settings and its plugins. This is cheap enough to poll."""
         of_plugins = diagnosis.plugin_problems(self.plugins(), self.live.now)
         reported = diagnosis.reported_by_plugins(self.plugin_set)
         return [*self._readiness_problems(), *self._warnings(), *of_plugins, *reported]
 
-    def device_problems(self, devices: Sequence[DeviceView]) -> list[Problem]:
+    def device_problems(self, devices: Sequence[DeviceView]) -> list[ReportedProblem]:
         """Return what is wrong with the devices."""
         # A device may come from a fragment that was generated from another object, its *origin*, such as a Multus
         # definition. Messages name that object. The device's ``ATTRIBUTE`` is the name of its entry in the settings.
@@ -217,15 +218,15 @@ class Inspector:
         source = text_at(node_config, "metadata", "annotations", SOURCE_ANNOTATION)
         return f"{CLUSTER_CONFIG} {source}" if source else NODE_CONFIG
 
-    def claim_problems(self) -> list[Problem]:
+    def claim_problems(self) -> list[ReportedProblem]:
         """Return what is wrong with claims. Raises ``Unavailable`` if the agent is not active."""
         engine = self.engine()
         others = self.claim_tracker().current()
         return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
 
-    def _readiness_problems(self) -> Iterator[Problem]:
+    def _readiness_problems(self) -> Iterator[ReportedProblem]:
         """Yield the problems that make the agent not ready."""
-        yield from (problem for problem in self.reported.current() if problem.blocks_readiness)
+        yield from (problem for problem in self.reported.current() if isinstance(problem, BlockingProblem))
         # An agent that is still asking another for the node has not tried the kubelet or the runtime yet.
         handover = self.handover
         if handover.state is State.ASKING:
@@ -258,37 +259,41 @@ class Inspector:
             return []
         return [reason for reason in (engine.rebuild.reason, engine.recovery.reason) if reason]
 
-    def _warnings(self) -> Iterator[Problem]:
+    def _warnings(self) -> Iterator[ReportedProblem]:
         """Yield the agent's problems that do not block readiness."""
         live = self.live
         if live.file_error:
             advice = "correct the file; dragoman config check FILE tests it"
-            yield Problem(reason="InvalidSettings", message=live.file_error, advice=advice)
+            yield ReportedProblem(reason="InvalidSettings", message=live.file_error, advice=advice)
         if live.node_config_error:
             message = f"the NodeConfig is rejected: {live.node_config_error}"
-            yield Problem(reason="InvalidSpec", message=message, advice="correct it, or the ClusterConfig behind it")
+            yield ReportedProblem(
+                reason="InvalidSpec", message=message, advice="correct it, or the ClusterConfig behind it"
+            )
         # Generated settings can repeat one mistake many times, and every node's report has these problems.
         for fault in live.loaded.empty_values[:_MAX_LOSSES]:
             message = f"{self._layer_title(fault.layer)}: {fault.path}: {fault.message}"
-            yield Problem(reason="EmptyValue", message=message, advice="until then, that part offers nothing")
+            yield ReportedProblem(reason="EmptyValue", message=message, advice="until then, that part offers nothing")
         for fault in live.loaded.controller_sections:
             message = f"{self._layer_title(fault.layer)}: {fault.path}: {fault.message}"
-            yield Problem(reason="ControllerSettingsIgnored", message=message, advice="the other settings apply")
+            yield ReportedProblem(
+                reason="ControllerSettingsIgnored", message=message, advice="the other settings apply"
+            )
         if live.need_restart:
             message = f"a restart is needed for {', '.join(live.need_restart)}"
             advice = "restart the agent"
             if "driverName" in live.need_restart:
                 advice = "drain the node, then restart the agent"
-            yield Problem(reason="RestartRequired", message=message, advice=advice)
+            yield ReportedProblem(reason="RestartRequired", message=message, advice=advice)
 
         if error := self.publisher.state.error:
             advice = "check the API server and the agent's permissions"
-            yield Problem(reason="PublishFailed", message=f"devices are not published: {error}", advice=advice)
+            yield ReportedProblem(reason="PublishFailed", message=f"devices are not published: {error}", advice=advice)
         yield from diagnosis.publish_problems(self.publisher.warnings)
 
-        yield from (problem for problem in self.reported.current() if not problem.blocks_readiness)
+        yield from (problem for problem in self.reported.current() if not isinstance(problem, BlockingProblem))
         yield from self.polled_problems()
 
 
-def _readiness_problem(reason: str, message: str, advice: str = "") -> Problem:
-    return Problem(reason=reason, message=message, advice=advice, blocks_readiness=True)
+def _readiness_problem(reason: str, message: str, advice: str = "") -> ReportedProblem:
+    return BlockingProblem(reason=reason, message=message, advice=advice)

@@ -8,7 +8,7 @@ from typing import ParamSpec, TypeVar
 
 from loguru import logger
 
-from dragoman.model.problems import Problem
+from dragoman_kit.reports import ReportedProblem
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -48,7 +48,9 @@ class Isolation:
         else:
             self._errors.pop(name, None)
 
-    def problems(self) -> list[Problem]:
+    def problems(self) -> list[ReportedProblem]:
         """Return a problem for each step whose last run failed."""
         advice = "the agent's log has the traceback; devices are served without it"
-        return [Problem(reason="PluginFailed", message=message, advice=advice) for message in self._errors.values()]
+        return [
+            ReportedProblem(reason="PluginFailed", message=message, advice=advice) for message in self._errors.values()
+        ]

@@ -16,7 +16,7 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.ledger.ledger import Ledger, LedgerError
-from dragoman.model.problems import Problem
+from dragoman_kit.reports import ReportedProblem
 
 PROBE_INTERVAL = 5.0
 """Seconds between two probes."""
@@ -35,7 +35,7 @@ class LedgerMonitor:
         self._hold = FIRST_HOLD
         self._failed_at = -math.inf
         self._ended_at = -math.inf
-        self.problem: Problem | None = None
+        self.problem: ReportedProblem | None = None
 
     async def run(self, ledger: Ledger) -> None:
         """Watch an open ledger until cancelled."""
@@ -64,9 +64,9 @@ class LedgerMonitor:
             self._hold = self._holds.next(ran_for=self._failed_at - self._ended_at)
             message = f"the node takes no new pods with devices: {error}"
             advice = "free space on that disk, or repair it; the agent then goes on by itself"
-            self._set(Problem(reason="LedgerUnwritable", message=message, advice=advice))
+            self._set(ReportedProblem(reason="LedgerUnwritable", message=message, advice=advice))
 
-    def _set(self, problem: Problem | None) -> None:
+    def _set(self, problem: ReportedProblem | None) -> None:
         if problem != self.problem:
             self.problem = problem
             self._on_change()

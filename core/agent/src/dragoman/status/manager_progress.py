@@ -17,18 +17,18 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from dragoman.devices.publication import Decision, Intended
-from dragoman.model.causes import Explanation
 from dragoman.model.spelling import letters, near_miss
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.settings.installed import MANAGER_PART
 from dragoman.settings.losses import Loss, ReplacedList
 from dragoman.settings.sections import is_disabled
 from dragoman.standard.plugins import MANAGER_TYPES, PACKAGES
-from dragoman.status.diagnosis import PLUGIN_PROBLEMS, WITHHELD_ADVICE, inventory_problems
+from dragoman.status.diagnosis import PLUGIN_PROBLEMS, WITHHELD_ADVICE
 from dragoman_hookspecs import Descriptor, DeviceManager, LinkSource
 from dragoman_kit._chain import Manager, PluginGroup, Step, Stop, not_installed
 from dragoman_kit.json_access import text_at
 from dragoman_kit.redaction import redact_text
+from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.schema import dotted
 from dragoman_kit.wording import some
 
@@ -49,7 +49,7 @@ class ManagerFacts:
     descriptors: Sequence[Descriptor] = ()
     decisions: Sequence[Decision] = ()
     """For each device, whether it is published and in which pool."""
-    warnings: Mapping[str, Sequence[Explanation]] = field(default_factory=dict)
+    warnings: Mapping[str, Sequence[ReportedProblem]] = field(default_factory=dict)
     """The warnings of the scans, by the type of their manager."""
     links: Collection[str] = ()
     """The names of the host's links."""
@@ -248,7 +248,7 @@ def _not_found(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
         yield bounded_stop(Step.FOUND, f"the device manager {plugin.type} does not work: {plugin.reason}", advice)
 
     warnings = facts.warnings.get(plugin.type, ())
-    for problem in inventory_problems(warnings[:_MAX_STOPS]):
+    for problem in warnings[:_MAX_STOPS]:
         links, entries = (problem.facts.links, problem.facts.entries) if problem.facts else ((), ())
         # If the settings misspell a link, a pool or a class may still spell it correctly. So add the host's links with
         # similar names to the stop's values.
@@ -258,9 +258,9 @@ def _not_found(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
 
     if rest := warnings[_MAX_STOPS:]:
         names: list[str] = []
-        for _, warning_facts in rest:
-            if warning_facts:
-                names += (*warning_facts.links, *warning_facts.entries)
+        for warning in rest:
+            if warning.facts:
+                names += (*warning.facts.links, *warning.facts.entries)
         yield _left_out(Step.FOUND, f"the device manager {plugin.type} has {len(warnings)} warnings", names)
 
 

@@ -14,9 +14,9 @@ from pathlib import Path
 from typing import Final
 
 from dragoman.aio.clock import Clock
-from dragoman.model.problems import Problem
 from dragoman.plugins import PluginSet
 from dragoman.status.node_problems import ReportedProblems
+from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.wording import some
 
 _INTERVAL: Final = 3.0
@@ -39,7 +39,7 @@ async def watch_packages(plugins: PluginSet, problems: ReportedProblems, clock: 
         previous = current
 
 
-def changed_packages(running: Mapping[str, str]) -> list[Problem]:
+def changed_packages(running: Mapping[str, str]) -> list[ReportedProblem]:
     """Compare the versions that run, by package, with those on disk."""
     removed, replaced, problems = [], [], []
     for name, version in sorted(running.items()):
@@ -52,10 +52,10 @@ def changed_packages(running: Mapping[str, str]) -> list[Problem]:
     if removed:
         message = f"the agent still runs what was uninstalled: {some(removed)}"
         advice = "install it again, or end the pods that use it and then restart the agent"
-        problems.append(Problem(reason="PackageChanged", message=message, advice=advice))
+        problems.append(ReportedProblem(reason="PackageChanged", message=message, advice=advice))
     if replaced:
         message = f"the agent still runs another version than is installed: {some(replaced)}"
-        problems.append(Problem(reason="PackageChanged", message=message, advice="restart the agent"))
+        problems.append(ReportedProblem(reason="PackageChanged", message=message, advice="restart the agent"))
     return problems
 
 

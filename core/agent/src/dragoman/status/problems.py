@@ -13,7 +13,7 @@ import msgspec
 
 from dragoman.aio.clock import Clock
 from dragoman.model.claims.status import Event, Subject
-from dragoman.model.problems import Problem
+from dragoman.model.problems import BlockingProblem
 from dragoman.status.api_objects import Condition, condition
 from dragoman_kit.redaction import redact_text
 from dragoman_kit.reports import ReportedProblem
@@ -29,7 +29,7 @@ class _Announced(NamedTuple):
     """When events were last emitted for a reason, and the problems that it had then."""
 
     at: float
-    problems: frozenset[Problem]
+    problems: frozenset[ReportedProblem]
 
 
 def node_subject(node: str) -> Subject:
@@ -55,7 +55,7 @@ class ProblemEvents:
         """The reasons in the previous call of ``announce``."""
         self._announced: dict[str, _Announced] = {}
 
-    def announce(self, problems: Sequence[Problem], held_back: Sequence[Problem] = ()) -> None:
+    def announce(self, problems: Sequence[ReportedProblem], held_back: Sequence[ReportedProblem] = ()) -> None:
         """Emit an event for each problem that lasts, and for each announced reason that has cleared.
 
         The problems in ``held_back`` get no event, but their reasons do not count as cleared.
@@ -66,12 +66,12 @@ class ProblemEvents:
 
         # An event cannot be taken back, so its reason must have been seen twice in a row. The problem of a claim gets
         # no event here, because those go to the claim's pods.
-        self.warn(problem for problem in problems if problem.reason in self._seen and not problem.claim)
+        self.warn(problem for problem in problems if problem.reason in self._seen and not problem.claim_uid)
         self._seen = {problem.reason for problem in problems}
 
-    def warn(self, problems: Iterable[Problem]) -> None:
+    def warn(self, problems: Iterable[ReportedProblem]) -> None:
         """Emit events at once, but only a few for each reason."""
-        by_reason: dict[str, list[Problem]] = defaultdict(list)
+        by_reason: dict[str, list[ReportedProblem]] = defaultdict(list)
         for problem in problems:
             by_reason[problem.reason].append(problem)
 
@@ -93,7 +93,7 @@ class Persistence:
         self._clock = clock
         self._since: dict[tuple[str, str], float] = {}
 
-    def filter(self, problems: Sequence[Problem], seconds: float) -> list[Problem]:
+    def filter(self, problems: Sequence[ReportedProblem], seconds: float) -> list[ReportedProblem]:
         """Given all problems, leave out those of these kinds that have lasted for less than ``seconds``."""
         now = self._clock.monotonic()
         keys = [key for problem in problems if (key := _transient_key(problem))]
@@ -102,17 +102,17 @@ class Persistence:
         return [problem for problem in problems if _transient_key(problem) not in young]
 
 
-def _transient_key(problem: Problem) -> tuple[str, str] | None:
+def _transient_key(problem: ReportedProblem) -> tuple[str, str] | None:
     """Return what identifies a problem over time, if it is of a kind that is normal for a moment; else None."""
     if problem.reason == "EmptyPool":
         # A new pool is empty until its manager has been scanned. The cause may change while it lasts.
         return problem.reason, problem.facts.pool if problem.facts else ""
-    if problem.blocks_readiness or problem.claim:
-        return problem.reason, problem.claim
+    if isinstance(problem, BlockingProblem) or problem.claim_uid:
+        return problem.reason, problem.claim_uid
     return None
 
 
-def summary(problems: Sequence[Problem], limit: int) -> tuple[ReportedProblem, ...]:
+def summary(problems: Sequence[ReportedProblem], limit: int) -> tuple[ReportedProblem, ...]:
     """Cut problems down for an object's status, in their order. Many of one reason do not crowd out another reason.
 
     The last message counts those that are left out.
@@ -126,11 +126,13 @@ def summary(problems: Sequence[Problem], limit: int) -> tuple[ReportedProblem, .
     kept_indices = sorted(index for _, index in sorted(ranks)[:limit])
     kept = (problems[index] for index in kept_indices)
 
+    # Not ``replace``: a ``BlockingProblem`` would never equal the stored problem, and be written again and again.
     shown = [
-        msgspec.structs.replace(
-            problem.reported(),
+        ReportedProblem(
+            reason=problem.reason,
             message=redact_text(problem.message)[:_MAX_MESSAGE],
             advice=problem.advice[:_MAX_ADVICE],
+            facts=problem.facts,
         )
         for problem in kept
     ]

@@ -13,14 +13,14 @@ from dragoman.devices.scanner import Degraded
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
-from dragoman.model.causes import Explanation, facts_of
+from dragoman.model.causes import facts_of
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.slices.attribute_json import attribute_json
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.status.usage import amount
 from dragoman.status.views import AllocationView, DeviceView
 from dragoman_hookspecs import Health, HealthReport
-from dragoman_kit._problems import NO_FACTS
+from dragoman_kit._problems import NO_FACTS, OptionalFacts
 from dragoman_kit.redaction import redact
 from dragoman_kit.reports import Facts
 
@@ -78,14 +78,14 @@ def _with_scan_state(status: PluginStatus, degraded: Degraded | None) -> PluginS
     return status.became(PluginState.DEGRADED, degraded.reason)
 
 
-def _note(decision: Decision, report: HealthReport, degraded: Degraded | None) -> Explanation:
-    """Return the note of a device's row: why it is not published, or else what is known of its health."""
-    of_health = Explanation(report.message, facts_of(report.cause) if report.cause else NO_FACTS)
+def _note(decision: Decision, report: HealthReport, degraded: Degraded | None) -> tuple[str, OptionalFacts]:
+    """Return the note and facts of a device's row: why it is not published, or else what is known of its health."""
+    of_health = report.message, facts_of(report.cause) if report.cause else NO_FACTS
     if decision.intended is Intended.DRAINING and report.health is Health.UNHEALTHY:
         return of_health  # the device is no longer offered, but the claims that still use it are affected
     if decision.refusal:
-        return Explanation(decision.refusal, Facts(reason=decision.intended.value) if decision.intended else NO_FACTS)
-    return Explanation(degraded.reason) if degraded else of_health
+        return decision.refusal, Facts(reason=decision.intended.value) if decision.intended else NO_FACTS
+    return (degraded.reason, NO_FACTS) if degraded else of_health
 
 
 def _device(
@@ -98,7 +98,7 @@ def _device(
     holders = [row for row in rows if not row.admin_access]
     shares = [row.consumed_capacity for row in holders]
     driver = holders[0].key.driver if holders else ""
-    note = _note(decision, report, degraded)
+    note, facts = _note(decision, report, degraded)
 
     return DeviceView(
         device=device.name,
@@ -110,8 +110,8 @@ def _device(
         pool_attributes={name: attribute_json(device.attributes[name]) for name in of_pool},
         health=report.health,
         holders=tuple(row.claim.path for row in holders),
-        note=note.message,
-        facts=note.facts,
+        note=note,
+        facts=facts,
     )
 
 

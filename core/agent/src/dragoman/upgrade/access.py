@@ -18,8 +18,8 @@ from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet.sockets import has_live_agent, is_listening
 from dragoman.model.errors import Unavailable
-from dragoman.model.problems import Problem
 from dragoman.settings import Settings
+from dragoman_kit.reports import ReportedProblem
 
 _CAPABILITIES = {"NET_ADMIN": 12, "SYS_ADMIN": 21}
 """Bit numbers from capability.h. No link can be moved into a pod without both."""
@@ -42,7 +42,7 @@ class _Review(msgspec.Struct):
     status: _Verdict
 
 
-def capability_problems(status: str) -> Iterator[Problem]:
+def capability_problems(status: str) -> Iterator[ReportedProblem]:
     """Check the effective capabilities in the text of ``/proc/self/status``."""
     effective = re.search(r"^CapEff:\s*([0-9a-f]+)$", status, re.MULTILINE)
     if not effective:
@@ -51,20 +51,20 @@ def capability_problems(status: str) -> Iterator[Problem]:
     mask = int(effective[1], 16)
     missing = [name for name, bit in _CAPABILITIES.items() if not mask & (1 << bit)]
     if missing:
-        yield Problem(
+        yield ReportedProblem(
             reason="CapabilityMissing",
             message=f"the agent lacks the capability {' and '.join(missing)}",
             advice="run it as root, with that in securityContext.capabilities.add",
         )
 
 
-def host_problems(settings: Settings) -> Iterator[Problem]:
+def host_problems(settings: Settings) -> Iterator[ReportedProblem]:
     """Check the folders that the agent writes to, the host's procfs, and that a kubelet uses the root folder."""
     paths, root = settings.paths, settings.paths.kubelet_root
     # A kubelet shows by its own socket, or by the old agent's socket below the same root folder.
     has_kubelet = is_listening(root / "pod-resources" / "kubelet.sock") or has_live_agent(root, settings.driver_name)
     if not has_kubelet:
-        yield Problem(
+        yield ReportedProblem(
             reason="NotRegistered",
             message=f"no kubelet runs in {root}",
             advice="set paths.kubeletRoot (chart: host.preset or host.kubeletRoot) to the kubelet's root folder",
@@ -72,19 +72,19 @@ def host_problems(settings: Settings) -> Iterator[Problem]:
 
     if not (paths.proc / "sys" / "kernel" / "random" / "boot_id").exists():
         advice = "mount the host's /proc/sys/kernel/random there, or correct paths.proc"
-        yield Problem(reason="MountMissing", message=f"{paths.proc} has no boot id", advice=advice)
+        yield ReportedProblem(reason="MountMissing", message=f"{paths.proc} has no boot id", advice=advice)
     if not (paths.sys / "class" / "net").is_dir():
         advice = "mount the host's /sys there, or correct paths.sys"
-        yield Problem(reason="MountMissing", message=f"{paths.sys} lists no links", advice=advice)
+        yield ReportedProblem(reason="MountMissing", message=f"{paths.sys} lists no links", advice=advice)
 
     kubelet_folders = root / "plugins_registry", root / "plugins" / settings.driver_name
     for folder in (paths.cdi_dir, paths.state_dir, paths.run_dir, *kubelet_folders):
         if not _can_write(folder):
             advice = "mount the host's folder there, writable"
-            yield Problem(reason="MountMissing", message=f"the agent cannot write to {folder}", advice=advice)
+            yield ReportedProblem(reason="MountMissing", message=f"the agent cannot write to {folder}", advice=advice)
 
 
-async def api_problems(client: KubeClient, node: str) -> list[Problem]:
+async def api_problems(client: KubeClient, node: str) -> list[ReportedProblem]:
     """Ask the API server whether the agent may publish devices and prepare claims."""
     try:
         allowed = await asyncio.gather(*(_may(client, node, *right) for right in _RIGHTS))
@@ -92,13 +92,15 @@ async def api_problems(client: KubeClient, node: str) -> list[Problem]:
         if isinstance(error, ApiError) and error.status != HTTPStatus.UNAUTHORIZED:
             return []  # The server does not answer access reviews. A missing right then shows after the handover.
         advice = "check its address (chart: apiServer.host) and the agent's credentials"
-        return [Problem(reason="PublishFailed", message=f"the API server cannot be used: {error}", advice=advice)]
+        return [
+            ReportedProblem(reason="PublishFailed", message=f"the API server cannot be used: {error}", advice=advice)
+        ]
 
     denied = [f"{verb} {resource}" for (verb, _, resource), may in zip(_RIGHTS, allowed, strict=True) if not may]
     if not denied:
         return []
     advice = "bind its account to the agent's ClusterRole"
-    return [Problem(reason="PublishFailed", message=f"the agent may not {', '.join(denied)}", advice=advice)]
+    return [ReportedProblem(reason="PublishFailed", message=f"the agent may not {', '.join(denied)}", advice=advice)]
 
 
 async def _may(client: KubeClient, node: str, verb: str, group: str, resource: str) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from dragoman.model.problems import Problem
+from dragoman_kit.reports import ReportedProblem
 
 BLOCKED = "UpgradeBlocked"
 """The reason under which both agents report that the new one does not take over."""
@@ -61,7 +61,7 @@ class Baseline:
     holding: frozenset[str] = field(default_factory=frozenset)
     """The types of the managers that have prepared devices."""
 
-    def shares(self, problem: Problem, moved: frozenset[str]) -> bool:
+    def shares(self, problem: ReportedProblem, moved: frozenset[str]) -> bool:
         """Return whether the old agent has this problem of the new one too.
 
         ``moved`` has the keys of ``paths`` whose values differ between the agents.
@@ -80,7 +80,7 @@ def _is_used(plugin: KnownPlugin, old: Baseline) -> bool:
     return plugin.kind != "manager" or plugin.type in old.offering | old.holding
 
 
-def lost_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[Problem]:
+def lost_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[ReportedProblem]:
     """Find plugins that work in the old agent, and that the node needs but the new agent cannot use.
 
     ``plugins`` are the new agent's, here and in the following functions.
@@ -108,7 +108,7 @@ def lost_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[Prob
             what = f"cannot be loaded: {broken.reason}"
             advice = "correct its settings or the image"
         if needed:
-            yield Problem(reason="PluginLost", message=f"plugin {before.name} {what}", advice=advice)
+            yield ReportedProblem(reason="PluginLost", message=f"plugin {before.name} {what}", advice=advice)
 
 
 def _successors(before: KnownPlugin, plugins: Sequence[KnownPlugin]) -> list[KnownPlugin]:
@@ -121,19 +121,21 @@ def _successors(before: KnownPlugin, plugins: Sequence[KnownPlugin]) -> list[Kno
     return successors
 
 
-def broken_images(old: Baseline, plugins: Sequence[KnownPlugin], from_images: Collection[str]) -> Iterator[Problem]:
+def broken_images(
+    old: Baseline, plugins: Sequence[KnownPlugin], from_images: Collection[str]
+) -> Iterator[ReportedProblem]:
     """Find plugins that the chart names by image and that do not load, unless they fail alike in the old agent."""
     for plugin in plugins:
         is_broken = plugin.state not in {*_WORKING, "blocked"}
         is_same_in_old_agent = plugin in old.plugins
         if plugin.distribution in from_images and is_broken and not is_same_in_old_agent:
             message = f"plugin {plugin.name} cannot be loaded: {plugin.reason}"
-            yield Problem(reason="PluginLost", message=message, advice="correct its settings or its image")
+            yield ReportedProblem(reason="PluginLost", message=message, advice="correct its settings or its image")
 
 
-def failing_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[Problem]:
+def failing_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[ReportedProblem]:
     """Find plugins that do not start or scan in the new agent, although the node uses them in the old one."""
     used = {before.name for before in old.plugins if before.state in {"loaded", "disabled"} and _is_used(before, old)}
     for plugin in plugins:
         if plugin.state == "degraded" and plugin.name in used:
-            yield Problem(reason="PluginFailing", message=f"plugin {plugin.name} fails: {plugin.reason}")
+            yield ReportedProblem(reason="PluginFailing", message=f"plugin {plugin.name} fails: {plugin.reason}")

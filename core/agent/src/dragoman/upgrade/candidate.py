@@ -18,7 +18,6 @@ from dragoman.kube.client.rest import KubeClient
 from dragoman.ledger.lock import NodeLock
 from dragoman.linux.cdi import CdiFolder
 from dragoman.model.claims.sandboxes import Container, Sandbox
-from dragoman.model.problems import Problem
 from dragoman.nri.plugin import NriPlugin
 from dragoman.settings import Settings
 from dragoman.settings.model import Paths
@@ -27,6 +26,7 @@ from dragoman.status.preflight.checks import Preflight
 from dragoman.upgrade import access
 from dragoman.upgrade.baseline import Baseline
 from dragoman_hookspecs import DragomanError, json_key
+from dragoman_kit.reports import ReportedProblem
 
 _CONNECT_TIMEOUT = 10.0
 _SYNC_TIMEOUT = 3.0
@@ -72,7 +72,7 @@ class CandidateChecks:
         self._connection = Background(clock)
         self._nri: NriPlugin | None = None
 
-    async def problems(self, old: Baseline) -> list[Problem]:
+    async def problems(self, old: Baseline) -> list[ReportedProblem]:
         """Return what would keep this agent from serving, including problems that the old one shares."""
         settings = self._settings
         config = await runtime.reported_config(settings.paths.runtime_socket)
@@ -93,7 +93,7 @@ class CandidateChecks:
         self._nri = None
         await self._connection.stop()
 
-    def _identity_problems(self, old: Baseline) -> Iterator[Problem]:
+    def _identity_problems(self, old: Baseline) -> Iterator[ReportedProblem]:
         """Yield a problem if the driver name or the state folder is not the old agent's."""
         driver, state = self._settings.driver_name, self._settings.paths.state_dir
         # If the old agent has read the new name too, it is only waiting for a restart to apply it. Whether the name
@@ -101,7 +101,7 @@ class CandidateChecks:
         if old.driver not in {"", driver} and "driverName" not in old.need_restart:
             message = f"driverName is {driver}, but the node is served as {old.driver}"
             advice = "set it back, or drain the node and delete the old agent's pod"
-            yield Problem(reason="DriverChanged", message=message, advice=advice)
+            yield ReportedProblem(reason="DriverChanged", message=message, advice=advice)
 
         if old.paths is None:
             # The old agent does not report its paths. But it holds the lock in its state folder, wherever that is.
@@ -111,7 +111,7 @@ class CandidateChecks:
         if has_moved:
             message = f"the old agent does not keep its ledger in {state}"
             advice = f"set paths.stateDir (chart: host.stateDir) back, {_FORCE}"
-            yield Problem(reason="StateDirChanged", message=message, advice=advice)
+            yield ReportedProblem(reason="StateDirChanged", message=message, advice=advice)
 
     def _is_unlocked(self, folder: Path) -> bool:
         lock = NodeLock(folder, self._clock)
@@ -120,16 +120,16 @@ class CandidateChecks:
         finally:
             lock.release()
 
-    async def _runtime_problems(self) -> list[Problem]:
+    async def _runtime_problems(self) -> list[ReportedProblem]:
         """Run the checks that every agent runs on its runtime (``Preflight``), over this object's own connection."""
         nri = self._nri or await self._connect()
         paths = self._settings.paths
         if not nri.state.runtime_name:
             message = f"not connected to the runtime: {nri.state.reason}"
             advice = "set paths.nriSocket (chart: host.nriSocket) to the runtime's NRI socket"
-            return [Problem(reason="RuntimeDisconnected", message=message, advice=advice)]
+            return [ReportedProblem(reason="RuntimeDisconnected", message=message, advice=advice)]
 
-        problems: list[Problem] = []
+        problems: list[ReportedProblem] = []
         await Preflight(
             paths,
             sandboxes=lambda: self._observer.running.values(),  # noqa: PLW0108 - the dict is replaced
@@ -156,7 +156,7 @@ class CandidateChecks:
                 await wait_for(clock, _SYNC_TIMEOUT, nri.wait_for(lambda state: state.synchronized))
         return nri
 
-    async def _cdi_problems(self, old: Baseline, config: Mapping[str, Any]) -> list[Problem]:
+    async def _cdi_problems(self, old: Baseline, config: Mapping[str, Any]) -> list[ReportedProblem]:
         """Accept another CDI folder than the old agent's only if the runtime confirms it."""
         paths = self._settings.paths
         moved = "cdiDir" in moved_paths(paths, old)
@@ -171,7 +171,7 @@ class CandidateChecks:
             f"{paths.cdi_dir} is not the old agent's CDI folder, and the runtime does not confirm that it reads it"
         )
         advice = f"set paths.cdiDir (chart: host.cdiDir) back, {_FORCE}"
-        return [Problem(reason="CdiDirChanged", message=message, advice=advice)]
+        return [ReportedProblem(reason="CdiDirChanged", message=message, advice=advice)]
 
 
 def moved_paths(paths: Paths, old: Baseline) -> frozenset[str]:

@@ -19,10 +19,10 @@ from dragoman.control.client import Connection
 from dragoman.control.messages import RemoteError
 from dragoman.control.server import Call, Handler, Peer
 from dragoman.model.errors import Unavailable
-from dragoman.model.problems import Problem
 from dragoman.upgrade.baseline import BLOCKED, Baseline, KnownPlugin
 from dragoman.upgrade.namespace_check import NamespaceCheck
 from dragoman_hookspecs import Netns
+from dragoman_kit.reports import ReportedProblem
 
 T = TypeVar("T")
 
@@ -142,7 +142,7 @@ class Predecessor:
         return default
 
 
-def handlers(report: Callable[[Sequence[Problem]], None]) -> Mapping[str, Handler]:
+def handlers(report: Callable[[Sequence[ReportedProblem]], None]) -> Mapping[str, Handler]:
     """Return the old agent's control method ``successor``.
 
     ``report`` is called with the new agent's problems, and with an empty list once the new agent has disconnected.
@@ -156,7 +156,7 @@ def handlers(report: Callable[[Sequence[Problem]], None]) -> Mapping[str, Handle
 
     async def successor(call: Call) -> object:
         texts = msgspec.convert(call.params.get("problems"), list[str])
-        report([Problem(reason=BLOCKED, message=text) for text in texts])
+        report([ReportedProblem(reason=BLOCKED, message=text) for text in texts])
         if call.peer not in watches:
             watches[call.peer] = asyncio.ensure_future(clear_when_lost(call.peer))
         return {}

@@ -31,7 +31,7 @@ from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet.sockets import is_listening
 from dragoman.linux.links import HostLinks
 from dragoman.model.errors import Refused, Unavailable
-from dragoman.model.problems import Problem
+from dragoman.model.problems import BlockingProblem
 from dragoman.plugins.from_images import image_distributions
 from dragoman.settings.paths import control_socket
 from dragoman.status.inspector import Inspector
@@ -43,6 +43,7 @@ from dragoman.upgrade.coordinator import Handover, OldAgent
 from dragoman.upgrade.namespace_check import CheckedLockRequest, NamespaceMismatch
 from dragoman.upgrade.succession import Predecessor
 from dragoman_hookspecs import CheckTakeover, DragomanError
+from dragoman_kit.reports import ReportedProblem
 
 START_TIMEOUT = 120.0
 """Seconds from the handover until the new agent has to serve."""
@@ -101,7 +102,7 @@ class Takeover:
         self._next_check = self._started
         self._backoff = Backoff(1.0, 15.0)
         self._predecessor: Predecessor | None = None
-        self._shown: dict[tuple[str, str], Problem] = {}
+        self._shown: dict[tuple[str, str], ReportedProblem] = {}
         """The problems that are reported now, by reason and message."""
         self._handed_over: asyncio.Future[_Attempt] = asyncio.get_running_loop().create_future()
         """Gets its result when the old agent has agreed to hand over."""
@@ -179,7 +180,7 @@ class Takeover:
             try:
                 old_agent = await self._request.ask()
             except NamespaceMismatch as error:
-                problems = [Problem(reason=_NAMESPACES, message=str(error))]
+                problems = [ReportedProblem(reason=_NAMESPACES, message=str(error))]
             else:
                 count = failure.count + 1 if failure else 1
                 self._begin(_Attempt(old=old, predecessor=predecessor, agent=identity, count=count))
@@ -189,10 +190,10 @@ class Takeover:
         await predecessor.report(self._show(problems))
         return None
 
-    async def _plugin_objections(self, predecessor: Predecessor) -> list[Problem]:
+    async def _plugin_objections(self, predecessor: Predecessor) -> list[ReportedProblem]:
         request = CheckTakeover(namespaces=await predecessor.pod_namespaces())
         objections = await self._inspector.hooks.link_plugins.check_takeover(request)
-        return [Problem(reason="PluginFailing", message=objection) for objection in objections]
+        return [ReportedProblem(reason="PluginFailing", message=objection) for objection in objections]
 
     def _begin(self, attempt: _Attempt) -> None:
         self._show(())
@@ -207,23 +208,25 @@ class Takeover:
         """
         return hashlib.sha256(json.dumps(self._live.loaded.effective(), sort_keys=True).encode()).hexdigest()
 
-    def _pause_problems(self, failure: FailedAttempt | None) -> Iterator[Problem]:
+    def _pause_problems(self, failure: FailedAttempt | None) -> Iterator[ReportedProblem]:
         """Yield a problem while the pause after a failed takeover lasts."""
         if failure and self._clock.monotonic() - self._started < failure.pause:
             message = f"it gave the node back after takeover {failure.count}, because {failure.cause}"
-            yield Problem(reason="GaveBack", message=message, advice=f"it tries again after {failure.pause:g} s")
+            yield ReportedProblem(
+                reason="GaveBack", message=message, advice=f"it tries again after {failure.pause:g} s"
+            )
 
-    def _settings_problems(self) -> Iterator[Problem]:
+    def _settings_problems(self) -> Iterator[ReportedProblem]:
         # These block the upgrade even if the old agent has refused the same settings: that one still has its previous
         # settings in force.
         if error := self._live.file_error:
-            yield Problem(reason="SettingsRefused", message=error, advice="correct the settings")
+            yield ReportedProblem(reason="SettingsRefused", message=error, advice="correct the settings")
         if error := self._live.node_config_error:
-            yield Problem(reason="InvalidSpec", message=f"the NodeConfig is rejected: {error}")
+            yield ReportedProblem(reason="InvalidSpec", message=f"the NodeConfig is rejected: {error}")
 
-    def _no_handover(self, error: DragomanError) -> Problem:
+    def _no_handover(self, error: DragomanError) -> ReportedProblem:
         advice = "" if is_listening(self._socket) else "set paths.runDir (chart: host.runDir) to that agent's"
-        return Problem(reason="NoHandover", message=f"another agent runs on this node: {error}", advice=advice)
+        return ReportedProblem(reason="NoHandover", message=f"another agent runs on this node: {error}", advice=advice)
 
     # --- after the handover ------------------------------------------------------------------------------------------
 
@@ -281,13 +284,13 @@ class Takeover:
             await clock.sleep(_POLL)
         return ""
 
-    def _regressions(self, old: Baseline) -> list[Problem]:
+    def _regressions(self, old: Baseline) -> list[ReportedProblem]:
         """Return and report the serious problems of this agent that the old one did not have."""
         own = [problem for problem in self._inspector.agent_problems() if _is_serious(problem)]
         regressions = self._not_shared(old, [*own, *baseline.failing_plugins(old, self._plugins())])
         # Some regressions are normally only warnings. ``_show`` makes them keep this pod unready, because Kubernetes
         # would otherwise delete the old one.
-        self._show([problem for problem in regressions if not problem.blocks_readiness])
+        self._show([problem for problem in regressions if not isinstance(problem, BlockingProblem)])
         return regressions
 
     async def _wait_gone(self, predecessor: Predecessor) -> None:
@@ -303,12 +306,12 @@ class Takeover:
         """Return this agent's plugins in the form that the old agent's have in its baseline."""
         return msgspec.convert(msgspec.to_builtins(self._inspector.serving_plugins()), list[KnownPlugin])
 
-    def _not_shared(self, old: Baseline, problems: Iterable[Problem]) -> list[Problem]:
+    def _not_shared(self, old: Baseline, problems: Iterable[ReportedProblem]) -> list[ReportedProblem]:
         """Return the problems that the old agent does not have too."""
         moved = moved_paths(self._live.now.paths, old)
         return [problem for problem in problems if not old.shares(problem, moved)]
 
-    def _show(self, problems: Iterable[Problem]) -> list[str]:
+    def _show(self, problems: Iterable[ReportedProblem]) -> list[str]:
         """Report the problems as blocking the upgrade, and return their texts.
 
         A problem about network namespaces keeps its first text, because the pod that it names keeps changing.
@@ -318,7 +321,7 @@ class Takeover:
             is_about_namespaces = problem.reason in {"NetnsNotVisible", _NAMESPACES}
             key = (problem.reason, "" if is_about_namespaces else problem.message)
             message = f"the new agent cannot replace the old one: {problem.message}"
-            blocking = Problem(reason=BLOCKED, message=message, advice=problem.advice, blocks_readiness=True)
+            blocking = BlockingProblem(reason=BLOCKED, message=message, advice=problem.advice)
             shown[key] = self._shown.get(key, blocking)
 
         if shown != self._shown:
@@ -332,7 +335,7 @@ class Takeover:
             self._predecessor = None
 
 
-def _is_serious(problem: Problem) -> bool:
+def _is_serious(problem: ReportedProblem) -> bool:
     if problem.reason == BLOCKED:
         return False  # reported by the takeover itself
-    return problem.blocks_readiness or problem.reason == "PublishFailed"
+    return isinstance(problem, BlockingProblem) or problem.reason == "PublishFailed"

@@ -7,6 +7,7 @@ import pytest
 
 from dragoman.aio.clock import SystemClock
 from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.problems import BlockingProblem
 from dragoman.nri.state import NriState
 from dragoman.settings.model import Paths
 from dragoman.status.preflight import mounts, runtime
@@ -24,7 +25,7 @@ async def advice(first, second=None):
 
     nri = NriState(connected=True)
     await Preflight(Paths(), sandboxes=sandboxes, nri=lambda: nri, report=found.extend, clock=SystemClock()).check()
-    return " ".join(problem.advice for problem in found if problem.blocks_readiness)
+    return " ".join(problem.advice for problem in found if isinstance(problem, BlockingProblem))
 
 
 async def test_a_missing_folder_is_named(tmp_path):
@@ -102,4 +103,6 @@ def test_the_runtimes_configuration(config, reasons):
 )
 async def test_a_runtime_that_cannot_be_asked_never_blocks_readiness(tmp_path, name, version, socket, warnings):
     found = await runtime.check(socket and tmp_path / socket, tmp_path, name, version)
-    assert [(problem.reason, problem.blocks_readiness) for problem in found] == [("CdiUnverified", False)] * warnings
+    assert [(problem.reason, isinstance(problem, BlockingProblem)) for problem in found] == [
+        ("CdiUnverified", False)
+    ] * warnings

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman.aio.clock import Clock
-from dragoman.model.problems import Problem
+from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.wording import some
 
 REPORT_AFTER: Final = 120.0
@@ -36,14 +36,14 @@ class WatchFailures:
         """Note that the watch works, or is no longer needed."""
         self._failures.pop(watch, None)
 
-    def problem(self) -> Problem | None:
+    def problem(self) -> ReportedProblem | None:
         """Return one problem for all watches that have failed for at least ``REPORT_AFTER``."""
         now = self._clock.monotonic()
         lasting = [failure for failure in self._failures.values() if now - failure.since >= REPORT_AFTER]
         if not lasting:
             return None
         collections = some(sorted({failure.collection for failure in lasting}))
-        return Problem(
+        return ReportedProblem(
             reason="WatchFailing",
             message=f"changes to {collections} may not have reached the agent for over {REPORT_AFTER:g} s: "
             f"{lasting[0].error}",

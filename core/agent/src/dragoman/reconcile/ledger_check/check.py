@@ -31,7 +31,6 @@ from dragoman.model.claims.claim import Claim, NodeClaimsRead
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Refused, Unavailable
-from dragoman.model.problems import Problem
 from dragoman.reconcile.decide import Goal
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.pods import ReadAddresses, UnrecordedAddresses
@@ -39,7 +38,7 @@ from dragoman.reconcile.ledger_check.rows import RowCorrector, has_other_consume
 from dragoman.reconcile.rebuild import CALL_TIMEOUT
 from dragoman.reconcile.worker import Request
 from dragoman_hookspecs import DragomanError
-from dragoman_kit.reports import Facts
+from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_kit.wording import some
 
 ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]
@@ -161,13 +160,13 @@ class LedgerCheck:
         may_be_restored = not has_fitting_rows and bool(own_entries(claim, self._context.driver))
         return needs_addresses or may_be_restored
 
-    def problem(self) -> Problem | None:
+    def problem(self) -> ReportedProblem | None:
         """Return the running pods whose devices could not be restored."""
         running = [sandbox for id_, sandbox in self._unrecorded.items() if id_ in self._context.sandboxes.running]
         pods = sorted(sandbox.label for sandbox in running)
         facts = Facts(pod_uids=tuple(sorted({sandbox.pod_uid for sandbox in running})))
         message = f"neither the ledger nor a claim's status records the devices of pod {some(pods)}"
-        return Problem(reason=_REASON, message=message, advice=_ADVICE, facts=facts) if pods else None
+        return ReportedProblem(reason=_REASON, message=message, advice=_ADVICE, facts=facts) if pods else None
 
     async def _compare(self) -> None:
         """Replace the rows that the claims contradict, add missing classes, and report devices without a row."""

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from dragoman.kube.claims.node_claims import NodeClaimReader
-from dragoman.model.problems import Problem
 from dragoman.plugins.hooks.addresses import AddressHooks
 from dragoman.reconcile.engine import CurrentEngine
 from dragoman.reconcile.ledger_check.check import LedgerCheck
 from dragoman.reconcile.ledger_check.copies import delete_copies
 from dragoman.reconcile.ledger_check.pods import read_addresses
+from dragoman_kit.reports import ReportedProblem
 
 
 class LedgerCheckRunner:
@@ -44,6 +44,6 @@ class LedgerCheckRunner:
         self._check = None
         self._addresses.unrecorded = None
 
-    def problem(self) -> Problem | None:
+    def problem(self) -> ReportedProblem | None:
         """Return the running pods whose devices could not be restored."""
         return self._check.problem() if self._check else None

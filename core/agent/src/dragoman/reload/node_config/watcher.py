@@ -12,12 +12,12 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock, SystemClock
 from dragoman.kube.client.rest import KubeClient
-from dragoman.model.problems import Problem
 from dragoman.reload.live_settings import LiveSettings
 from dragoman.reload.node_config import last_applied
 from dragoman.reload.node_config.client import NodeConfigClient
 from dragoman.settings import Settings
 from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_kit.reports import ReportedProblem
 
 FETCH_TIMEOUT = 3.0
 """Seconds to wait for the NodeConfig before starting with the last applied one."""
@@ -55,12 +55,14 @@ class NodeConfigWatcher:
         """Keep the NodeConfig in force for the next start."""
         last_applied.save(self._live.now.paths.state_dir, self._live.node_config)
 
-    def problem(self) -> Problem | None:
+    def problem(self) -> ReportedProblem | None:
         """Return a problem if the NodeConfig in force may be out of date, because reading it is forbidden."""
         if not (self._live.node_config and self._client.forbidden):
             return None
         message = "the NodeConfig cannot be read, so the last applied one stays in force"
-        return Problem(reason="NodeConfigForbidden", message=message, advice="allow list and watch on nodeconfigs")
+        return ReportedProblem(
+            reason="NodeConfigForbidden", message=message, advice="allow list and watch on nodeconfigs"
+        )
 
     def _seen(self) -> None:
         self._live.offer(self._client.current)

@@ -16,11 +16,11 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Wakeup
-from dragoman.model.problems import Problem
 from dragoman.settings.checks import listen_address
 from dragoman.status import server
 from dragoman.status.monitoring import probe
 from dragoman.status.monitoring.metrics import AgentMetrics, Snapshot
+from dragoman_kit.reports import ReportedProblem
 
 T = TypeVar("T")
 
@@ -57,7 +57,7 @@ class Listeners:
         self._changed = Wakeup()
         self._passive = False
         self.port: int | None = None
-        self.problem: Problem | None = None
+        self.problem: ReportedProblem | None = None
 
     def set_passive(self, passive: bool) -> None:
         """Release the port for the agent that takes over, or claim it again."""
@@ -105,7 +105,7 @@ class Listeners:
             listener = server.listen(*address)
         except OSError as error:
             message = f"cannot serve metrics at {wanted}: {error}"
-            self.problem = Problem(reason="PortUnavailable", message=message, advice="change monitoring.listen")
+            self.problem = ReportedProblem(reason="PortUnavailable", message=message, advice="change monitoring.listen")
             if self.problem != previous:
                 logger.info("{}; retrying", message)
             return None

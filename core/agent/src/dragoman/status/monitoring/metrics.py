@@ -16,13 +16,14 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.allocations.states import AllocationState
-from dragoman.model.problems import Problem
+from dragoman.model.problems import BlockingProblem
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.status.monitoring import traffic
 from dragoman.status.monitoring.plugin_metrics import TIMEOUT, PluginMetrics, Source, metric_names
 from dragoman.status.usage import fraction_used
 from dragoman.status.views import DeviceView
 from dragoman_hookspecs import Health
+from dragoman_kit.reports import ReportedProblem
 
 OPERATIONS: Final = ("prepare", "unprepare", "attach", "detach")
 _DURATIONS, _ERRORS = "dragoman_operation_duration_seconds", "dragoman_operation_errors_total"
@@ -63,7 +64,7 @@ FAMILIES: Final[Mapping[str, tuple[tuple[str, ...], str]]] = {
 class Snapshot:
     """The state of the agent at one moment."""
 
-    problems: Sequence[Problem] = ()
+    problems: Sequence[ReportedProblem] = ()
     plugins: Sequence[PluginStatus] = ()
     devices: Sequence[DeviceView] = ()
     allocations: Sequence[AllocationRow] = ()
@@ -131,7 +132,7 @@ class AgentMetrics:
 
         return {
             "dragoman_build_info": {(self._version,): 1},
-            "dragoman_ready": {(): not any(problem.blocks_readiness for problem in state.problems)},
+            "dragoman_ready": {(): not any(isinstance(problem, BlockingProblem) for problem in state.problems)},
             "dragoman_problems": collections.Counter((problem.reason,) for problem in state.problems),
             "dragoman_config_valid": {(): state.config_valid},
             "dragoman_plugin_up": {(plugin.name,): plugin.name not in down for plugin in enabled},

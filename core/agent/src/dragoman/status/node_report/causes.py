@@ -3,8 +3,7 @@
 It lists the node's links, its unhealthy devices, and the *entries* (named items in a manager's settings) that have no
 published device. Each list is bounded, and a note says what did not fit.
 
-A ``Decision`` says whether a device is published, or has the ``refusal`` if not. An ``Explanation`` is a message with
-*facts*, which are its details for programs.
+A ``Decision`` says whether a device is published, or has the ``refusal`` if not.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ from typing import Final
 import msgspec
 
 from dragoman.devices.publication import Decision
-from dragoman.model.causes import Explanation
+from dragoman.model.causes import devices_not_offered
 from dragoman.model.devices.host_links import moved_link
 from dragoman.status.api_objects import CauseGroup, DeviceCauses
 from dragoman.status.views import DeviceView
@@ -25,6 +24,7 @@ from dragoman_hookspecs import Health
 from dragoman_kit._problems import OptionalFacts
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.redaction import redact_text
+from dragoman_kit.reports import ReportedProblem
 
 _MAX_LINKS, _MAX_CAUSES, _MAX_NAMES, _MAX_TEXT = 512, 20, 256, 512
 """The report's limits: links, causes in each list, names for each cause, and characters of a cause's message."""
@@ -39,8 +39,8 @@ def device_causes(
     links: Sequence[str] | None,
     decisions: Sequence[Decision],
     devices: Sequence[DeviceView],
-    warnings: Sequence[Explanation],
-    left_out: Mapping[str, Explanation],
+    warnings: Sequence[ReportedProblem],
+    left_out: Mapping[str, ReportedProblem],
 ) -> DeviceCauses:
     """Return the causes for the NodeReport.
 
@@ -48,7 +48,7 @@ def device_causes(
     scans. ``left_out`` has the entries of ConfigFragments that were not passed to a manager, each with the reason.
     """
     unhealthy = {
-        device.device: Explanation(device.note, device.facts)
+        device.device: ReportedProblem(reason="DeviceUnhealthy", message=device.note, facts=device.facts)
         for device in devices
         if device.published and device.health is Health.UNHEALTHY
     }
@@ -70,7 +70,9 @@ def device_causes(
     )
 
 
-def _own_links(links: Sequence[str], decisions: Sequence[Decision], warnings: Sequence[Explanation]) -> tuple[str, ...]:
+def _own_links(
+    links: Sequence[str], decisions: Sequence[Decision], warnings: Sequence[ReportedProblem]
+) -> tuple[str, ...]:
     """Return the names of the node's own links, without those that were created for pods."""
     # Leave out the links of devices and those with a pod's hash. A host link that a device moves into its pod is added
     # back, because it belongs to the node even while it is away.
@@ -80,42 +82,42 @@ def _own_links(links: Sequence[str], decisions: Sequence[Decision], warnings: Se
 
     # A link that a manager names is the node's own, even if its name ends like a hash, as br-100200 does.
     parents = {link for decision in decisions for link in decision.device.depends_on}
-    at_fault = {link for _, facts in warnings if facts for link in facts.links}
+    at_fault = {link for warning in warnings if warning.facts for link in warning.facts.links}
     names |= (parents | at_fault).intersection(links)
     return tuple(sorted(names))
 
 
 def _withheld_entries(
-    decisions: Sequence[Decision], warnings: Sequence[Explanation], left_out: Mapping[str, Explanation]
-) -> dict[str, Explanation]:
+    decisions: Sequence[Decision], warnings: Sequence[ReportedProblem], left_out: Mapping[str, ReportedProblem]
+) -> dict[str, ReportedProblem]:
     """Return a cause for each entry that has no published device."""
     causes, offered = {}, set()
     # A manager's warning overrides a device's refusal, and ``left_out`` overrides both.
     for decision in decisions:
         entry = str(decision.device.attributes.get(ATTRIBUTE, ""))
         if decision.refusal:
-            causes[entry] = Explanation(decision.refusal)
+            causes[entry] = devices_not_offered(decision.refusal)
         else:
             offered.add(entry)
 
-    for message, facts in warnings:
-        if facts:
+    for warning in warnings:
+        if facts := warning.facts:
             # The entries are removed from the facts, so that equal causes of different entries are grouped as one.
-            shared = Explanation(facts.evidence or message, msgspec.structs.replace(facts, entries=()))
+            shared = devices_not_offered(facts.evidence or warning.message, msgspec.structs.replace(facts, entries=()))
             causes |= dict.fromkeys(facts.entries, shared)
 
     causes |= left_out
     return {entry: cause for entry, cause in causes.items() if entry and entry not in offered}
 
 
-def _overflow_note(causes: Mapping[str, Explanation], what: str) -> Iterator[str]:
+def _overflow_note(causes: Mapping[str, ReportedProblem], what: str) -> Iterator[str]:
     """Yield a note if the causes do not all fit into the report."""
     listed = sum(len(names) for _, _, names in _grouped(causes))
     if count := len(causes) - listed:
         yield f"the NodeReport has no room for the causes of {count} of {len(causes)} {what}; run dragoman status there"
 
 
-def _grouped(causes: Mapping[str, Explanation]) -> Iterator[tuple[str, OptionalFacts, tuple[str, ...]]]:
+def _grouped(causes: Mapping[str, ReportedProblem]) -> Iterator[tuple[str, OptionalFacts, tuple[str, ...]]]:
     """Group devices or entries by their cause. Yield each group's message, facts and names, while there is room."""
     names_by_cause = defaultdict(list)
     for name in sorted(causes):

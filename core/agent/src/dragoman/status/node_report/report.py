@@ -36,7 +36,6 @@ from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.retry import OverloadBackoff
 from dragoman.kube.events import EventWriter
-from dragoman.model.problems import Problem
 from dragoman.settings import Settings
 from dragoman.status.api_objects import Condition, DeviceCauses
 from dragoman.status.chain import Diagnosis
@@ -110,7 +109,7 @@ class NodeReportWriter:
         self._refusals = Backoff(_RETRY, _HEARTBEAT_IN_POD)
         self._outages = OverloadBackoff(_RETRY)
         self._log = LogOnce(logger.info)
-        self.problem: Problem | None = None
+        self.problem: ReportedProblem | None = None
 
     def forget(self) -> None:
         """Note that another agent writes the report now."""
@@ -123,7 +122,7 @@ class NodeReportWriter:
             self._repeat_at = self._clock.monotonic() + random.uniform(*_REPEAT)  # noqa: S311 - jitter
 
     async def write(
-        self, problems: Sequence[Problem], causes: DeviceCauses = _NO_CAUSES, diagnosis: Diagnosis | None = None
+        self, problems: Sequence[ReportedProblem], causes: DeviceCauses = _NO_CAUSES, diagnosis: Diagnosis | None = None
     ) -> None:
         """Report as the active agent, if a write is due. ``causes`` say why devices are withheld or unhealthy."""
         is_first_write = not self._conditions
@@ -154,13 +153,13 @@ class NodeReportWriter:
             self._causes = causes
             self._chain = chain
 
-    async def write_candidate(self, problems: Sequence[Problem]) -> None:
+    async def write_candidate(self, problems: Sequence[ReportedProblem]) -> None:
         """Report as an agent that is not active, beside the report of the one that is."""
         if report := self._report_if_due(problems):
             await self._send({"candidate": msgspec.to_builtins(report)}, report)
 
     def _report_if_due(
-        self, problems: Sequence[Problem], *, at_once: bool = False, details_changed: bool = False
+        self, problems: Sequence[ReportedProblem], *, at_once: bool = False, details_changed: bool = False
     ) -> _Renewal | None:
         """Return the report to write now, or None if none is due."""
         settings = self._settings()
@@ -199,7 +198,7 @@ class NodeReportWriter:
                 self.problem = None
             else:
                 advice = "check the API server and the agent's permissions"
-                self.problem = Problem(reason="ReportFailed", message=message, advice=advice)
+                self.problem = ReportedProblem(reason="ReportFailed", message=message, advice=advice)
             self._log.update([message])
 
             self._written = None
@@ -222,7 +221,7 @@ async def report_exit(settings: Settings, error: DragomanError, driver: str = ""
 
     ``driver`` is the name under which the cluster knows this node's devices, if it is not that of the settings.
     """
-    problem = Problem(reason="StartFailed", message=f"the agent does not start: {error}", advice="see its log")
+    problem = ReportedProblem(reason="StartFailed", message=f"the agent does not start: {error}", advice="see its log")
     access, clock = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig), SystemClock()
     node, driver = settings.node, driver or settings.driver_name
 

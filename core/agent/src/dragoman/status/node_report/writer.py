@@ -27,7 +27,7 @@ from dragoman.kube.client.retry import OverloadBackoff
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.handover import State
-from dragoman.model.problems import Problem
+from dragoman.model.problems import BlockingProblem
 from dragoman.reconcile.ports import EventSink
 from dragoman.reload.node_config.client import PATH
 from dragoman.settings.kinds import NODE_CONFIG
@@ -43,6 +43,7 @@ from dragoman_hookspecs import DragomanError, JsonObject, api_path
 from dragoman_kit.controllers._repair_backoff import RepairBackoff, timeless
 from dragoman_kit.host import host_links
 from dragoman_kit.netlink import Netlink
+from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.timestamps import format_time
 
 _DEBOUNCE = 1.0
@@ -92,7 +93,7 @@ class NodeStatusWriter:
 
         # The results of the last ``_look_at_devices``.
         self._published = inspector.publisher.state
-        self._of_devices: Sequence[Problem] = ()
+        self._of_devices: Sequence[ReportedProblem] = ()
         """The problems of devices and pools."""
         self._counted = ConfigStatus()
         """A status that has only the counts of devices and pools."""
@@ -144,7 +145,7 @@ class NodeStatusWriter:
         """Report why an agent that is not active cannot take the node, once that has lasted."""
         current = [problem for problem in self._inspector.agent_problems() if problem.reason not in _OF_EVERY_START]
         problems = self._persistence.filter(current, _SETTLE_HANDOVER)
-        if any(problem.blocks_readiness for problem in problems):
+        if any(isinstance(problem, BlockingProblem) for problem in problems):
             self.events.announce(problems, self._inspector.reported.current())
             await self.report.write_candidate(problems)
 
@@ -194,7 +195,7 @@ class NodeStatusWriter:
         )
         self._counted = ConfigStatus(devices=counts, pools=pools)
 
-    async def _write_node_config(self, problems: Sequence[Problem]) -> None:
+    async def _write_node_config(self, problems: Sequence[ReportedProblem]) -> None:
         """Write the status of the NodeConfig, if it differs from the stored status.
 
         The status is about the version that the agent has last tried to apply (``live.observed``), accepted or not.

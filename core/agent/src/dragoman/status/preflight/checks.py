@@ -10,10 +10,10 @@ from collections.abc import Callable, Iterable, Sequence
 from dragoman.aio.clock import Clock
 from dragoman.kubelet.sockets import is_listening
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.model.problems import Problem
 from dragoman.nri.state import NriState
 from dragoman.settings.model import Paths
 from dragoman.status.preflight import mounts, runtime
+from dragoman_kit.reports import ReportedProblem
 
 INTERVAL = 5.0
 """Seconds between checks. A pod's namespace or a runtime connection that has passed is not checked again."""
@@ -34,7 +34,7 @@ class Preflight:
         *,
         sandboxes: Callable[[], Iterable[Sandbox]],
         nri: Callable[[], NriState],
-        report: Callable[[Sequence[Problem]], None],
+        report: Callable[[Sequence[ReportedProblem]], None],
         clock: Clock,
     ) -> None:
         self._paths = paths
@@ -46,7 +46,7 @@ class Preflight:
         """The paths of the pods' network namespaces that the agent has been able to open."""
         self._checked_connection: float | None = None
         """The start time of the NRI connection for which the runtime has been checked."""
-        self._runtime_problems: list[Problem] = []
+        self._runtime_problems: list[ReportedProblem] = []
         self._kubelet_seen = False
 
     async def run(self) -> None:
@@ -66,7 +66,7 @@ class Preflight:
         ]
         self._report(problems)
 
-    def _kubelet_problems(self) -> list[Problem]:
+    def _kubelet_problems(self) -> list[ReportedProblem]:
         """Report a kubelet that ran before and has stopped.
 
         The agent's registration does not show this, because a stopping kubelet does not deregister its plugins. If the
@@ -77,7 +77,11 @@ class Preflight:
             self._kubelet_seen = True
         elif self._kubelet_seen:
             message = f"the kubelet has stopped: nothing listens at {socket}"
-            return [Problem(reason="KubeletDown", message=message, advice="start it; running pods keep their devices")]
+            return [
+                ReportedProblem(
+                    reason="KubeletDown", message=message, advice="start it; running pods keep their devices"
+                )
+            ]
         return []
 
     async def _check_runtime(self) -> None:
@@ -89,7 +93,7 @@ class Preflight:
             if not any(problem.reason == runtime.UNVERIFIED for problem in problems):
                 self._checked_connection = nri.since
 
-    async def _namespace_problems(self) -> list[Problem]:
+    async def _namespace_problems(self) -> list[ReportedProblem]:
         """Report running pods whose network namespace the agent cannot see."""
         pods = self._pods()
         self._visible = {path for path in pods if path in self._visible or mounts.is_visible(path)}

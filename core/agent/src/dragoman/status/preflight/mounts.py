@@ -6,8 +6,9 @@ import os
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
-from dragoman.model.problems import Problem
+from dragoman.model.problems import BlockingProblem
 from dragoman_kit import netns
+from dragoman_kit.reports import ReportedProblem
 
 
 def is_visible(path: str) -> bool:
@@ -19,7 +20,7 @@ def is_visible(path: str) -> bool:
         return False
 
 
-def namespace_problems(hidden: Collection[str], pods: Mapping[str, str]) -> list[Problem]:
+def namespace_problems(hidden: Collection[str], pods: Mapping[str, str]) -> list[ReportedProblem]:
     """Return a problem that names the mount which the agent lacks, if that is why namespaces are ``hidden`` from it.
 
     ``pods`` maps the path of each running pod's network namespace to the pod's name.
@@ -27,26 +28,26 @@ def namespace_problems(hidden: Collection[str], pods: Mapping[str, str]) -> list
     for path in sorted(hidden):
         if advice := _advice(Path(path), all_hidden=len(hidden) == len(pods)):
             message = f"the agent cannot see the network namespace {path} of running pod {pods[path]}"
-            return [Problem(reason="NetnsNotVisible", message=message, advice=advice, blocks_readiness=True)]
+            return [BlockingProblem(reason="NetnsNotVisible", message=message, advice=advice)]
     return []
 
 
-def folder_problems(folder: Path | None) -> list[Problem]:
+def folder_problems(folder: Path | None) -> list[ReportedProblem]:
     """Report that a container lacks the folder of the namespaces. This needs no running pod."""
     if folder is None or folder.is_dir():
         return []
     message = f"the agent cannot see {folder}, where the runtime puts the pods' network namespaces"
     advice = _advice(folder / "any", all_hidden=True) or ""  # as for any namespace in that folder
-    return [Problem(reason="NetnsNotVisible", message=message, advice=advice, blocks_readiness=True)]
+    return [BlockingProblem(reason="NetnsNotVisible", message=message, advice=advice)]
 
 
-def sysctl_problems(proc: Path) -> list[Problem]:
+def sysctl_problems(proc: Path) -> list[ReportedProblem]:
     """Report a read-only ``/proc/sys``, which is what an unprivileged container has."""
     folder = proc / "sys" / "net"
     if folder.is_dir() and not os.statvfs(folder).f_flag & os.ST_RDONLY:
         return []
     return [
-        Problem(
+        ReportedProblem(
             reason="SysctlsReadOnly",
             message=f"{folder} is missing or read-only, so interface sysctls cannot be set",
             advice="mount the host's /proc at /host/proc and set paths.proc to /host/proc",

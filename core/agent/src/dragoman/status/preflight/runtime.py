@@ -9,14 +9,15 @@ from typing import Any
 
 import grpc
 
-from dragoman.model.problems import Problem
+from dragoman.model.problems import BlockingProblem
 from dragoman.status.preflight._proto import cri_pb2
+from dragoman_kit.reports import ReportedProblem
 
 UNVERIFIED = "CdiUnverified"
 _TIMEOUT = 5.0
 
 
-async def check(socket: Path | None, cdi_dir: Path, name: str, version: str) -> list[Problem]:
+async def check(socket: Path | None, cdi_dir: Path, name: str, version: str) -> list[ReportedProblem]:
     """Check the runtime that reported this name and version over NRI. ``socket`` is its CRI socket, if configured."""
     if socket is None:
         off_by_default = name == "containerd" and version.removeprefix("v").startswith("1.")
@@ -58,15 +59,14 @@ def netns_folder(config: Mapping[str, Any]) -> Path | None:
     return None
 
 
-def config_problems(config: Mapping[str, Any], cdi_dir: Path) -> list[Problem]:
+def config_problems(config: Mapping[str, Any], cdi_dir: Path) -> list[ReportedProblem]:
     """Check the configuration that containerd or CRI-O reports. CRI-O has no switch for CDI."""
     if config.get("enableCDI") is False:
         return [
-            Problem(
+            BlockingProblem(
                 reason="CdiDisabled",
                 message="containerd has CDI turned off, so containers can start without their devices",
                 advice="set enable_cdi = true in the CRI section of containerd's configuration and restart containerd",
-                blocks_readiness=True,
             )
         ]
 
@@ -74,11 +74,10 @@ def config_problems(config: Mapping[str, Any], cdi_dir: Path) -> list[Problem]:
     if folders and not reads(config, cdi_dir):
         name = "CRI-O" if "crio" in config else "containerd"
         return [
-            Problem(
+            BlockingProblem(
                 reason="CdiDirNotRead",
                 message=f"the agent writes CDI specs to {cdi_dir}, but {name} reads {', '.join(folders)}",
                 advice="set paths.cdiDir (chart: host.cdiDir) to one of those, or add it to cdi_spec_dirs",
-                blocks_readiness=True,
             )
         ]
     return []
@@ -107,8 +106,8 @@ async def _config(socket: Path) -> Mapping[str, Any]:
     return config if isinstance(config, dict) else {}
 
 
-def _unverified(why: str) -> Problem:
-    return Problem(
+def _unverified(why: str) -> ReportedProblem:
+    return ReportedProblem(
         reason=UNVERIFIED,
         message=f"cannot check that the runtime has CDI turned on: {why}",
         advice="set paths.runtimeSocket (chart: host.preset or host.runtimeSocket) to the runtime's CRI socket",
