@@ -11,7 +11,7 @@ from click.testing import CliRunner
 
 from dragoman.cli.main import main
 from tests.compat.releases import LAST, check_out, create_environment
-from tests.e2e.thirdparty import install_project
+from tests.e2e.wheels import install_project
 
 pytestmark = pytest.mark.soak
 

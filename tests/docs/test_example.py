@@ -20,7 +20,7 @@ from dragoman.cli.options import Options
 from dragoman_hookspecs import DragomanError
 from dragoman_testkit._starter import new_plugin
 from dragoman_testkit.sandbox.command import sandbox
-from tests.e2e.thirdparty import install_project
+from tests.e2e.wheels import install_project
 
 WORKSPACE = Path(__file__).resolve().parents[2]
 # Each name contains a word that the generator replaces.

@@ -4,10 +4,7 @@ from __future__ import annotations
 
 import json
 import os
-import zipfile
 from pathlib import Path
-
-from hatchling.builders.wheel import WheelBuilder
 
 from dragoman_hookspecs import JsonObject
 
@@ -25,14 +22,6 @@ def install(folder: Path, name: str, source: str, requires: str = API) -> None:
     metadata = f"Metadata-Version: 2.1\nName: dragoman-{name}\nVersion: 1.2.3\nRequires-Dist: {requires}\n"
     (info / "METADATA").write_text(metadata)
     (info / "entry_points.txt").write_text(f"[dragoman.plugins]\n{name} = dragoman_{name}:plugin\n")
-
-
-def install_project(project: Path | str, folder: Path) -> dict[str, str]:
-    """Build and unpack a project's wheel. Return the variables with which Python finds it."""
-    (wheel,) = WheelBuilder(str(project)).build(directory=str(folder), versions=["standard"])
-    with zipfile.ZipFile(wheel) as archive:
-        archive.extractall(folder)
-    return {**os.environ, "PYTHONPATH": str(folder)}
 
 
 def install_link_group(folder: Path) -> None:

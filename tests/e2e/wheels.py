@@ -1,6 +1,10 @@
 """Wheels as a plugin's image holds them."""
 
+import os
 import zipfile
+from pathlib import Path
+
+from hatchling.builders.wheel import WheelBuilder
 
 from tests.e2e.thirdparty import API
 
@@ -32,3 +36,11 @@ def write_plugin(folder, source="", *, requires=(), files=(), **options):
     name = folder.name
     files = {f"dragoman_{name}/__init__.py": source} | dict(files)
     return write_wheel(folder, f"dragoman-{name}", requires=[API, *requires], files=files, plugin=name, **options)
+
+
+def install_project(project: Path | str, folder: Path) -> dict[str, str]:
+    """Build and unpack a project's wheel. Return the variables with which Python finds it."""
+    (wheel,) = WheelBuilder(str(project)).build(directory=str(folder), versions=["standard"])
+    with zipfile.ZipFile(wheel) as archive:
+        archive.extractall(folder)
+    return {**os.environ, "PYTHONPATH": str(folder)}
