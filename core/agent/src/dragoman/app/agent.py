@@ -193,7 +193,7 @@ class Agent:
     async def _publish(self, engine: Engine) -> None:
         """Publish once the ledger is complete. Publishing earlier would withdraw the devices that are in pods."""
         await engine.rebuild.done()
-        await self._parts.devices.publish(self._parts.kubelet.wait_registered)
+        await self._parts.devices.node_publisher.run(self._parts.kubelet.wait_registered)
 
     def _find_plugins(self) -> Installed:
         self._parts.plugins.find_new()
