@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Sequence
 from typing import Any
 
@@ -9,13 +10,13 @@ import click
 
 from dragoman.cli import cluster_devices
 from dragoman.cli.agent_client import ask_for
-from dragoman.cli.commands.verify import compare
 from dragoman.cli.formats import output_option, plain, show
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Listing, listing_options
-from dragoman.status.views import AllocationView
+from dragoman.status.views import AllocationView, VerifyResult
 from dragoman_kit.commands import options as kit_options
+from dragoman_kit.commands.terminal import printable
 
 COLUMNS = (
     "claim",
@@ -34,6 +35,7 @@ WIDE = (*COLUMNS, "uid", "podUIDs", "manager", "parameters", "prepared")
 """The columns of every output but the plain table. They add the UID that ``release`` takes, and the manager's state."""
 _MINOR = ("request", "pool", "share", "capacity")
 """The columns that a narrow terminal shows only with ``-o wide``."""
+_VERIFY_COLUMNS = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimStatus", "differences")
 _NODE_ONLY = (
     "From the API server: a device has no state until its node has prepared it. Only the node knows devices that are "
     "still being prepared or freed, and why a prepare fails (see dragoman status --cluster)."
@@ -66,7 +68,7 @@ def allocations(
         if listing.names_the_cluster:
             raise click.UsageError(f"{action} works only on the node: run it in the agent's pod, without these options")
         if ctx.invoked_subcommand is None:
-            ctx.exit(compare(options, output))
+            ctx.exit(_compare(options, output))
     elif listing.scope.is_cluster():
         listed = listing.read(namespace)
         rows = cluster_devices.allocations(listed.claims, listed.devices, listed.driver)
@@ -83,3 +85,24 @@ def allocations(
 def _cells(row: AllocationView, columns: Sequence[str]) -> list[Any]:
     fields = plain(row)
     return [fields[column] for column in columns]
+
+
+def _compare(options: Options, output: str) -> int:
+    """Print how ledger, kernel, kubelet and claim status compare, and return the exit code.
+
+    The code is 3 if they differ, else 1 if a source could not be read, else 0.
+    """
+    answer = ask_for(VerifyResult, options, "verify", seconds=150)
+    if any(row.differences for row in answer.rows):
+        # The sources are not read at one instant, so a pod that starts or stops causes a brief difference. Ask again.
+        time.sleep(1)
+        answer = ask_for(VerifyResult, options, "verify", seconds=150)
+
+    show(_VERIFY_COLUMNS, [[row[column] for column in _VERIFY_COLUMNS] for row in plain(answer.rows)], output)
+    for source, reason in answer.unread.items():
+        click.echo(printable(f"Warning: {source} was not compared: {reason}"), err=True)
+    differing = [row for row in answer.rows if row.differences]
+    click.echo(f"{len(answer.rows)} checked, {len(differing)} with differences", err=True)
+    if differing:
+        return 3
+    return 1 if answer.unread else 0
