@@ -14,16 +14,17 @@ import warnings
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from http import HTTPStatus
+from pathlib import Path
 from typing import Any, TypeAlias
 from urllib.parse import SplitResult, unquote_to_bytes, urlsplit
 
 from kubernetes.client import ApiClient
 from loguru import logger
-from urllib3 import HTTPHeaderDict, Timeout
+from urllib3 import HTTPConnectionPool, HTTPHeaderDict, PoolManager, Timeout
 from urllib3.connection import HTTPConnection
-from urllib3.exceptions import InsecureRequestWarning, SSLError
+from urllib3.exceptions import InsecureRequestWarning, NewConnectionError, SSLError
 
-from dragoman.kube.client import proxy, tls, unix
+from dragoman.kube.client import proxy, tls
 from dragoman.kube.client.credentials import RELOAD_SECONDS, Credentials, impersonation_headers
 from dragoman.kube.client.errors import AccessError, failure, redact
 from dragoman.kube.client.kubeconfig import Context
@@ -178,7 +179,7 @@ class Transport:
         if self._server.startswith("https:"):  # The official client has no setting for it.
             client.rest_client.pool_manager.connection_pool_kw["ssl_context"] = context
         if self._socket:
-            unix.redirect(client.rest_client.pool_manager, self._socket)
+            _redirect_to_socket(client.rest_client.pool_manager, self._socket)
         return client
 
 
@@ -205,3 +206,22 @@ def _parse(text: str, what: str, schemes: tuple[str, ...]) -> SplitResult:
 
 def _without_userinfo(url: SplitResult) -> str:
     return url._replace(netloc=url.netloc.rpartition("@")[2]).geturl().rstrip("/")
+
+
+def _redirect_to_socket(manager: PoolManager, path: Path) -> None:
+    """Send the manager's ``http://`` requests to a Unix socket, whatever host they name."""
+
+    class Connection(HTTPConnection):
+        def connect(self) -> None:
+            self.sock = connection = socket.socket(socket.AF_UNIX)
+            connection.settimeout(self.timeout if isinstance(self.timeout, int | float) else None)
+            try:
+                connection.connect(str(path))
+            except OSError as error:
+                self.close()
+                raise NewConnectionError(self, f"cannot connect to {path}: {error}") from error
+
+    class Pool(HTTPConnectionPool):
+        ConnectionCls = Connection
+
+    manager.pool_classes_by_scheme = {**manager.pool_classes_by_scheme, "http": Pool}
