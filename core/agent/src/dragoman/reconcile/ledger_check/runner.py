@@ -2,12 +2,19 @@
 
 from __future__ import annotations
 
+import asyncio
+
+from loguru import logger
+
 from dragoman.kube.claims.node_claims import NodeClaimReader
 from dragoman.plugins.hooks.addresses import AddressHooks
+from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import CurrentEngine
 from dragoman.reconcile.ledger_check.check import LedgerCheck
-from dragoman.reconcile.ledger_check.copies import delete_copies
 from dragoman.reconcile.ledger_check.pods import read_addresses
+from dragoman_hookspecs import DeviceError, Link
+from dragoman_kit.host import created_links, identity
+from dragoman_kit.netlink import Netlink, step
 from dragoman_kit.reports import ReportedProblem
 
 
@@ -36,7 +43,7 @@ class LedgerCheckRunner:
         """Compare the ledger with claims and pods, delete stray copies of links, and read missing DeviceClasses."""
         if check := self._check:
             await check.run()
-            await delete_copies(self._engine().context)
+            await _delete_copies(self._engine().context)
             await check.retry_device_classes()
 
     def end(self) -> None:
@@ -47,3 +54,37 @@ class LedgerCheckRunner:
     def problem(self) -> ReportedProblem | None:
         """Return the running pods whose devices could not be restored."""
         return self._check.problem() if self._check else None
+
+
+async def _delete_copies(context: EngineContext) -> None:
+    """Delete the host links that have the tag of a link in a pod. Never raises.
+
+    An old ledger can lack the attachment of a created link, such as a macvlan, that is in a pod. Its manager then
+    creates it again on the host, with the same tag in its alias.
+    """
+    ledger = context.ledger
+    links = {
+        row.key: row.target
+        for row in context.owning_rows()
+        if isinstance(row.target, Link) and ledger.attached(row.key)
+    }
+
+    try:
+        on_host = await asyncio.to_thread(_host_tags) if links else {}
+        for key, link in links.items():
+            tag, attachment = on_host.get(link.identity), ledger.attached(key)
+            if not tag or not attachment:
+                continue
+            in_pod = await context.links.find_inside(link, attachment.netns)
+            if in_pod and ledger.attached(key):  # it may have been detached while the kernel was asked
+                logger.bind(device=key.device).warning("deleting a second copy of link {}", link.name)
+                await asyncio.to_thread(created_links.remove, tag)
+    except DeviceError as error:
+        logger.error("cannot delete the second copies of links: {}", error)
+
+
+def _host_tags() -> dict[str, str]:
+    """Return the tags of the host's links by identity."""
+    with step("list the created links"), Netlink() as netlink:
+        tags = map(identity.tag_of, netlink.links(mentioning=(identity.ALIAS_PREFIX,)))
+        return {identity.of_tag(tag): tag for tag in tags if tag}
