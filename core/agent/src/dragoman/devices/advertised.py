@@ -5,11 +5,11 @@ The publisher asks for all of them, and prepare asks for one by its name. The ru
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
-from dragoman.devices.amendments import Amendments
 from dragoman.devices.publication import Decision, DecisionCache, Publication, Publishing, publication
 from dragoman.devices.scanner import NodeInventory
 from dragoman.model.allocations.plan import Known
@@ -17,7 +17,7 @@ from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.pools import pins
 from dragoman.model.slices.attributes import without_core_attributes
 from dragoman.plugins.hooks import Hooks, PluginMissing
-from dragoman_hookspecs import Allocation, Taint
+from dragoman_hookspecs import Allocation, AmendDevices, Amendment, DragomanError, Taint
 
 
 class Advertised:
@@ -43,7 +43,7 @@ class Advertised:
         self._taints = taints
         self._rows = rows
         self._rules = rules
-        self._amendments = Amendments(hooks)
+        self._amendments = _Amendments(hooks)
         self._class_refusal = class_refusal
         self._decisions: DecisionCache = {}
 
@@ -97,3 +97,39 @@ class Advertised:
             logical_pool=decision.pool,
             class_refusal=partial(self._class_refusal, decision.manager),
         )
+
+
+class _Amendments:
+    """The managers' last answers to ``amend_devices``. A manager whose hook fails keeps its previous answer."""
+
+    def __init__(self, hooks: Hooks) -> None:
+        self._hooks = hooks
+        self.by_manager: dict[str, Mapping[str, Amendment]] = {}
+        """By manager type, and then by device name."""
+
+    async def refresh(self, decisions: Sequence[Decision], rows: Sequence[AllocationRow]) -> bool:
+        """Call the managers that have the hook and a device to publish. Return whether all have answered.
+
+        ``decisions`` are those without amendments, and ``rows`` the ledger's prepared devices.
+        """
+        published = [decision for decision in decisions if not decision.refusal]
+        managers = self._hooks.amending_managers() & {decision.manager for decision in published}
+        self.by_manager = {manager: last for manager, last in self.by_manager.items() if manager in managers}
+        return all(await asyncio.gather(*(self._ask(manager, published, rows) for manager in managers)))
+
+    async def _ask(self, manager: str, published: Sequence[Decision], rows: Sequence[AllocationRow]) -> bool:
+        in_use: dict[str, list[Mapping[str, str]]] = {}
+        for row in rows:
+            if not row.admin_access:
+                in_use.setdefault(row.key.device, []).append(dict(row.consumed_capacity))
+
+        request = AmendDevices(
+            devices={each.device.name: each.device for each in published if each.manager == manager},
+            others={each.device.name: each.device for each in published if each.manager != manager},
+            in_use=in_use,
+        )
+        try:
+            self.by_manager[manager] = await self._hooks.amend_devices(manager, request)
+        except DragomanError:  # logged by the call
+            return False
+        return True
