@@ -22,11 +22,12 @@ from loguru import logger
 
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
-from dragoman.model.claims import runtimes
+from dragoman.model.claims import forwarding, runtimes
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
+from dragoman.model.errors import Refused, Unavailable
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile import forwarding, link_steps, standby
+from dragoman.reconcile import link_steps, standby
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
@@ -93,7 +94,7 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
         attached = await context.hooks.attach_device(
             row.manager, context.with_siblings(row, record), netns, attachment.pod_name
         )
-    await forwarding.turn_off_if_inherited(context, row, attachment, attached.interface)
+    await _turn_off_inherited_forwarding(context, row, attachment, attached.interface)
     try:
         attached = await context.hooks.addresses.attach(record, netns, attached)
     except AttachPending:
@@ -220,3 +221,25 @@ def _netns(context: EngineContext, sandbox: Sandbox) -> Netns:
 def _log(row: AllocationRow, sandbox: Sandbox, what: str) -> None:
     bound = logger.bind(claim=row.claim.label, device=row.key.device, plugin=row.distribution, pod=sandbox.label)
     bound.info("device {} of {} {}", row.key.device, row.claim, what)
+
+
+async def _turn_off_inherited_forwarding(
+    context: EngineContext, row: AllocationRow, attachment: AttachmentRow, interface: str | None
+) -> None:
+    """Turn off IPv4 forwarding on a newly attached link, unless its pod is meant to route. Raises ``DeviceError``."""
+    if not interface or not isinstance(row.target, Link) or forwarding.is_decided_by(row.parameters):
+        return
+    sandbox = attachment.sandbox
+    rows = [row, *context.ledger.of_pod(sandbox.pod_uid)]
+    if any(forwarding.is_turned_on_by(forwarding.pod_sysctls(other.parameters)) for other in rows):
+        return
+    if not await context.links.forwards(attachment.netns, interface):
+        return
+
+    try:
+        if await context.node_claims.may_route(sandbox.pod):
+            return
+    except (Unavailable, Refused) as error:
+        # A pod must be able to start without the API server, and most pods are no routers.
+        logger.bind(pod=sandbox.label).warning("turning off forwarding on {} of {}: {}", interface, sandbox, error)
+    await context.links.stop_forwarding(attachment.netns, interface)
