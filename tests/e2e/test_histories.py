@@ -124,4 +124,4 @@ async def _turn_over(history, reports):
     for pod in starting:
         await history.start(pod)
         checker.check_stable_address(history, pod)
-        checker.check_no_duplicates(history)
+        checker.check_no_duplicates(history.links())

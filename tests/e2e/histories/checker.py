@@ -5,13 +5,13 @@ What a new pod would get is not computed the way Dragoman does: a *probe* pod is
 
 from collections import Counter
 
-from tests.e2e.histories.observed import link_of, without_prefixes
+from tests.e2e.histories.observed import without_prefixes
 from tests.e2e.setups.multus import KEY
 
 
-def check_no_duplicates(history, *probes):
-    links = filter(None, (link_of(history.trial, pod) for pod in (*history.pods, *probes)))
-    held = Counter((link.shape.parent, ip) for link in links for ip in without_prefixes(link.addresses))
+def check_no_duplicates(links):
+    present = filter(None, links.values())
+    held = Counter((link.shape.parent, ip) for link in present for ip in without_prefixes(link.addresses))
     twice = [(parent, ip) for (parent, ip), count in held.items() if parent and count > 1]
     assert not twice, f"held twice: {twice}"
 
@@ -28,10 +28,11 @@ async def probe_errors(history, probe):
     """Return how a probe differs from the network as it is written: in its link, or in why it cannot start."""
     trial, obstacles = history.trial, history.network.obstacles(history.parents)
     if trial.phase(probe) == "Running":
-        check_no_duplicates(history, probe)
+        links = history.links(probe)
+        check_no_duplicates(links)
         if obstacles:
             return [f"a new pod starts despite {obstacles}"]
-        link, promised = link_of(trial, probe), history.network.promised(history.parents)
+        link, promised = links[probe], history.network.promised(history.parents)
         return [] if link and link.shape == promised else [f"a new pod gets {link}, not {promised}"]
 
     told = history.refusal(probe)
@@ -44,9 +45,10 @@ async def probe_errors(history, probe):
 
 def report_errors(history, reports):
     """Yield what is wrong with the running pods and their reports. A probe has confirmed what new pods get."""
-    check_no_duplicates(history)
+    links = history.links()
+    check_no_duplicates(links)
     for name, pod in history.pods.items():
-        link = link_of(history.trial, name)
+        link = links[name]
         errors = [
             *_link_errors(history, pod, link),
             *_view_errors(link, reports.views(history.trial, name)),

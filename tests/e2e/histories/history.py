@@ -79,6 +79,10 @@ class History:
     def follows_advice(self):
         return self._dice.random() < 0.4
 
+    def links(self, *probes):
+        """Read the link of each running pod from the kernel."""
+        return {pod: observed.link_of(self.trial, pod) for pod in (*self.pods, *probes)}
+
     async def start(self, name):
         self.log.append(f"start {name}")
         has_named_claim = not self.network.is_definition and name.endswith(_WITH_NAMED_CLAIM)

@@ -3,13 +3,14 @@
 import asyncio
 import json
 import re
+import socket
+import subprocess
 from dataclasses import dataclass
 from ipaddress import ip_interface
 from typing import NamedTuple
 
 from dragoman_kit import netns
 from tests.e2e.setups.multus import KEY
-from tests.iproute import ip
 
 
 class Shape(NamedTuple):
@@ -30,21 +31,38 @@ class Link(NamedTuple):
 def link_of(trial, pod):
     """Return a running pod's ``net1``, or None if it has none."""
     with netns.opened(str(trial.node.pods.netns(pod))) as handle, netns.entered(handle):
-        links, routes = map(json.loads, ip("address show", "route show", options=["-json"]).splitlines())
+        links, routes = _read("address show", "route show")
     link = next((each for each in links if each["ifname"] == "net1"), None)
     if link is None:
         return None
 
-    # The link on the host is the parent of a macvlan link, or a port of the bridge.
-    on_host = json.loads(ip("link show", options=["-json"]))
-    lower = next((each for each in on_host if each["ifindex"] == link["link_index"]), {})
-    parent = lower.get("master") if "link_netnsid" in lower else lower.get("ifname")
-
     addresses = {f"{each['local']}/{each['prefixlen']}" for each in link["addr_info"] if each["scope"] == "global"}
     prefixes = {str(ip_interface(address).network) for address in addresses}
     gateways = {route["gateway"] for route in routes if route.get("dev") == "net1" and "gateway" in route}
-    shape = Shape(frozenset(prefixes), frozenset(gateways), parent, link["mtu"])
+    shape = Shape(frozenset(prefixes), frozenset(gateways), _parent(link), link["mtu"])
     return Link(frozenset(addresses), link["address"], shape)
+
+
+def _parent(link):
+    """Return the parent of a macvlan link, or the bridge of a veth. Listing all links would be interrupted often."""
+    try:
+        lower = socket.if_indextoname(link["link_index"])
+        if link["linkinfo"]["info_kind"] == "macvlan":
+            return lower
+        ((port,),) = _read(f"link show dev {lower}")
+    except (OSError, subprocess.CalledProcessError):  # it has just been deleted
+        return None
+    return port.get("master")
+
+
+def _read(*commands):
+    """Return the JSON of each command. A dump that a change has interrupted may lack entries, and is repeated."""
+    while True:
+        arguments = ["ip", "-json", "-details", "-batch", "-"]
+        done = subprocess.run(arguments, input="\n".join(commands), capture_output=True, text=True, check=False)
+        if "Dump was interrupted" not in done.stderr:
+            done.check_returncode()
+            return [json.loads(line) for line in done.stdout.splitlines()]
 
 
 def without_prefixes(addresses):
