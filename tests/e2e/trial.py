@@ -192,7 +192,7 @@ class Trial:
 
     def phase(self, pod: str) -> str:
         """Return the phase of a pod."""
-        return str((self.api.get("pods", pod, "default").get("status") or {}).get("phase", ""))
+        return str((self.api.stored_object("pods", pod, "default").get("status") or {}).get("phase", ""))
 
     def scheduling(self, pod: str) -> str:
         """Return why a pod is not scheduled, "" where it is."""
@@ -211,7 +211,7 @@ class Trial:
 
     def events(self, pod: str, reason: str = "") -> list[str]:
         """Return the messages of a pod's events of this reason."""
-        found = self.api.list("events")
+        found = self.api.stored("events")
         return [
             event["message"]
             for event in found

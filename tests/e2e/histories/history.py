@@ -108,18 +108,18 @@ class History:
     def is_decided(self, name):
         """Return whether the node has prepared or refused a pod, which then keeps the network as it was."""
         selector = f"involvedObject.name={name},reason=FailedPrepareDynamicResources"
-        return self.trial.phase(name) == "Running" or bool(self.trial.api.list("events", field_selector=selector))
+        return self.trial.phase(name) == "Running" or bool(self.trial.api.stored("events", field_selector=selector))
 
     def refusal(self, name):
         """Return what the scheduler and the kubelet say about a pod that does not start."""
-        events = self.trial.api.list("events", field_selector=f"involvedObject.name={name}")
+        events = self.trial.api.stored("events", field_selector=f"involvedObject.name={name}")
         failures = [event["message"] for event in events if event["reason"].startswith("Failed")]
         return " ".join([self.trial.scheduling(name), *failures]).strip()
 
     async def delete(self, name):
         self.trial.delete_pod(name)
         await self._poll(
-            lambda: not self.trial.api.list("pods", field_selector=f"metadata.name={name}"), f"{name} ends"
+            lambda: not self.trial.api.stored("pods", field_selector=f"metadata.name={name}"), f"{name} ends"
         )
 
     async def _poll(self, condition, what):
@@ -135,7 +135,7 @@ class History:
 
         spec = objects.devices([objects.request("net", network)])
         plural, owner = ("resourceclaims", name) if has_named_claim else ("resourceclaimtemplates", network)
-        existing = self.trial.api.list(plural, field_selector=f"metadata.name={owner}")
+        existing = self.trial.api.stored(plural, field_selector=f"metadata.name={owner}")
         if has_named_claim and existing and self._class_of(existing[0]) != network:
             self.trial.api.delete(plural, owner, "default")
             existing = []

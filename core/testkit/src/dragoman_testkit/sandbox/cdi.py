@@ -12,6 +12,7 @@ import re
 import stat
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -104,6 +105,7 @@ class _Spec:
     """Each device's own edits, by its qualified name, ``<kind>=<name>``."""
 
 
+@lru_cache(maxsize=1024)  # Each container needs all files, and parsing YAML is slow.
 def parse(text: bytes, priority: int = 0, latest: str = LATEST) -> _Spec:
     """Read a spec for a runtime whose library knows versions up to ``latest``. Raises ``InvalidSpec``."""
     try:

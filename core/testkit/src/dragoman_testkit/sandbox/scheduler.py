@@ -78,7 +78,7 @@ class Scheduler:
         if not wanted:
             return []
         try:
-            return self._allocate(wanted, self._api.list("resourceclaims"))
+            return self._allocate(wanted, self._api.stored("resourceclaims"))
         except Unschedulable:
             # If the claims would not fit even with every device free, raise that reason instead.
             self._allocate(wanted, ())
@@ -109,7 +109,7 @@ class Scheduler:
         )
 
     def _all(self, resource: str, kind: type[T]) -> list[T]:
-        return [decode(kind, obj) for obj in self._api.list(resource)]
+        return [decode(kind, obj) for obj in self._api.stored(resource)]
 
     def _this_node(self) -> Node:
         try:

@@ -147,14 +147,22 @@ class ApiServer:
 
     def get(self, plural: str, name: str, namespace: str = "") -> JsonObject:
         """Read an object."""
-        return copy.deepcopy(self._registry.get(self._catalogue.of_plural(plural), namespace, name))
+        return copy.deepcopy(self.stored_object(plural, name, namespace))
+
+    def stored_object(self, plural: str, name: str, namespace: str = "") -> JsonObject:
+        """Like ``get``, but return the stored object itself, which is faster. The caller must not change it."""
+        return self._registry.get(self._catalogue.of_plural(plural), namespace, name)
 
     def list(self, plural: str, namespace: str = "", field_selector: str = "") -> Sequence[JsonObject]:
         """List objects, of all namespaces where none is given."""
+        return [copy.deepcopy(obj) for obj in self.stored(plural, namespace, field_selector)]
+
+    def stored(self, plural: str, namespace: str = "", field_selector: str = "") -> Sequence[JsonObject]:
+        """Like ``list``, but return the stored objects themselves, which is faster. The caller must not change them."""
         resource = self._catalogue.of_plural(plural)
         matches = fields(resource, field_selector)
-        objects = [obj for obj in self._store.all(resource) if matches(obj)]
-        return [copy.deepcopy(obj) for obj in objects if namespace in ("", obj["metadata"].get("namespace"))]
+        objects = (obj for obj in self._store.all(resource) if namespace in ("", obj["metadata"].get("namespace")))
+        return list(filter(matches, objects))
 
     def update(self, obj: JsonObject) -> JsonObject:
         """Replace an object; a resource version in it must be the present one."""

@@ -31,7 +31,7 @@ class PodClaims:
     def release(self, pod: JsonObject) -> None:
         """Take the pod off its claims, deallocate those that nobody uses now, and delete those created for it."""
         uid, namespace = pod["metadata"]["uid"], pod["metadata"]["namespace"]
-        for claim in self.api.list("resourceclaims", namespace):
+        for claim in self.api.stored("resourceclaims", namespace):
             status = dict(claim.get("status") or {})
             reserved = [consumer for consumer in status.get("reservedFor") or () if consumer["uid"] != uid]
             if len(reserved) < len(status.get("reservedFor") or ()):

@@ -120,7 +120,7 @@ class PodStatusWriter:
     def _read(self, pod: JsonObject) -> JsonObject | None:
         metadata = pod["metadata"]
         try:
-            current = self.api.get("pods", metadata["name"], metadata["namespace"])
+            current = self.api.stored_object("pods", metadata["name"], metadata["namespace"])
         except StatusError:
             return None
         return current if current["metadata"]["uid"] == metadata["uid"] else None
