@@ -5,6 +5,7 @@ Several histories share a node and take their steps together, so that one run of
 
 import asyncio
 import os
+import signal
 import time
 
 import pytest
@@ -14,7 +15,9 @@ from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e.histories import checker
 from tests.e2e.histories.history import History
 from tests.e2e.histories.observed import Reports
+from tests.e2e.setups import multus
 from tests.e2e.setups.multus import SERVED, controller
+from tests.e2e.trial import UPLINK
 
 pytestmark = pytest.mark.variation
 
@@ -37,6 +40,39 @@ async def test_a_change_under_running_pods_is_followed_or_reported_truthfully(ma
             await group.step(History.change)
         await group.check_reports()
     assert not group.failures, "\n\n".join(group.failures)
+
+
+async def test_a_pod_that_gets_the_old_gateway_and_the_new_subnet_is_told_to_be_recreated(make_trial, tmp_path):
+    trial = await make_trial(api=ApiServer(extra=EXTRA_KINDS), **SERVED)
+    await trial.start()
+
+    def lan(subnet):
+        ipam = {"type": "host-local", "subnet": subnet, "routes": [{"dst": "203.0.113.0/24"}]}
+        return multus.definition("lan", {"type": "macvlan", "master": UPLINK, "ipam": ipam})
+
+    async with controller(trial, tmp_path / "log"):
+        trial.apply(lan("192.0.2.0/24"))
+        await trial.until(lambda: "multus.default.lan" in str(trial.api.list("deviceclasses")), "the class exists")
+        await trial.until(lambda: any(name.startswith("macvlan") for name in trial.published()), "it has a device")
+        trial.agent.send(signal.SIGSTOP)
+        trial.apply(multus.admitted(multus.pod("lan")))
+        await trial.until(lambda: "reservedFor" in str(trial.api.list("resourceclaims")), "the pod is scheduled")
+
+        stored = trial.api.get("network-attachment-definitions", "lan", "default")
+        trial.api.update(stored | {"spec": lan("198.51.100.0/24")["spec"]})
+        await trial.until(lambda: "198.51.100.0/24" in str(trial.api.list("addresspools")), "the pool is edited")
+        trial.agent.send(signal.SIGCONT)
+        await trial.until(lambda: bool(trial.events("lan", "Failed")), "the pod is refused")
+        await trial.settled()
+
+        told = " ".join((await trial.run("explain", "pod", "lan")).out.split())
+        assert "keeps the old gateway 192.0.2.1, which it cannot reach from 198.51.100." in told
+        assert "recreate the pod" in told
+
+        trial.delete_pod("lan")
+        await trial.ended("lan")
+        trial.apply(multus.admitted(multus.pod("lan")))
+        await trial.running("lan")
 
 
 class Group:
@@ -108,7 +144,7 @@ async def _await_new_pods(history):
         if is_last or not errors:
             break
         await asyncio.sleep(1)
-        if history.is_decided(probe):
+        if await history.is_decided(probe):
             await history.delete(probe)
             probe = await history.probe()
     await history.delete(probe)

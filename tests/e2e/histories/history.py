@@ -102,13 +102,20 @@ class History:
         """
         name, is_blocked = self.network.full(f"probe{next(self._probes)}"), self.network.obstacles(self.parents)
         self._create_pod(name, has_named_claim=False)
-        await self._poll(lambda: self.is_decided(name) or (is_blocked and self.refusal(name)), f"pod {name} is tried")
+
+        async def is_tried():
+            return (is_blocked and self.refusal(name)) or await self.is_decided(name)
+
+        await self._poll(is_tried, f"pod {name} is tried")
         return name
 
-    def is_decided(self, name):
+    async def is_decided(self, name):
         """Return whether the node has prepared or refused a pod, which then keeps the network as it was."""
-        selector = f"involvedObject.name={name},reason=FailedPrepareDynamicResources"
-        return self.trial.phase(name) == "Running" or bool(self.trial.api.stored("events", field_selector=selector))
+        if self.trial.phase(name) == "Running" or self.trial.events(name, "FailedPrepareDynamicResources"):
+            return True
+        # A pod that is scheduled before an edit and prepared after it may be stuck, but must then be told what to do.
+        is_refused_by_runtime = self.trial.events(name, "Failed")
+        return bool(is_refused_by_runtime) and "recreate the pod" in (await self.trial.run("explain", "pod", name)).out
 
     def refusal(self, name):
         """Return what the scheduler and the kubelet say about a pod that does not start."""

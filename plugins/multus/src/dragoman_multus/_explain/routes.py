@@ -7,9 +7,9 @@ devices. A ``ReportedDevice`` is a device as the pod's claim shows it.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_interface
 
-from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject
+from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, merge_parameters
 from dragoman_kit.claims import ReportedDevice, reported_devices
 from dragoman_multus._definition import addressing, cluster_routes
 from dragoman_multus._definition.names import KEEP_ROUTES_ANNOTATION, network_of
@@ -57,6 +57,7 @@ def explain_refused_gateways(request: ExplainSubject) -> Iterator[Cause]:
                 continue
             if network := find_network(request.objects, name):
                 yield from _refused_gateways(network, device)
+                yield from _former_gateways(network, device)
 
 
 def _refused_gateways(network: Network, device: ReportedDevice) -> Iterator[Cause]:
@@ -67,6 +68,27 @@ def _refused_gateways(network: Network, device: ReportedDevice) -> Iterator[Caus
                 text=f"the gateway {gateway} of network {network.name} is outside its subnet {subnet}, so the routes "
                 "over it cannot be added",
                 advice="correct the gateway or the prefix length in the definition, and recreate the pod",
+            )
+
+
+def _former_gateways(network: Network, device: ReportedDevice) -> Iterator[Cause]:
+    """Yield the unreachable gateways that the definition had when the claim was allocated, and no longer has.
+
+    An allocation has a copy of the class's routes, but its addresses come from the AddressPool as it is at prepare.
+    """
+    if not (answer := device.status.addresses):
+        return
+    direct = [ip_interface(address).network for address in answer.addresses]
+    direct += [route.network for route in device.routes if not route.gateway]
+    of_class = merge_parameters(device.class_parameters).get("routes") or ()
+    used = {ip_address(route["gateway"]) for route in of_class if route.get("gateway")}
+
+    for gateway in sorted(used.difference(addressing.routers(network)), key=str):
+        if not (gateway.is_link_local or any(gateway in subnet for subnet in direct)):
+            yield Cause(
+                text=f"network {network.name} was edited after the pod was scheduled, so the pod keeps the old gateway "
+                f"{gateway}, which it cannot reach from {', '.join(answer.addresses)}",
+                advice="recreate the pod",
             )
 
 
