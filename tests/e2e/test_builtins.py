@@ -1,5 +1,7 @@
 """The agent's own features in ``blockedPlugins``, and errors in the parts of the agent that only observe."""
 
+import re
+
 import pytest
 
 from dragoman.control.messages import RemoteError
@@ -8,6 +10,7 @@ from tests.e2e import thirdparty
 pytestmark = pytest.mark.variation
 
 BREAKS_OBSERVERS = """
+from dragoman.reload.fragment_watcher import Fragments
 from dragoman.status.claim_problems import ClaimProblems
 from dragoman.status.device_nodes import DeviceNodeWarnings
 from dragoman.status.preflight.checks import Preflight
@@ -23,7 +26,12 @@ def break_method(cls, name):
 
 break_method(ClaimProblems, "prepare_ended")
 break_method(ClaimProblems, "unprepare_started")
+break_method(ClaimProblems, "current")
+break_method(ClaimProblems, "pods_waiting")
 break_method(DeviceNodeWarnings, "claim_reconciled")
+break_method(Fragments, "entry_origins")
+break_method(Fragments, "pools")
+break_method(Fragments, "withheld_entries")
 break_method(Preflight, "check")
 plugin = None
 """
@@ -45,9 +53,12 @@ async def test_an_error_in_an_observer_fails_no_claim_and_is_reported(make_trial
     await trial.ended("server")
     assert (trial.host_links(), list(trial.node.cdi_dir.rglob("*.json"))) == (links, [])
 
+    # The metrics, the NodeReport and the status go on without the parts that they cannot read.
+    assert "dragoman_pods_waiting" in await trial.agent.ask("metrics")
+    await trial.until(lambda: "PluginFailed" in str(trial.api.list("nodereports")), "the node has reported the errors")
     messages = "\n".join(problem["message"] for problem in (await trial.agent.ask("overview"))["problems"])
-    for name in ("prepare_ended", "unprepare_started", "claim_reconciled", "check"):
-        assert f"raised RuntimeError: {name} is broken" in messages
+    broken = re.findall(r'break_method\(\w+, "(\w+)"\)', BREAKS_OBSERVERS)
+    assert set(re.findall(r"raised RuntimeError: (\w+) is broken", messages)) == set(broken)
     assert trial.agent.log.read_text().count("the agent's DeviceNodeWarnings.claim_reconciled raised") == 1
 
 

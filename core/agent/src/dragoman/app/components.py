@@ -216,6 +216,7 @@ class Components:
             claim_tracker=self._claim_tracker,
             reported=self.problems,
             polled_problems=self._polled_problems,
+            isolation=self.isolation,
         )
         self.monitoring = Monitoring(self.inspector, self._metrics, clients.kube.client, clock)
         self.node_status: NodeStatusWriter = NodeStatusWriter(

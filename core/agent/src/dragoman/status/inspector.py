@@ -32,6 +32,7 @@ from dragoman.settings.losses import Loss
 from dragoman.status import diagnosis
 from dragoman.status.chain import Diagnosis, Pools, diagnose
 from dragoman.status.claim_problems import ClaimProblems
+from dragoman.status.isolation import Isolation
 from dragoman.status.manager_progress import ManagerFacts
 from dragoman.status.node_problems import ReportedProblems
 from dragoman.status.rows import allocation_views, device_views, failures, plugin_views, with_background_failure
@@ -99,6 +100,8 @@ class Inspector:
     reported: ReportedProblems
     polled_problems: Callable[[], Iterable[ReportedProblem]]
     """Returns the problems of the parts that do not report theirs."""
+    isolation: Isolation
+    """For reads of the fragments and the claim tracker. An error there must not hide the rest of the node's state."""
 
     @property
     def ledger(self) -> Ledger:
@@ -159,7 +162,7 @@ class Inspector:
         """Return what is wrong with the devices."""
         # A device may come from a fragment that was generated from another object, its *origin*, such as a Multus
         # definition. Messages name that object. The device's ``ATTRIBUTE`` is the name of its entry in the settings.
-        by_entry = self.fragments.entry_origins()
+        by_entry = self.isolation.call(self.fragments.entry_origins) or {}
         origins = {}
         for known in self.inventory.merged().devices:
             if origin := by_entry.get(str(known.device.attributes.get(ATTRIBUTE))):
@@ -190,7 +193,7 @@ class Inspector:
                 added.append(decision)
             else:
                 own.append(decision)
-        added_pools = self.fragments.pools()
+        added_pools = self.isolation.call(self.fragments.pools) or ()
 
         agent_problems = list(self._warnings())
         if self.publisher.state.waits_for_kubelet:
@@ -221,7 +224,7 @@ class Inspector:
     def claim_problems(self) -> list[ReportedProblem]:
         """Return what is wrong with claims. Raises ``Unavailable`` if the agent is not active."""
         engine = self.engine()
-        others = self.claim_tracker().current()
+        others = self.isolation.call(self.claim_tracker().current) or ()
         return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
 
     def _readiness_problems(self) -> Iterator[ReportedProblem]:

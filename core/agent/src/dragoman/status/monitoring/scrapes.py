@@ -44,6 +44,7 @@ class Monitoring:
         inspector = self._inspector
         live, state = inspector.live, inspector.state()
         ledger = inspector.ledger if state.active else None
+        pods_waiting = inspector.isolation.call(inspector.claim_tracker().pods_waiting) if state.active else 0
         held_devices = self._held_devices()
         # A plugin's access to the cluster is open from its start to its stop, and so shows whether it runs.
         plugin_metrics = [
@@ -58,7 +59,7 @@ class Monitoring:
             devices=state.devices,
             allocations=ledger.allocations() if ledger else (),
             config_valid=not (live.file_error or live.node_config_error),
-            pods_waiting=inspector.claim_tracker().pods_waiting() if state.active else 0,
+            pods_waiting=pods_waiting or 0,
             api_requests=self._client.requests,
             links=list(pod_links(ledger)) if ledger and live.now.monitoring.traffic_counters else (),
             plugin_metrics=plugin_metrics,

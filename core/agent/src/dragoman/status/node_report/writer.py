@@ -183,7 +183,7 @@ class NodeStatusWriter:
         self._of_devices = [*self._inspector.device_problems(devices), *self._diagnosis.pool_problems]
 
         decisions = self._inspector.advertised.publication().decisions
-        withheld = self._inspector.fragments.withheld_entries()
+        withheld = self._inspector.isolation.call(self._inspector.fragments.withheld_entries) or {}
         self._causes = device_causes(links, decisions, devices, self._inspector.inventory.warnings(), withheld)
 
         pools = pool_usage((pool.name for pool in self._inspector.live.now.pools), devices)
