@@ -13,7 +13,7 @@ import pytest
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e.histories import checker
-from tests.e2e.histories.history import History
+from tests.e2e.histories.history import History, shorten_flapping
 from tests.e2e.histories.observed import Reports
 from tests.e2e.setups import multus
 from tests.e2e.setups.multus import SERVED, controller
@@ -33,6 +33,7 @@ _SETTLE_SECONDS, _SETTLE_ATTEMPTS = 90, 5
 async def test_a_change_under_running_pods_is_followed_or_reported_truthfully(make_trial, tmp_path, first):
     trial = await make_trial(api=ApiServer(extra=EXTRA_KINDS), logging={"level": "info"}, **SERVED)
     group = Group(trial, range(first, min(first + _PER_NODE, SEEDS.stop)))
+    trial.agent.prelude = f"{shorten_flapping.__module__}:{shorten_flapping.__name__}"
     await trial.start()
     async with controller(trial, tmp_path / "log"):
         await group.step(History.begin)

@@ -3,7 +3,9 @@
 import itertools
 import random
 from dataclasses import dataclass
+from unittest import mock
 
+from dragoman.devices.health import debounce
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
 from tests.e2e.histories import observed
@@ -16,6 +18,11 @@ PATIENCE = 300
 _PODS = ("db", "cache", "web")
 _WITH_NAMED_CLAIM = ("db", "cache")
 _MTUS = (1300, 1500, 9000)
+
+
+def shorten_flapping():
+    """Run in the agent. A parent that vanishes twice is flapping, and all histories would wait five minutes for it."""
+    mock.patch.multiple(debounce, MIN_HOLD=15.0, MAX_HOLD=15.0).start()
 
 
 @dataclass(frozen=True)
