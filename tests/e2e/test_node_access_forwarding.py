@@ -122,6 +122,7 @@ async def site():
                 "linkPlugins": {"nodeAccess": {"enabled": True}},
                 "podIfName": "net1",
                 "addresses": [f"{POD[0]}/24", f"{POD[1]}/64"],
+                "allowed": {"addresses": {}, "sourceRouting": {}, "routes": {}},
             }
             trial.apply(objects.device_class("reached", objects.manager_is("macvlan"), parameters))
             trial.start_pod("app", request=objects.request("net", "reached"))

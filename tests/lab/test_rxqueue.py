@@ -12,9 +12,11 @@ import yaml
 from dragoman_hookspecs import DeviceError, Parameters, Recovery, Verified
 from dragoman_kit.hardware import queues
 from dragoman_kit.host import Selector
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.netlink import Netlink, step
+from dragoman_kit.netns import opened
 from dragoman_rxqueue import plugin
 from dragoman_rxqueue._rss import RssCheck
+from dragoman_rxqueue.leasing import ensure_lease, pod_interface
 from dragoman_rxqueue.nic import Nic
 from dragoman_rxqueue.settings import Iface, RxQueueSettings
 from dragoman_testkit import netns, objects
@@ -138,12 +140,11 @@ class TestRefusals:
         assert leases() == {3: 1}
 
     def test_a_driver_without_leasing(self, bench, pod):
-        # With one CPU igb has one queue, so no plan would get this far.
-        record = self.prepare(bench)
-        allocation = replace(record.allocation, device=bench.scan().devices[2])
-        record = replace(record, allocation=allocation, prepared=bench.setup(allocation, {"physicalQueueID": 0}))
-        with pytest.raises(DeviceError, match="does not support queue management operations"):
-            bench.attach(record, pod.netns)
+        # With one CPU igb has one queue, which RSS uses, so neither a plan nor an attach would get this far.
+        nic = Nic.of(bench.scan().devices[2], Path("/sys"))
+        refusal = pytest.raises(DeviceError, match="does not support queue management operations")
+        with refusal, step("lease a queue"), opened(pod.netns) as inside:
+            ensure_lease(nic, 0, inside, pod_interface(inside, "eth0"))
 
     def test_a_leased_queue_is_not_leased_planned_or_freed_until_its_interface_is_gone(self, bench, pod):
         record = bench.attach(self.prepare(bench, interface_sysctl_ipv4={"arp_filter": "1"}), pod.netns)

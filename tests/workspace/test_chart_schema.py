@@ -49,9 +49,15 @@ def variants(schema, path=()):
             yield from ({key: value} for value in variants(below, (*path, key)))
 
 
+def passes_check(document, installed):
+    """Settings with an empty value that lifts a restriction still load, but are an error too."""
+    report = check_document(document, installed)
+    return not (report.faults or report.verdict.loaded.empty_values)
+
+
 def disagreements(documents):
     validator, installed = jsonschema.Draft7Validator(SCHEMA), descriptors.find()
-    verdicts = [(each, validator.is_valid(each), not check_document(each, installed).faults) for each in documents]
+    verdicts = [(each, validator.is_valid(each), passes_check(each, installed)) for each in documents]
     assert {valid for _, valid, _ in verdicts} == {True, False}
     return [
         (each, f"the chart {'accepts' if chart else 'refuses'} it") for each, chart, agent in verdicts if chart != agent
