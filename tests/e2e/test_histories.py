@@ -18,6 +18,7 @@ from tests.e2e.histories.observed import Reports
 from tests.e2e.setups import multus
 from tests.e2e.setups.multus import SERVED, controller
 from tests.e2e.trial import UPLINK
+from tests.iproute import ip
 
 pytestmark = pytest.mark.variation
 
@@ -74,6 +75,25 @@ async def test_a_pod_that_gets_the_old_gateway_and_the_new_subnet_is_told_to_be_
         await trial.ended("lan")
         trial.apply(multus.admitted(multus.pod("lan")))
         await trial.running("lan")
+
+
+async def test_a_share_that_was_lost_with_its_parent_does_not_keep_pods_off_the_next_parent(make_trial):
+    def sections(parent):
+        return {"macvlan": {"ifaces": [{"name": "lan", "parentIfName": parent, "count": 4, "shared": True}]}}
+
+    trial = await make_trial(deviceManagerConfigs=sections("old0"))
+    ip("link add old0 up type veth peer name old0-wire", "link set old0-wire up")
+    await trial.start()
+    trial.start_pod("old")
+    await trial.running("old")
+
+    ip("link delete old0")
+    await trial.until(lambda: "it is lost" in str(trial.claim_of("old")["status"]), "the loss is reported")
+    trial.reload(deviceManagerConfigs=sections(UPLINK))
+    trial.start_pod("new")
+
+    await trial.running("new")
+    assert trial.conditions(trial.claim_of("old"))[0]["NetworkReady"] == "False"
 
 
 class Group:

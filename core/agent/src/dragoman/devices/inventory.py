@@ -48,6 +48,8 @@ class MergedInventory:
     """The names of the devices that claims hold."""
     shared: frozenset[str] = frozenset()
     """The held devices that further claims could get a share of."""
+    moved: frozenset[str] = frozenset()
+    """The shared devices that now depend on other links than a claim's share does, as after an edit of the parent."""
 
 
 def listing_error(listing: Inventory) -> str:
@@ -63,7 +65,7 @@ def listing_error(listing: Inventory) -> str:
     return "" if _is_text(listing.partition_type_attribute) else "partition_type_attribute is not a name"
 
 
-def merge(lists: Mapping[str, Inventory], rows: Iterable[AllocationRow], topology: Topology | None) -> MergedInventory:
+def merge(lists: Mapping[str, Inventory], rows: Sequence[AllocationRow], topology: Topology | None) -> MergedInventory:
     """Merge the managers' lists with the ledger and apply the host-link rule. ``topology`` is None while unknown."""
     held = _held(rows)
     devices = _resolve_owners(lists, held)
@@ -83,7 +85,10 @@ def merge(lists: Mapping[str, Inventory], rows: Iterable[AllocationRow], topolog
     names = {name for item in merged.devices for name in (item.device.link, *item.device.depends_on) if name}
     links = {name: topology.links[name] for name in names if name in topology.links} if topology else {}
     shared = frozenset(name for name, row in held.items() if row.key.share_id)
-    return replace(merged, links=links, held=frozenset(held), shared=shared)
+    depends_on = {device.name: set(device.depends_on) for device in in_use}
+    shares = (row for row in rows if row.key.share_id and row.key.device in depends_on)
+    moved = frozenset(row.key.device for row in shares if set(row.device.depends_on) != depends_on[row.key.device])
+    return replace(merged, links=links, held=frozenset(held), shared=shared, moved=moved)
 
 
 def merge_one(name: str, lists: Mapping[str, Inventory], rows: Iterable[AllocationRow]) -> MergedInventory:

@@ -162,9 +162,11 @@ class HealthBoard:
         debounced = self._debouncer.update(inventory, observed, self._clock.monotonic())
         self._missed.clear()
 
-        # A device that its pod has lost is unhealthy, whatever the other sources say.
+        # A device that its pod has lost is unhealthy, whatever the other sources say. But a share that was lost with a
+        # former parent must not keep new pods off the present one. Its claim still reports the loss.
+        lost = self._lost.keys() - inventory.moved
         reports = tuple(
-            self._unhealthy(observation.item, self._lost[report.device]) if report.device in self._lost else report
+            self._unhealthy(observation.item, self._lost[report.device]) if report.device in lost else report
             for observation, report in zip(observed, debounced, strict=True)
         )
         self._latest = inventory, reports
