@@ -88,10 +88,10 @@ def test_a_key_of_a_manager_that_is_not_installed_here_is_no_error(explain):
 
 
 @pytest.mark.variation
-@pytest.mark.parametrize(("driver", "noted"), [("net.dragomna.dev", True), ("gpu.example.com", False)])
-def test_a_misspelt_driver_is_noted(explain, driver, noted):
-    code, _, notes = explain({"mtu": "large"}, driver=driver)
-    assert (code, f"did you mean {DRIVER}?" in notes) == (0, noted)
+@pytest.mark.parametrize(("driver", "is_refused"), [("net.dragomna.dev", True), ("gpu.example.com", False)])
+def test_a_misspelt_driver_is_refused(explain, driver, is_refused):
+    code, text, _ = explain({"mtu": "large"}, driver=driver)
+    assert (code, f"did you mean {DRIVER}?" in text) == (3 if is_refused else 0, is_refused)
 
 
 @pytest.mark.variation

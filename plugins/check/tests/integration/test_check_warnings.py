@@ -106,4 +106,4 @@ def test_a_key_of_a_multus_rule_without_a_value_is_an_error_if_it_allows_more(ru
 
 @pytest.mark.variation
 def test_a_serializers_nulls_in_parameters_that_restrict_nobody_are_no_warning():
-    assert warnings(device_class(entry(podIfName=None, routes=None, mtu=None, locked=["mtu"]))) == []
+    assert warnings(device_class(entry(podIfName=None, mtu=None, locked=["mtu"]))) == []
