@@ -12,7 +12,7 @@ WORKSPACE = Path(__file__).resolve().parents[2]
 PAGE = (WORKSPACE / "docs" / "operate" / "troubleshooting.md").read_text("utf-8")
 SOURCES = [path for folder in ("core", "plugins") for path in WORKSPACE.glob(f"{folder}/*/src/**/*.py")]
 REPORTS_NOTHING = re.compile(
-    r"dragoman_(testkit|allocator|explain(?!/_outdated)|connectivity)/|dragoman_multus/_migration/convert"
+    r"dragoman_(testkit|allocator|explain(?!/_outdated|/_fragments)|connectivity)/|dragoman_multus/_migration/convert"
 )
 NO_WARNINGS = {
     "shown as UpgradeBlocked": "CapabilityMissing CdiDirChanged DriverChanged GaveBack MountMissing NamespaceMismatch "

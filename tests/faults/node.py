@@ -14,6 +14,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
+from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from dragoman_testkit.sandbox.runtime import NriOptions
@@ -31,6 +32,7 @@ _ENDPOINT_SLICES = Resource(group="discovery.k8s.io", plural="endpointslices", k
 _DEFINITIONS = Resource(
     group="k8s.cni.cncf.io", plural="network-attachment-definitions", kind="NetworkAttachmentDefinition"
 )
+(_NETWORKS,) = (resource for resource in EXTRA_KINDS if resource.kind == "Network")
 _TIMINGS = Timings(reconcile=0.2, dial=60, get_info=60, notify=60, wipe=600)
 
 
@@ -191,7 +193,7 @@ async def running_node() -> AsyncIterator[Node]:
     async with private_host() as link_kind, AsyncExitStack() as stack:
         stack.callback(remove_folder, folder := make_folder())
         api, nri = (
-            ApiServer(extra=[_ENDPOINT_SLICES, _DEFINITIONS, *KINDS, *POLICY_KINDS]),
+            ApiServer(extra=[_ENDPOINT_SLICES, _DEFINITIONS, _NETWORKS, *KINDS, *POLICY_KINDS]),
             NriOptions(request_timeout=10.0),
         )
         sandbox = SandboxNode(folder, settings={"limits": LIMITS}, timings=_TIMINGS, nri=nri, api=api)

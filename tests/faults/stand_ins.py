@@ -49,8 +49,15 @@ NODE_DEAD = {
 }
 CANNOT_REPORT = {"cluster": StandIn("the report is the way there; it expires", signals.cluster_status, ["AgentDown"])}
 PORT_TAKEN = {"metric": _NO_AGENT_TO_SCRAPE}
+
+
+async def _network_conditions(trial):
+    return [str(network.get("status")) for network in trial.api.list("networks")]
+
+
 CLUSTER_WIDE = {"node": StandIn("it is no node's fault, and nodes go on working", _node_has_no_problem, ["no problem"])}
 NO_CLAIM_YET = dict.fromkeys(("metric", "node", "cluster"), CLUSTER_WIDE["node"])
+NETWORK_CONDITION = {**CLUSTER_WIDE, "event": StandIn("a Network has a condition instead", _network_conditions)}
 CONTROLLER_DEAD = {**CLUSTER_WIDE, "event": AGENT_DEAD["event"]}
 NOBODY_OBSERVES = {
     **CLUSTER_WIDE,

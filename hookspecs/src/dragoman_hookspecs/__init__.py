@@ -61,6 +61,8 @@ from dragoman_hookspecs.allocations import (
 )
 from dragoman_hookspecs.commands import (
     CheckObjects,
+    GeneratedObject,
+    ObjectGenerator,
     Reference,
     RegisterBundle,
     RegisterChecks,
@@ -231,6 +233,7 @@ __all__ = [
     "FilterValue",
     "ForeignLink",
     "FreeDevice",
+    "GeneratedObject",
     "Health",
     "HealthReport",
     "HeldDevice",
@@ -259,6 +262,7 @@ __all__ = [
     "NodeAllocatableMapping",
     "NodeAllocatableOverhead",
     "NodeService",
+    "ObjectGenerator",
     "ObjectKind",
     "ObjectReader",
     "Observation",

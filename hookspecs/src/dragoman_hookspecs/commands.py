@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from dragoman_hookspecs._cluster import Cluster, Connect, Connection
-from dragoman_hookspecs._explainers import CheckParameters, Explainer, ParameterFindings, StatusExplainer
+from dragoman_hookspecs._explainers import CheckParameters, Explainer, ObjectKind, ParameterFindings, StatusExplainer
 from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.address_provider import CheckAddresses
 from dragoman_hookspecs.allocations import AssignedAddresses, JsonObject
@@ -130,6 +130,30 @@ class Reference:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class GeneratedObject:
+    """A ConfigFragment, AddressPool or DeviceClass that a controller would write for an object, its *source*."""
+
+    body: JsonObject
+    """The manifest."""
+    source_path: Callable[[str], str]
+    """Takes a path in ``body``, and returns the path in the source that the value comes from."""
+    manager: str = ""
+    """For a class: the settings key of the manager whose devices it selects, so that its parameters can be checked."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObjectGenerator:
+    """How a controller turns the objects of a cluster-scoped kind into others."""
+
+    kind: ObjectKind
+    """The kind of the sources."""
+    annotation: str
+    """The annotation in which each generated object has the name of its source."""
+    generate: Callable[[JsonObject, str], Sequence[GeneratedObject]]
+    """``generate(source, driver)`` gets an unvalidated object. It raises ``InvalidConfig`` with paths in the source."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RegisterChecks:
     """The functions with which a plugin adds checks to ``dragoman config check``.
 
@@ -165,6 +189,10 @@ class RegisterChecks:
     add_notes: Callable[[Callable[[], Iterable[str]]], None] = lambda _: None
     """``add_notes(notes)`` registers a function that is called after the checks. It returns a line for each thing that
     they could not check. Notes do not fail the command, even with ``--strict``."""
+    add_generator: Callable[[ObjectGenerator], None] = lambda _: None
+    """``add_generator(generator)`` makes the command check each source through the objects that it yields, and report
+    their errors in the source. ``--cluster`` reads the sources too. ``dragoman config diff`` can ``--delete`` one, and
+    shows the generated objects to each controller's ``preview``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,7 +7,7 @@ from tests.e2e.trial import UPLINK
 from tests.faults.fault import fault
 from tests.faults.own_pods import run_in_pod
 from tests.faults.signals import AGENT_PORT
-from tests.faults.stand_ins import CLUSTER_WIDE, CONTROLLER_DEAD, NOBODY_OBSERVES, PORT_TAKEN
+from tests.faults.stand_ins import CLUSTER_WIDE, CONTROLLER_DEAD, NETWORK_CONDITION, NOBODY_OBSERVES, PORT_TAKEN
 
 REJECTED = ["dragoman_config_valid"]
 
@@ -288,6 +288,20 @@ async def no_node_has_the_parent_of_a_definition(node):
     node.api.create(head | {"metadata": {"namespace": "default", "name": "lan"}, "spec": spec})
     yield
     node.api.delete("network-attachment-definitions", "lan", "default")
+
+
+@fault(
+    "NetworkNotReady",
+    naming=["no node has eht1"],
+    metric='dragoman_controller_problems{reason="NetworkNotReady"}',
+    instead=NETWORK_CONDITION,
+)
+async def no_node_has_the_parent_of_a_network(node):
+    await node.controller(pluginConfigs={"network": {"graceSeconds": 0.5}}).launch()
+    await applied(node, "all")
+    node.api.create(config("Network", "lan", {"type": "macvlan", "parent": "eht1"}))
+    yield
+    node.api.delete("networks", "lan")
 
 
 @fault(

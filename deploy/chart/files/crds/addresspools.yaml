@@ -7,7 +7,7 @@ metadata:
 spec:
   group: dragoman.dev
   scope: Cluster
-  names: {kind: AddressPool, listKind: AddressPoolList, plural: addresspools, singular: addresspool}
+  names: {kind: AddressPool, listKind: AddressPoolList, plural: addresspools, singular: addresspool, categories: [dragoman]}
   versions:
     - name: v1alpha1
       served: true

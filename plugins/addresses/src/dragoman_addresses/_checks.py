@@ -27,7 +27,7 @@ from dragoman_hookspecs import (
     RegisterChecks,
 )
 from dragoman_kit.commands import kinds
-from dragoman_kit.json_access import list_at
+from dragoman_kit.json_access import list_at, object_at
 from dragoman_kit.schema import unknown_key
 
 LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024}
@@ -156,8 +156,9 @@ def _as_stored(body: JsonObject) -> JsonObject:
     metadata = body["metadata"] if isinstance(body.get("metadata"), dict) else {}
     name = metadata.get("name") or metadata.get("generateName")
     created = str(metadata.get("creationTimestamp") or _NOT_CREATED)
+    known = {"creationTimestamp": created, "annotations": object_at(metadata, "annotations")}
     return {
-        "metadata": {"name": name if isinstance(name, str) else "", "creationTimestamp": created},
+        "metadata": {"name": name if isinstance(name, str) else "", **known},
         "spec": body.get("spec"),
     }
 

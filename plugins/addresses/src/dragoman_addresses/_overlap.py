@@ -25,6 +25,8 @@ class Footprint(NamedTuple):
     """The usable addresses of each range that has some."""
     shared: bool
     """Whether it sets ``allowOverlap``."""
+    of_network: bool = False
+    """Whether it is generated from the Network of its name."""
 
 
 class _Piece(NamedTuple):
@@ -100,7 +102,10 @@ def _conflict(pool: Footprint, pieces: list[_Piece]) -> str:
             if pool.shared and owner.shared:
                 continue
             if common := usable.within(range(start, stop)):
-                where = f"it overlaps the older pool {owner.name} at {ipset.ip(common.nth(0))}"
+                older = "network" if owner.of_network else "pool"
+                where = f"it overlaps the older {older} {owner.name} at {ipset.ip(common.nth(0))}"
+                if pool.of_network:
+                    return f"{where}; change a range, or set addressPool.network if the two are on separate wires"
                 return f"{where}; change a range, name another network, or set allowOverlap in both"
     return ""
 

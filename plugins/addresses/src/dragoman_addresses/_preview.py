@@ -8,6 +8,7 @@ from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import Consequence, PreviewChange
 from dragoman_kit.commands.kinds import ADDRESS_POOLS
+from dragoman_kit.generated import ORIGIN_ANNOTATION, annotation
 
 
 def preview(request: PreviewChange) -> Iterator[Consequence]:
@@ -17,23 +18,33 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     stored_before = [StoredPool.of(body) for body in bodies_before]
     stored_after = [StoredPool.of(body) for body in bodies_after]
 
+    # A generated pool is named by what the user wrote.
+    origins = {body["metadata"]["name"]: annotation(body, ORIGIN_ANNOTATION) for body in bodies_after}
+
     compared_before = compare_pools(stored_before)
     for name, pool in compare_pools(stored_after).items():
         if isinstance(pool, RefusedPool) and pool != compared_before.get(name):
-            yield Consequence(text=f"new pods of AddressPool {name} could not start: {pool.message}")
+            title = origins[name] or f"AddressPool {name}"
+            yield Consequence(text=f"new pods of {title} could not start: {pool.message}")
 
     after = {stored.name: stored.pool for stored in stored_after}
     for stored in stored_before:
         if isinstance(stored.pool, Pool) and (loss := _loss(stored.pool, after)):
-            yield Consequence(text=f"AddressPool {stored.name} {loss}")
+            yield Consequence(text=f"{stored.pool.title} {loss}")
+
+
+def _deletion(old: Pool) -> str:
+    if old.origin:  # its controller keeps it for the running pods, and says what becomes of new ones
+        return "is deleted; its stable addresses are lost unless a network of this name returns" if old.stable else ""
+    stable = "; their stable addresses are lost unless a pool of this name returns" if old.stable else ""
+    return f"is deleted, so new pods that name it could not start{stable}"
 
 
 def _loss(old: Pool, after: Mapping[str, Pool | RefusedPool]) -> str:
     """Return what the pods of a pool would lose, as the rest of a sentence about the pool, or ""."""
     new = after.get(old.name)
     if new is None:
-        stable = "; their stable addresses are lost unless a pool of this name returns" if old.stable else ""
-        return f"is deleted, so new pods that name it could not start{stable}"
+        return _deletion(old)
     if isinstance(new, RefusedPool):
         return ""
 

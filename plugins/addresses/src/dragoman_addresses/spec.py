@@ -22,6 +22,7 @@ from dragoman_addresses.ipset import IpSet
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
 from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
 
 API_VERSION = "dragoman.dev/v1alpha1"
 POOLS = f"/apis/{API_VERSION}/addresspools"
@@ -209,6 +210,8 @@ class Pool:
     """Whether ``network`` was edited, and the controller has not yet reserved what was assigned before."""
     origin: str = ""
     """For a generated pool, the object that the user wrote, such as a Multus definition."""
+    of_network: bool = False
+    """Whether that object is a Network, which then has the pool's name."""
     retired: bool = False
     """Whether its ``origin`` no longer has it, so that it is only kept for the claims that use it."""
     other_gateways: tuple[int, ...] | None = None
@@ -343,6 +346,7 @@ def read_pool(body: JsonObject) -> Pool:
     annotations = object_at(body, "metadata", "annotations")
     origin, retired = str(annotations.get("dragoman.dev/origin", "")), annotations.get("dragoman.dev/retired") == "true"
     links = frozenset((link["parent"], link.get("vlan", 0)) for link in objects_at(status, "links"))
+    pool = replace(pool, of_network=True) if NETWORK_ANNOTATION in annotations else pool
     return replace(pool, low=low, reserved=reserved, links=links, renamed=renamed, origin=origin, retired=retired)
 
 
@@ -393,7 +397,8 @@ def _pool(name: str, spec_json: str) -> Pool:
 
 def _footprint(pool: Pool) -> Footprint:
     """Return what the search for overlaps needs to know of a pool."""
-    return Footprint(pool.name, tuple(subnet.usable for subnet in pool.subnets if subnet.usable), pool.allow_overlap)
+    ranges = tuple(subnet.usable for subnet in pool.subnets if subnet.usable)
+    return Footprint(pool.name, ranges, pool.allow_overlap, pool.of_network)
 
 
 def _of_family(route: Route, subnet: Subnet) -> bool:

@@ -42,12 +42,13 @@ class ExplainCommands:
 
 
 class _Plugin(ExplainCommands):
-    """Also adds the outdated pods to ``dragoman status``."""
+    """Also adds its findings to ``dragoman status``."""
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
-        """Register the search for pods whose network has changed."""
+        """Register the search for pods whose network has changed, and for fragments that no node can offer."""
         request.add_status(_outdated_pods)
+        request.add_status(_fragments_without_links)
 
 
 def _outdated_pods(request: ExplainStatus) -> Iterable[Problem | Cause]:
@@ -56,6 +57,12 @@ def _outdated_pods(request: ExplainStatus) -> Iterable[Problem | Cause]:
     from dragoman_explain._outdated import findings  # noqa: PLC0415 - too slow for every command
 
     return findings.problems(request)
+
+
+def _fragments_without_links(request: ExplainStatus) -> Iterable[Problem]:
+    from dragoman_explain import _fragments  # noqa: PLC0415 - too slow for every command
+
+    return _fragments.problems(request)
 
 
 plugin = Commands(settings_key="explain", create=_Plugin)

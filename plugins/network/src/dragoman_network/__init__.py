@@ -1,14 +1,29 @@
 """The controller that turns each Network into a ConfigFragment, an AddressPool and a DeviceClass.
 
 ``spec`` reads a Network, and ``translate`` returns its objects. ``_status`` says whether pods can use it. None of the
-three reads a cluster; ``_controller`` applies them to the caches in ``_watches``.
+three reads a cluster; ``_controller`` applies them to the caches in ``_watches``. ``_checks``, ``_preview`` and
+``_overview`` apply them for ``config check``, ``config diff`` and ``status``.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from dragoman_hookspecs import HOST_ONLY, Context, Controller, InvalidConfig, RunController, hookimpl
+from dragoman_hookspecs import (
+    HOST_ONLY,
+    Commands,
+    Consequence,
+    Context,
+    Controller,
+    InvalidConfig,
+    NoSettings,
+    PreviewChange,
+    RegisterChecks,
+    RegisterExplainers,
+    RunController,
+    hookimpl,
+)
 from dragoman_hookspecs.values import Seconds
 
 
@@ -37,4 +52,32 @@ class _Controller:
         _controller.run(request, self._context, self._settings.grace_seconds)
 
 
-plugin = Controller(settings_key="network", settings=NetworkSettings, create=_Controller)
+class _Commands:
+    def __init__(self, context: Context, settings: NoSettings) -> None:
+        pass
+
+    @hookimpl
+    def register_checks(self, request: RegisterChecks) -> None:
+        """Register the checks of Networks, and of the pods and quotas that use them."""
+        from dragoman_network import _checks  # noqa: PLC0415 - too slow for every command
+
+        _checks.register(request)
+
+    @hookimpl
+    def register_explainers(self, request: RegisterExplainers) -> None:
+        """Register the rows of ``dragoman status``."""
+        from dragoman_network import _overview  # noqa: PLC0415 - too slow for every command
+
+        request.add_status(_overview.explain_status)
+
+
+def _predict(request: PreviewChange) -> Iterable[Consequence]:
+    from dragoman_network import _preview  # noqa: PLC0415 - too slow for every command
+
+    return _preview.preview(request)
+
+
+plugin = (
+    Commands(settings_key="networkCommands", create=_Commands),
+    Controller(settings_key="network", settings=NetworkSettings, create=_Controller, preview=_predict),
+)

@@ -21,10 +21,12 @@ from dragoman_network.spec import NetworkSpec
 
 DRIVER_LABEL: Final = "network.dragoman.dev/driver"
 """Marks generated objects. Its value keeps the objects of two releases apart."""
+KEPT_ANNOTATION: Final = "network.dragoman.dev/kept-for-claims-until"
+"""On an outdated object: the creation time of the newest claim that may use it."""
 
 _ADDRESS_SOURCES: Final = ("addressFrom", "addresses", "dhcp", "inherit", "routes")
 """The parameters through which a link can get routes that compete with those of ``eth0``."""
-_SHORT_FORMS: Final = ("mtu", "dhcp", "podIfName", "allowed")
+_SHORT_FORMS: Final = ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "allowed")
 """The parameters whose errors have the same path in the Network's ``spec``."""
 _LAST_GENERATION: Final = 10**12 - 1
 
@@ -50,7 +52,7 @@ def translate(body: JsonObject, driver: str) -> Translation:
         raise InvalidConfig.at("metadata.name", message)
     spec = schema.decode(NetworkSpec, body.get("spec") or {}, "spec")
     parameters = _parameters(name, spec)
-    if faults := [*_name_faults(name, spec)] or [*_parameter_faults(parameters, spec)]:
+    if faults := [*_name_faults(name, spec)] or _parameter_faults(parameters, spec):
         raise InvalidConfig(faults)
 
     entry = _entries.build(name, spec)
@@ -130,19 +132,27 @@ def _name_faults(name: str, spec: NetworkSpec) -> Iterator[Fault]:
         yield Fault("spec.podIfName", f"is required, because the Network's name {why}")
 
 
-def _parameter_faults(parameters: JsonObject, spec: NetworkSpec) -> Iterator[Fault]:
-    """Check the parameters that all managers share. Only a node knows those that its manager adds."""
+def _parameter_faults(parameters: JsonObject, spec: NetworkSpec) -> list[Fault]:
+    """Check the parameters that all managers share. A node or ``config check`` knows those of its manager."""
     common = {key: value for key, value in parameters.items() if key in schema.keys(Parameters)}
     try:
         faults = parameter_rules.check_parameters(schema.decode(Parameters, common))
     except InvalidConfig as error:
         faults = list(error.faults)
 
+    return [Fault(parameter_path(spec, fault.path), fault.message) for fault in faults]
+
+
+def parameter_path(spec: NetworkSpec, path: str) -> str:
+    """Return the path in the Network from which a parameter of its class comes."""
     # One route of the Network can become two in the class.
     routes = {
         f"routes[{made}]": f"routes[{written}]" for made, (written, _) in enumerate(_addresses.class_routes(spec))
     }
-    for fault in faults:
-        key, dot, rest = fault.path.partition(".")
-        where = routes.get(key) or (key if key in _SHORT_FORMS else f"parameters.{key}")
-        yield Fault(f"spec.{where}{dot}{rest}", fault.message)
+    key, dot, rest = path.partition(".")
+    if key == "addressFrom" and spec.ranges:
+        return "spec.ranges"
+    if key == "locked":
+        return "spec.allowed"
+    where = routes.get(key) or (key if key.partition("[")[0] in _SHORT_FORMS else f"parameters.{key}")
+    return f"spec.{where}{dot}{rest}" if key else "spec"

@@ -6,7 +6,6 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from dragoman_network.translate import translate
 
 ADDRESSES = {"ranges": ["192.0.2.0/24", "2001:db8::/64"], "gateways": ["192.0.2.1"], "stable": True}
 ROUTED = ADDRESSES | {"routes": [{"destination": "default"}], "namespaces": ["a"], "mtu": 9000}
@@ -27,9 +26,9 @@ SPECS = [
 
 @pytest.mark.parametrize("spec", SPECS, ids=lambda spec: spec["type"])
 def test_the_generated_objects_are_valid(spec, tmp_path):
-    objects = translate({"metadata": {"name": "lan"}, "spec": spec}, "net.dragoman.dev").objects
-    file = tmp_path / "generated.yaml"
-    file.write_text("\n---\n".join(map(json.dumps, objects)))
+    file = tmp_path / "network.json"
+    head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": "lan"}}
+    file.write_text(json.dumps(head | {"spec": spec}))
     result = CliRunner().invoke(main, ["config", "check", str(file)])
     assert result.exit_code == 0, result.output
     assert "warning" not in result.output.lower()

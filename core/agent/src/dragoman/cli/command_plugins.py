@@ -33,6 +33,7 @@ from dragoman_hookspecs import (
     Explainer,
     Fault,
     JsonObject,
+    ObjectGenerator,
     Reference,
     RegisterBundle,
     RegisterChecks,
@@ -103,7 +104,17 @@ class NoteSource:
     notes: Callable[[], Iterable[str]]
 
 
-PluginCheck = KindCheck | ReferenceFinder | SettingsReader | AddressPreview | StaticAddressCheck | NoteSource
+@dataclass(frozen=True, slots=True)
+class SourceKind:
+    """A plugin's kind of object from which its controller generates others."""
+
+    owner: str
+    generator: ObjectGenerator
+
+
+PluginCheck = (
+    KindCheck | ReferenceFinder | SettingsReader | AddressPreview | StaticAddressCheck | NoteSource | SourceKind
+)
 
 
 def commands(
@@ -152,6 +163,8 @@ def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[PluginChec
                 accepted.append(StaticAddressCheck(owner, check))
             case {"notes": notes} if callable(notes):
                 accepted.append(NoteSource(owner, notes))
+            case ObjectGenerator() as generator:
+                accepted.append(SourceKind(owner, generator))
             case str(api_version), str(kind), check if callable(check):
                 accepted.append(KindCheck(owner, api_version, kind, check))
             case re.Pattern() as pattern, check if callable(check):
@@ -217,6 +230,7 @@ def _checks_request(collect: Callable[[object], None]) -> RegisterChecks:
         add_addresses=lambda type_, assign: collect({"addresses": type_, "function": assign}),
         add_static_addresses=lambda check: collect({"static addresses": check}),
         add_notes=lambda notes: collect({"notes": notes}),
+        add_generator=collect,
     )
 
 

@@ -51,13 +51,14 @@ class _Dump(File):
         return (Manifest(self.name, manifest.body, in_list=True) for manifest in super().objects(kinds, skipped))
 
 
-def dump(cluster: Cluster) -> tuple[File, list[str]]:
+def dump(cluster: Cluster, plugin_kinds: Iterable[ObjectKind]) -> tuple[File, list[str]]:
     """Return the cluster's objects, and the plural names of the kinds that the user may not list.
 
     A kind whose CRD is not installed has no objects. Raises ``DragomanError``.
     """
     reader = CompactReader(cluster)
-    lists = ({"apiVersion": "v1", "kind": "List", "items": list(_objects(reader, kind))} for kind in _KINDS)
+    all_kinds = (*_KINDS, *plugin_kinds)
+    lists = ({"apiVersion": "v1", "kind": "List", "items": list(_objects(reader, kind))} for kind in all_kinds)
     content = b"\n".join(map(msgspec.json.encode, lists))
     return _Dump(Path("cluster"), content, in_folder=False), [kind.plural for kind in reader.denied]
 

@@ -45,7 +45,7 @@ def check(
     FILES are files, folders or - for standard input. Claims are checked against the classes and pods among them.
     The chart's settings and classes are checked in a values file, a HelmRelease, an Application and Helm's output.
     Settings files are merged in order, with their conf.d and the environment, and each NodeConfig or ClusterConfig is
-    checked on top. Plugins' sections, parameters and kinds, such as AddressPool, are checked if the plugins are
+    checked on top. Plugins' sections, parameters and kinds, such as Network, are checked if the plugins are
     installed here. Only --cluster reads the API server: the same kinds, the workloads that ask for devices, and the
     problems that the nodes report. Exit code 1 if there is an error, or with --strict a warning.
     """
@@ -54,14 +54,15 @@ def check(
     if not in_cluster and (access["kubeconfig"] or access["context"]):
         raise click.UsageError("--kubeconfig and --context need --cluster")
 
+    checks, problems = command_plugins.checks()
     dumps = []
     denied: list[str] = []
     if in_cluster:
         with Scope(ctx.obj, cluster=True, **access).connect() as api:
-            objects, denied = cluster.dump(api)
+            sources = [each.generator.kind for each in checks if isinstance(each, command_plugins.SourceKind)]
+            objects, denied = cluster.dump(api, sources)
         dumps.append(objects)
 
-    checks, problems = command_plugins.checks()
     results = check_paths([*files, *more], descriptors.find(), access["driver"], checks, dumps)
     if denied:
         results.add("cluster", [Fault("", f"not checked, because you may not list them: {', '.join(denied)}")])

@@ -28,6 +28,7 @@ from dragoman_allocator.validation.manifests import DRA_KINDS
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_check._check import node_reports, patches, unrelated, values
 from dragoman_check._check.charts import Charts, seems_our_values
+from dragoman_check._check.generated import Generated
 from dragoman_check._check.objects import Objects
 from dragoman_check._check.plugin_kinds import PluginKinds
 from dragoman_check._check.references import References
@@ -90,12 +91,14 @@ def check_files(
             continue
         with manifests.within_limits(file.name):
             checker.read(file)
+    checker.add_generated_without_source()
     if summary := checker.skipped.summary():
         checker.results.notes.append(summary)
 
     # The settings come first, because they name the drivers and pools against which parameters are checked. The chart's
     # values may declare plugins that the nodes get, but that are not installed on this machine (``elsewhere``).
     installed = replace(installed, declared=checker.charts.declared.names)
+    checker.generated.add_fragments(driver or Settings().driver_name)
     valid_settings = checker.settings.check(installed)
     elsewhere = checker.charts.declared.missing_plugins(installed)
     for name in elsewhere:
@@ -103,6 +106,7 @@ def check_files(
 
     # The drivers are the given one, else those that the settings name, else the default.
     drivers = sorted({driver} if driver else valid_settings.drivers or {Settings().driver_name})
+    checker.generated.add_others(drivers[0], installed)
     checker.objects.check_parameters(drivers, replace(Plugins.of(installed, valid_settings.pools), elsewhere=elsewhere))
 
     # Then run the checks that plugins add, and look up the names by which objects refer to each other.
@@ -137,6 +141,7 @@ class _Checker:
         self.charts = Charts(self.results, self.settings, self.objects, self.references, installed)
         self.plugin_kinds = PluginKinds(self.results, checks)
         """Runs the checks that plugins add, for objects of their kinds and for documents that match their patterns."""
+        self.generated = Generated(self.results, self.references, self.settings, self.objects, self.plugin_kinds)
         self.node_reports: list[manifests.Manifest] = []
         self.skipped = unrelated.Skipped()
         self._patches = patch_files
@@ -146,6 +151,8 @@ class _Checker:
         """The checked kinds without the workloads and Services, which any repository has."""
         self._seen: dict[str, list[JsonObject]] = {}
         """The objects that were read so far, by their titles."""
+        self._set_aside: list[tuple[manifests.File, manifests.Manifest]] = []
+        """The objects that a controller has generated, as in a dump. Their sources may come later."""
 
     def read(self, file: manifests.File) -> None:
         """Sort one file, and report the errors that show without the other files."""
@@ -185,6 +192,12 @@ class _Checker:
                 self.results.faults += faults
             else:
                 self._unreadable(file, error)
+
+    def add_generated_without_source(self) -> None:
+        """Check the generated objects whose source is not in the input like any others."""
+        for file, manifest in self._set_aside:
+            if not self.generated.adopt(manifest.body):
+                self._object(file, manifest, is_wanted=True)
 
     def _check_unquoted_numbers(self, file: manifests.File, documents: Sequence[manifests.Manifest]) -> None:
         if unquoted := values.unquoted_numbers(file.text):
@@ -265,7 +278,7 @@ class _Checker:
 
     def _manifests(self, file: manifests.File, documents: Iterable[manifests.Manifest]) -> None:
         """Hand each Kubernetes object of a file to its check."""
-        name, is_wanted = file.name, self.plugin_kinds.is_wanted(file.text)
+        is_wanted = self.plugin_kinds.is_wanted(file.text)
         for manifest in documents:
             body = manifest.body
             # An exact copy of an object is skipped. Copies that differ, as in Kustomize overlays, are each checked.
@@ -277,23 +290,29 @@ class _Checker:
             self.references.add_object(manifest)
             if file.path in self._patches:
                 self._patch(manifest, is_wanted=is_wanted)
-                continue
-            if self.charts.add(name, manifest):
-                continue
-
-            kind = str(body.get("kind"))
-            is_matched = is_wanted and self.plugin_kinds.add_matching(manifest)
-            if closest(kind, _CONFIG_KINDS, _TYPO_SIMILARITY) and _may_be_ours(body):
-                # The checks of settings are not run on an object that is not plain JSON, such as one nested too deeply.
-                if too_deep := json_errors(body):
-                    self.results.checked += 1
-                    self.results.add(manifest, too_deep)
-                else:
-                    self.settings.add_object(name, body)
-            elif (body.get("apiVersion"), kind) == (API_VERSION, NODE_REPORTS.kind):
-                self.node_reports.append(manifest)
+            elif self.generated.has_source(body):
+                self._set_aside.append((file, manifest))
             else:
-                self._other_object(file, manifest, is_matched=is_matched)
+                self._object(file, manifest, is_wanted=is_wanted)
+
+    def _object(self, file: manifests.File, manifest: manifests.Manifest, *, is_wanted: bool) -> None:
+        body = manifest.body
+        if self.charts.add(file.name, manifest):
+            return
+
+        kind = str(body.get("kind"))
+        is_matched = is_wanted and self.plugin_kinds.add_matching(manifest)
+        if closest(kind, _CONFIG_KINDS, _TYPO_SIMILARITY) and _may_be_ours(body):
+            # The checks of settings are not run on an object that is not plain JSON, such as one nested too deeply.
+            if too_deep := json_errors(body):
+                self.results.checked += 1
+                self.results.add(manifest, too_deep)
+            else:
+                self.settings.add_object(file.name, body)
+        elif (body.get("apiVersion"), kind) == (API_VERSION, NODE_REPORTS.kind):
+            self.node_reports.append(manifest)
+        else:
+            self._other_object(file, manifest, is_matched=is_matched)
 
     def _other_object(self, file: manifests.File, manifest: manifests.Manifest, *, is_matched: bool) -> None:
         """Check an object that holds no settings: a DRA object, a workload, or one of a plugin's kinds.

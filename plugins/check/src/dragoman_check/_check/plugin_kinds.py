@@ -19,6 +19,7 @@ from dragoman.cli.command_plugins import (
     PluginCheck,
     ReferenceFinder,
     SettingsReader,
+    SourceKind,
     StaticAddressCheck,
 )
 from dragoman.model.spelling import is_typo, near_miss
@@ -29,7 +30,7 @@ from dragoman_check._check import addresses
 from dragoman_check._check.references import References
 from dragoman_check._check.results import Results
 from dragoman_check._check.static_addresses import StaticAddresses
-from dragoman_hookspecs import Fault, JsonObject
+from dragoman_hookspecs import Fault, JsonObject, ObjectKind
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import BUILT_IN, pod_templates
 from dragoman_kit.json_access import object_at
@@ -51,10 +52,13 @@ class PluginKinds:
         self._previews = [check for check in checks if isinstance(check, AddressPreview)]
         self._static_checks = [check for check in checks if isinstance(check, StaticAddressCheck)]
         self._note_sources = [check for check in checks if isinstance(check, NoteSource)]
-        self.kinds = {check.kind for check in self._checks}
+        self.source_kinds = [check for check in checks if isinstance(check, SourceKind)]
         self._headers = {(check.api_version, check.kind) for check in self._checks} - {_WORKLOADS}
         """The headers against which misspellings are found: those of the checks, and of Kubernetes' workloads."""
         self._headers |= {(version, kind) for kind, version in BUILT_IN.items()}
+        generating = [each.generator.kind for each in self.source_kinds]
+        self._headers |= {(kind.api_version, kind.kind) for kind in generating}
+        self.kinds = {check.kind for check in self._checks} | {kind.kind for kind in generating}
         self._objects: list[Manifest] = []
         """The objects for the checks that select by header."""
         self._matching: dict[re.Pattern[str], list[Manifest]] = {
@@ -104,19 +108,25 @@ class PluginKinds:
             self._objects.append(patch)
         return is_checked
 
+    def whole_objects(self, kind: ObjectKind) -> list[Manifest]:
+        """Return the objects of a kind, without the patches."""
+        header = kind.api_version, kind.kind
+        objects = (each for each in self._objects if id(each.body) not in self._results.patches)
+        return [each for each in objects if (each.body.get("apiVersion"), each.body.get("kind")) == header]
+
     def check(self, settings: Sequence[JsonObject]) -> None:
         """Run the checks, after the plugins have received their sections of these valid settings."""
         for reader in self._readers:
             sections = [object_at(values, PLUGIN_PART, reader.key) for values in settings]
             enabled = [section for section in sections if section and not is_disabled(section)]
-            with self._reporting_crash(reader.owner, "reading of the settings"):
+            with self.reporting_crash(reader.owner, "reading of the settings"):
                 reader.receive(
                     [{key: value for key, value in section.items() if key != "enabled"} for section in enabled]
                 )
 
         for kind_check in self._checks:
             if inputs := self._input(kind_check):
-                with self._reporting_crash(kind_check.owner, f"check of {kind_check.kind}"):
+                with self.reporting_crash(kind_check.owner, f"check of {kind_check.kind}"):
                     faults_by_input = kind_check.check([document.body for document in inputs])
                     for manifest, faults in zip(inputs, faults_by_input, strict=True):
                         self._results.add(manifest, faults)
@@ -124,32 +134,32 @@ class PluginKinds:
     def check_addresses(self, uses: Sequence[addresses.AddressUse]) -> None:
         """Check parameters against the address sources that the checks have seen."""
         for preview in self._previews:
-            with self._reporting_crash(preview.owner, "preview of addresses"):
+            with self.reporting_crash(preview.owner, "preview of addresses"):
                 for use in uses:
                     self._results.add(use.place, addresses.warnings(use, preview))
 
     def check_static_addresses(self, static_addresses: StaticAddresses) -> None:
         """Check the claims' static addresses against the address sources that the checks have seen."""
         for static_check in self._static_checks:
-            with self._reporting_crash(static_check.owner, "check of static addresses"):
+            with self.reporting_crash(static_check.owner, "check of static addresses"):
                 for place, faults, path in static_addresses.faults(static_check.check):
                     self._results.add(place, faults, path)
 
     def find_references(self, references: References) -> None:
         """Add the references that plugins find in the given objects."""
         for finder in self._finders:
-            with self._reporting_crash(finder.owner, "search for references"):
+            with self.reporting_crash(finder.owner, "search for references"):
                 for manifest in references.objects:
                     references.add(manifest, finder.find(manifest.body))
 
     def collect_notes(self) -> None:
         """Add the plugins' notes on what they could not check."""
         for source in self._note_sources:
-            with self._reporting_crash(source.owner, "list of notes"):
+            with self.reporting_crash(source.owner, "list of notes"):
                 self._results.notes += map(str, source.notes())
 
     @contextlib.contextmanager
-    def _reporting_crash(self, owner: str, work: str) -> Iterator[None]:
+    def reporting_crash(self, owner: str, work: str) -> Iterator[None]:
         """Report a plugin's exception as an error, because the objects that it did not check may be wrong."""
         try:
             yield

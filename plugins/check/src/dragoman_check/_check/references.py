@@ -64,7 +64,9 @@ class References:
             self._define("attribute", attribute)
 
     def add(self, place: str | Manifest, references: Iterable[Reference]) -> None:
-        """Add the references of one file or object."""
+        """Add the references of one file or object. Those of a generated object are left to its source."""
+        if self._results.is_generated(place):
+            return
         own_kind = "" if isinstance(place, str) else text_at(place.body, "kind")
         for reference in references:
             if reference.name and not has_variable(reference.name):

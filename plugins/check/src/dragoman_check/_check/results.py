@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from dragoman.settings import LayeredFault
 from dragoman_check._check import patches
 from dragoman_check._check.variables import is_in_variable_text, is_variable
-from dragoman_hookspecs import ConfigWarning, Fault
+from dragoman_hookspecs import ConfigWarning, Fault, GeneratedObject
 from dragoman_kit.commands.manifests import Manifest, title
 from dragoman_kit.schema import below
 
@@ -38,12 +38,27 @@ class Results:
     """The documents, by each name that messages use for them or for a place in them."""
     placed: dict[str, LayeredFault] = field(default_factory=dict)
     """Those warnings and notes that concern one file or object, by their text."""
+    _sources: dict[int | str, tuple[Manifest, GeneratedObject]] = field(default_factory=dict)
+    """The generated objects with their sources, by the ``id`` of the body or by the name of their place."""
+
+    def redirect(self, place: str | Manifest, source: Manifest, generated: GeneratedObject) -> None:
+        """Report the findings in a generated object at its source, which is what the user wrote."""
+        self._sources[_key(place)] = source, generated
+
+    def is_generated(self, place: str | Manifest) -> bool:
+        """Return whether the findings at a place are redirected."""
+        return _key(place) in self._sources
 
     def add(self, place: str | Manifest, faults: Iterable[Fault], base: str = "") -> None:
         """Add the errors and warnings of one file or object. ``base`` is put before the path of each.
 
         ``place`` is a file's name or a parsed document. A fault that is a ``ConfigWarning`` becomes a warning.
         """
+        if self.is_generated(place):
+            place, generated = self._sources[_key(place)]
+            faults = [replace(each, path=generated.source_path(below(base, each.path)), location="") for each in faults]
+            base = ""
+
         for fault in dict.fromkeys(faults):
             path = below(base, fault.path)
             patch = self.patches.get(id(place.body)) if isinstance(place, Manifest) else None
@@ -73,8 +88,12 @@ class Results:
             return True
         return self.has_renderer and is_in_variable_text(place.body, location or path)
 
-    def note(self, place: str | Manifest, text: str) -> None:
-        """Add a note on one file or object."""
+    def note(self, place: str | Manifest, text: str, *, path: str = "") -> None:
+        """Add a note on one file or object. With a ``path``, the text continues a sentence that begins with it."""
+        if self.is_generated(place):
+            place, generated = self._sources[_key(place)]
+            path = path and generated.source_path(path)
+        text = f"{path} {text}" if path else text
         placed = LayeredFault("", text, self._named(place, Fault("", text)))
         self.placed[str(placed)] = placed
         self.notes.append(str(placed))
@@ -93,3 +112,7 @@ class Results:
         name = f"{place.place(fault)}: {title(place.body)}"
         self.documents[name] = place
         return name
+
+
+def _key(place: str | Manifest) -> int | str:
+    return place if isinstance(place, str) else id(place.body)

@@ -93,13 +93,14 @@ class SettingsInputs:
         """Add a driver name that is set outside the settings."""
         self._valid.drivers.add(name)
 
-    def add_object(self, name: str, document: Any) -> None:
-        """Add a NodeConfig, ClusterConfig or ConfigFragment from the file of that name."""
-        placed = _place(name, document), document
+    def add_object(self, name: str, document: Any) -> str:
+        """Add a NodeConfig, ClusterConfig or ConfigFragment from the file of that name, and return its place."""
+        place = _place(name, document)
         if document.get("kind") == fragment.KIND:
-            self._fragments.append(placed)
+            self._fragments.append((place, document))
         else:
-            self._objects.append(placed)
+            self._objects.append((place, document))
+        return place
 
     def add_patch(self, patch: manifests.Manifest, path: str, settings: JsonObject) -> None:
         """Add the part of the settings that a Kustomize patch has at this path."""

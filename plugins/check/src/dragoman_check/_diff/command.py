@@ -11,13 +11,12 @@ import click
 from dragoman.cli import command_plugins, descriptors
 from dragoman.cli.formats import dump, output_option, plain
 from dragoman.cli.scope import Scope, access_options
-from dragoman.settings.installed import Installed
 from dragoman_check._check.files import check_files, find_files
+from dragoman_check._check.results import Results
 from dragoman_check._diff import proposal, release, report
 from dragoman_check._diff.forecast import Forecast
 from dragoman_hookspecs import DragomanError, ObjectKind
 from dragoman_kit.commands import kinds
-from dragoman_kit.commands.manifests import File
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable
 from dragoman_kit.redaction import described
@@ -45,8 +44,8 @@ def diff(
     """Show what a change of settings would do to the cluster's nodes, classes and pods. Nothing is written.
 
     FILES are files, folders or - for standard input, with the output of helm template, ClusterConfigs, NodeConfigs,
-    ConfigFragments, classes, pools, templates, definitions or policies. A plain settings file stands for every node's
-    main file. What config check refuses is an error here too.
+    ConfigFragments, Networks, classes, pools, templates, definitions or policies. A plain settings file stands for
+    every node's main file. What config check refuses is an error here too.
 
     As with kubectl diff, the exit code is 0 without differences, 1 with differences, and 2 for an error.
     """
@@ -55,8 +54,7 @@ def diff(
 
     ctx = click.get_current_context()
     try:
-        deleted = [_parse_deleted(reference) for reference in delete]
-        result = _compare([*files, *more], deleted, namespace, Scope(ctx.obj, cluster=True, **access))
+        result = _compare([*files, *more], delete, namespace, Scope(ctx.obj, cluster=True, **access))
     except click.ClickException:
         raise
     except DragomanError as error:
@@ -76,29 +74,30 @@ def diff(
     ctx.exit(1 if result.differs else 0)
 
 
-def _compare(
-    paths: Sequence[Path], deleted: Sequence[tuple[ObjectKind, str]], namespace: str, scope: Scope
-) -> report.Report:
+def _compare(paths: Sequence[Path], delete: Sequence[str], namespace: str, scope: Scope) -> report.Report:
     """Check the files, and forecast what applying them and deleting the named objects would change."""
+    checks, problems = command_plugins.checks()
+    generators = [each.generator for each in checks if isinstance(each, command_plugins.SourceKind)]
+    deletable = [*_DELETABLE, *(generator.kind for generator in generators)]
+    deleted = [_parse_deleted(reference, deletable) for reference in delete]
+
     installed = descriptors.find()
     files = list(find_files(paths))
     inputs = proposal.read(files, installed, namespace)
     # If the input has the output of ``helm template``, that names the driver.
     release_parts = release.given_parts(inputs.objects, scope.driver)
     driver = release.driver_of(release_parts) or scope.driver_name()
-    _check(files, installed, driver)
+    _accept(check_files(files, installed, driver, checks), problems)
 
     with scope.connect() as cluster:
         forecast = Forecast(CompactReader(cluster), inputs, release_parts, installed, driver)
         for kind, name in deleted:
             forecast.delete(kind, name)
-        return forecast.run(scope.options.source)
+        return forecast.run(scope.options.source, generators)
 
 
-def _check(files: Sequence[File], installed: Installed, driver: str) -> None:
-    """Run ``config check`` on the files. Raises ``_Failure`` for an error or a Kustomize patch."""
-    checks, problems = command_plugins.checks()
-    results = check_files(files, installed, driver, checks)
+def _accept(results: Results, problems: Sequence[str]) -> None:
+    """Show the warnings of ``config check``. Raises ``_Failure`` for an error or a Kustomize patch."""
     for warning in dict.fromkeys([*problems, *results.warnings]):
         click.echo(f"Warning: {printable(warning)}", err=True)
     if results.faults:
@@ -107,12 +106,12 @@ def _check(files: Sequence[File], installed: Installed, driver: str) -> None:
         raise _Failure(printable(f"{patch.source} is a patch; pipe in the output of `kustomize build` instead"))
 
 
-def _parse_deleted(reference: str) -> tuple[ObjectKind, str]:
+def _parse_deleted(reference: str, deletable: Sequence[ObjectKind]) -> tuple[ObjectKind, str]:
     """Parse the ``KIND/NAME`` of ``--delete``. As for kubectl, the kind may be plural, and be followed by its group."""
     qualified_kind, _, name = reference.partition("/")
     word = qualified_kind.partition(".")[0].lower()
-    for kind in _DELETABLE:
+    for kind in deletable:
         if name and word in (kind.kind.lower(), kind.plural):
             return kind, name
-    known = ", ".join(kind.kind.lower() for kind in _DELETABLE)
+    known = ", ".join(kind.kind.lower() for kind in deletable)
     raise click.BadParameter(f"must be KIND/NAME, where KIND is one of {known}", param_hint="--delete")

@@ -22,12 +22,13 @@ from dragoman.settings.verdict import evaluate
 from dragoman_check import _chart as chart
 from dragoman_check._diff import changes, controllers, mtus, usage, workloads
 from dragoman_check._diff.devices import Transition
+from dragoman_check._diff.generated import Regenerated
 from dragoman_check._diff.nodes import Labels, Layers, State
 from dragoman_check._diff.proposal import CONFIG_KINDS, Inputs, Proposed, by_name, required
 from dragoman_check._diff.release import AGENT, CONTROLLER, SETTINGS, Parts, Release, installed_parts, prunes
 from dragoman_check._diff.report import EmptiedClass, Group, Report
 from dragoman_check._diff.usage import Classes, Impact
-from dragoman_hookspecs import DragomanError, ObjectKind
+from dragoman_hookspecs import DragomanError, ObjectGenerator, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.json_access import object_at
@@ -63,7 +64,7 @@ class Forecast:
         self._proposed.delete(kind, name)
         self._deletes = True
 
-    def run(self, local: Source) -> Report:
+    def run(self, local: Source, generators: Sequence[ObjectGenerator]) -> Report:
         """Return what the change would do. Without the chart, the ``local`` files stand for those of the nodes."""
         reader, proposed, report = self._reader, self._proposed, self._report
         # Fail early if the user may not list the objects that hold settings.
@@ -74,7 +75,8 @@ class Forecast:
         self._compare_releases(old, new)
 
         # The controllers' plugins predict the NodeConfigs that they would write, and other consequences as text.
-        previews = controllers.preview((old, new), (reader, proposed), self._installed, self._driver)
+        regenerated = Regenerated(reader, proposed, generators, self._driver)
+        previews = controllers.preview((old, new), (reader, regenerated), self._installed, self._driver)
         classes_before = by_name(reader, kinds.DEVICE_CLASSES)
         classes_after = by_name(proposed, kinds.DEVICE_CLASSES)
         consequences = [*previews.consequences, *usage.barred_namespaces(classes_before, classes_after, self._driver)]
@@ -95,7 +97,8 @@ class Forecast:
         report.classes = list(_emptied_classes(self._impacts))
         if report.differs:
             claims = decode_claims(reader.list(kinds.RESOURCE_CLAIMS) or ())
-            report.pods, report.users = usage.pods(claims, self._impacts, consequences, report.objects, self._driver)
+            changed = {title: title for title in report.objects} | regenerated.sources
+            report.pods, report.users = usage.pods(claims, self._impacts, consequences, changed, self._driver)
         self._note_gaps()
         return report
 

@@ -37,7 +37,7 @@ _COMPARED: Final = (
     ObjectKind("resource.dragoman.dev/v1alpha1", "ResourcePoolStatusRequest", "resourcepoolstatusrequests"),
 )
 """The kinds of which the input's objects are always compared with the cluster's."""
-_OF_NEW_OBJECTS: Final = {"creationTimestamp": "9999-12-31T23:59:59Z", "generation": 1}
+OF_NEW_OBJECTS: Final = {"creationTimestamp": "9999-12-31T23:59:59Z", "generation": 1}
 """A new object is younger than all others, whatever the clocks say."""
 
 _Key = tuple[str, str]
@@ -128,6 +128,10 @@ class Proposed:
         """Leave out a cluster-scoped object, unless the input has an object of that name too."""
         self._of_kind(kind).setdefault(("", name), None)
 
+    def has(self, kind: ObjectKind) -> bool:
+        """Return whether an object of the kind is given or deleted."""
+        return bool(self._of_kind(kind))
+
     def list(self, kind: ObjectKind, namespace: str = "") -> Sequence[JsonObject] | None:
         """Return the objects, or None if the user may not list them. The kind then no longer counts as ``unread``."""
         self.unread.discard(kind)
@@ -192,7 +196,7 @@ def _applied(given: JsonObject, stored: JsonObject | None, namespace: str) -> Js
 
     It keeps the stored metadata and status, with the manifest's labels and annotations added.
     """
-    metadata = dict(stored["metadata"] if stored else _OF_NEW_OBJECTS, name=given["metadata"]["name"])
+    metadata = dict(stored["metadata"] if stored else OF_NEW_OBJECTS, name=given["metadata"]["name"])
     if any(_is_of(kind, given) for kind in _ANNOTATED_KINDS):
         metadata["annotations"] = _annotations_of_others(metadata)
     for key in ("labels", "annotations"):

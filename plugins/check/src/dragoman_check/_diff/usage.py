@@ -13,7 +13,7 @@ import functools
 import json
 import sys
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from dragoman.model.claims.claim import AllocationResult, Claim
@@ -175,12 +175,12 @@ def pods(
     claims: Iterable[Claim],
     impacts: Mapping[str, Impact],
     consequences: Sequence[Consequence],
-    changed: Collection[str],
+    changed: Mapping[str, str],
     driver: str,
 ) -> tuple[list[str], dict[str, list[str]]]:
     """Return the pods that could not get their device again, and those that use each of the ``changed`` objects.
 
-    ``impacts`` are by node.
+    ``impacts`` are by node. ``changed`` maps an object's title to the one under which its pods are listed.
     """
     # For each class that serves fewer namespaces afterwards, those that it still serves.
     still_allowed = {barred.device_class: barred.except_namespaces for barred in consequences if barred.device_class}
@@ -197,7 +197,7 @@ def pods(
                 stranded.update(holders)
             for title in _used_objects(claim, result):
                 if holders and title in changed:
-                    users[title].update(holders)
+                    users[changed[title]].update(holders)
     return sorted(stranded), {title: sorted(names) for title, names in users.items()}
 
 

@@ -1,0 +1,164 @@
+"""Checks Networks, and the pods and quotas that use them, for ``dragoman config check``.
+
+The command checks the objects that a Network yields by the rules of its manager and of the address provider. This
+module maps the paths of their errors back to the Network.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import partial
+from typing import Final
+
+from dragoman_hookspecs import (
+    ConfigWarning,
+    Fault,
+    GeneratedObject,
+    InvalidConfig,
+    JsonObject,
+    ObjectGenerator,
+    Reference,
+    RegisterChecks,
+)
+from dragoman_kit.commands import kinds
+from dragoman_kit.commands.workloads import pod_templates
+from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.schema import dotted, unknown_key
+from dragoman_kit.wording import similar_names
+from dragoman_network.spec import KIND, NETWORKS, NetworkSpec
+from dragoman_network.translate import parameter_path, translate
+
+_OBJECT_KEYS: Final = ("apiVersion", "kind", "metadata", "spec", "status")
+_LIMIT_DOMAIN: Final = "deviceclass.resource.kubernetes.io"
+_CLAIM_QUOTA: Final = ".deviceclass.resource.k8s.io/devices"
+"""After a class's name: the quota that counts its devices, whether pods ask by a claim or by a limit."""
+_TARGETS: Final = (KIND, kinds.DEVICE_CLASSES.kind)
+_ENTRY_PATH: Final = re.compile(r"spec\.spec\.deviceManagerConfigs\.[^.]+\.[^.\[]+(?:\[\d+\]\.?(?P<within>.*))?")
+_ENTRY_FIELDS: Final = {
+    "parentIfName": "parent",
+    "ifName": "parent",
+    "vlans": "vlan",
+    "vfCount": "vfCount",
+    "mtu": "mtu",
+}
+
+
+def register(request: RegisterChecks) -> None:
+    """Register the checks and the references."""
+    request.add_generator(ObjectGenerator(kind=NETWORKS, annotation=NETWORK_ANNOTATION, generate=_generate))
+    request.add("*", "*", lambda workloads: map(_misspelt_limits, workloads))
+    request.add_matching(r"deviceclass\.resource\.kubernetes\.io/", lambda bodies: map(_ineffective_quotas, bodies))
+    for find in (_network_references, _limit_references, _quota_references):
+        request.add_references(find)
+
+
+def _generate(body: JsonObject, driver: str) -> list[GeneratedObject]:
+    faults = [Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in body if key not in _OBJECT_KEYS]
+    if not text_at(body, "metadata", "name"):
+        faults.append(Fault("metadata.name", "is required, and must be a string"))
+    if faults:
+        raise InvalidConfig(faults)
+
+    network = translate(body, driver)
+    paths = {"AddressPool": _pool_path, "ConfigFragment": _fragment_path, "DeviceClass": _class_path}
+    return [
+        GeneratedObject(
+            body=manifest,
+            source_path=partial(paths[manifest["kind"]], network.spec),
+            manager=network.spec.type if manifest["kind"] == "DeviceClass" else "",
+        )
+        for manifest in network.objects
+    ]
+
+
+def _first_key(path: str) -> str:
+    return path.partition(".")[0].partition("[")[0]
+
+
+def _class_path(spec: NetworkSpec, path: str) -> str:
+    if path.startswith("spec.selectors"):
+        return "spec.type"
+    return parameter_path(spec, path.partition(".parameters.")[2])
+
+
+def _pool_path(spec: NetworkSpec, path: str) -> str:
+    within = path.removeprefix("spec.")
+    if _first_key(within) in spec.address_pool:
+        return f"spec.addressPool.{within}"
+    if _first_key(within) != "ranges":
+        return path
+    one_range, _, field = within.partition(".")
+    return {"gateway": "spec.gateways", "exclude": "spec.exclude"}.get(_first_key(field), f"spec.{one_range}")
+
+
+def _fragment_path(spec: NetworkSpec, path: str) -> str:
+    if not (match := _ENTRY_PATH.fullmatch(path)):
+        return path if path.startswith("spec.nodeSelector") else "spec.type"
+    if (within := match["within"]) is None:
+        return "spec.entryList" if spec.entry_list else "spec.type"
+
+    key = _first_key(within)
+    if key not in spec.entry:
+        if key in _ENTRY_FIELDS:
+            return f"spec.{_ENTRY_FIELDS[key]}"
+        if key in ("selectors", "pfs"):
+            return f"spec.selectors{within.removeprefix(key)}" if spec.selectors else "spec.parent"
+        if spec.type == "netdev" and spec.selectors and key in spec.selectors[0]:
+            return f"spec.selectors[0].{within}"
+    return f"spec.entry.{within}" if within else "spec.entry"
+
+
+def _network_references(body: JsonObject) -> Iterator[Reference]:
+    if (body.get("apiVersion"), body.get("kind")) != (NETWORKS.api_version, KIND):
+        return
+    for index, name in enumerate(list_at(body, "spec", "namespaces")):
+        yield Reference(path=f"spec.namespaces[{index}]", name=str(name), kinds=("Namespace",))
+    pool = text_at(body, "spec", "parameters", "addressFrom", "pool")
+    yield Reference(path="spec.parameters.addressFrom.pool", name=pool, kinds=(kinds.ADDRESS_POOLS.kind,))
+
+
+def _limits(body: JsonObject) -> Iterator[tuple[str, str, str]]:
+    """Yield the path, the domain and the name of each extended resource in the limits of a workload."""
+    for template in pod_templates(body):
+        for field in ("initContainers", "containers"):
+            for index, container in enumerate(objects_at(template.body, "spec", field)):
+                for resource in object_at(container, "resources", "limits"):
+                    domain, _, name = str(resource).partition("/")
+                    if name:
+                        path = dotted(("spec", field, index, "resources", "limits", resource))
+                        yield template.path(path), domain, name
+
+
+def _limit_references(body: JsonObject) -> Iterator[Reference]:
+    for path, domain, name in _limits(body):
+        if domain == _LIMIT_DOMAIN:
+            yield Reference(path=path, name=name, kinds=_TARGETS)
+
+
+def _misspelt_limits(workload: JsonObject) -> Iterator[Fault]:
+    for path, domain, name in _limits(workload):
+        if domain != _LIMIT_DOMAIN and similar_names(domain, [_LIMIT_DOMAIN], cutoff=0.8):
+            yield ConfigWarning(path, f"no Network or class provides this; did you mean {_LIMIT_DOMAIN}/{name}?")
+
+
+def _quota_keys(body: JsonObject) -> Iterator[tuple[str, str]]:
+    """Yield the path and the text of each key of a ResourceQuota."""
+    if body.get("kind") == "ResourceQuota":
+        yield from ((dotted(("spec", "hard", key)), str(key)) for key in object_at(body, "spec", "hard"))
+
+
+def _quota_references(body: JsonObject) -> Iterator[Reference]:
+    for path, key in _quota_keys(body):
+        name = key.removesuffix(_CLAIM_QUOTA).removeprefix(f"requests.{_LIMIT_DOMAIN}/")
+        if name != key:
+            yield Reference(path=path, name=name, kinds=_TARGETS, effect="the quota limits nothing")
+
+
+def _ineffective_quotas(body: JsonObject) -> Iterator[Fault]:
+    """Yield a warning for a key that is written like a pod's limit. Kubernetes counts only requests of such names."""
+    for path, key in _quota_keys(body):
+        domain, _, name = key.partition("/")
+        if domain.removeprefix("limits.") == _LIMIT_DOMAIN:
+            yield ConfigWarning(path, f"limits nothing; write {name}{_CLAIM_QUOTA}")

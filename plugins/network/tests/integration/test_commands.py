@@ -1,0 +1,188 @@
+"""``config check``, ``config diff`` and ``status`` speak of a Network, and never of the objects that it yields."""
+
+import asyncio
+import json
+
+import pytest
+import yaml
+from click.testing import CliRunner
+
+from dragoman.cli.main import main
+from dragoman_network.translate import translate
+from dragoman_testkit import objects
+from dragoman_testkit.objects import DRIVER
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver.resources import CORE, RESOURCES
+from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
+
+LAN = {"type": "macvlan", "parent": "eth1", "ranges": ["192.0.2.0/24"]}
+LIMIT = "deviceclass.resource.kubernetes.io/"
+
+
+def named(api_version, kind, name, **fields):
+    return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, **fields}
+
+
+def network(name="lan", **spec):
+    return named("dragoman.dev/v1alpha1", "Network", name, spec=LAN | spec)
+
+
+def pod(*limits, namespace="default"):
+    container = {"name": "app", "image": "any", "resources": {"limits": dict.fromkeys(limits, 1)}}
+    return named("v1", "Pod", "web", metadata={"name": "web", "namespace": namespace}, spec={"containers": [container]})
+
+
+def quota(key):
+    return named("v1", "ResourceQuota", "team", spec={"hard": {key: 3}})
+
+
+def policy(name):
+    metadata = {"name": "deny", "annotations": {"dragoman.dev/policy-for-class": name}}
+    return named("k8s.cni.cncf.io/v1beta1", "MultiNetworkPolicy", "deny", metadata=metadata, spec={"podSelector": {}})
+
+
+def check(*bodies, options=()):
+    return CliRunner().invoke(main, ["config", "check", "--strict", "-", *options], yaml.safe_dump_all(bodies))
+
+
+MISTAKES = {
+    "Network lan: spec.rangs: is not a known key": [network(rangs=[])],
+    "Network lan: sepc: is not a known key": [network() | {"sepc": {}}],
+    "Netwrok lan: kind: must be Network": [network() | {"kind": "Netwrok"}],
+    "Network lan: spec.entry.mode: must be": [network(entry={"mode": "l3"})],
+    "Network lan: spec.parameters.trust: ": [network(parameters={"trust": True})],
+    "Network lan: spec.allowed.macc: ": [network(allowed={"macc": {}})],
+    "Network lan: spec.selectors[0].driver: ": [network(type="sriov", parent="", selectors=[{"driver": ["ice"]}])],
+    "Network lan: spec.addressPool.netwrk: ": [network(addressPool={"netwrk": "blue"})],
+    "Network lan: spec.gateways: 192.0.2.255 is the broadcast address": [network(gateways=["192.0.2.255"])],
+    "Network two: spec.ranges: it overlaps the older network lan": [network(), network("two")],
+    "Network lan: metadata.name: is taken by the hand-written DeviceClass": [network(), objects.device_class("lan")],
+    "namespace team is not among": [network(namespaces=["default"]), pod(LIMIT + "lan", namespace="team")],
+    "would both be lan": [network(), network("two", ranges=[], podIfName="lan"), pod(LIMIT + "lan", LIMIT + "two")],
+    "lna is not among the Networks or DeviceClasses; did you mean lan?": [network(), pod(LIMIT + "lna")],
+    f"did you mean {LIMIT}lan?": [pod("deviceclass.resource.k8s.io/lan")],
+    "did you mean lan? (the quota limits nothing)": [network(), quota("lna.deviceclass.resource.k8s.io/devices")],
+    "limits nothing; write lan.deviceclass.resource.k8s.io/devices": [quota(f"limits.{LIMIT}lan")],
+    "did you mean lan? (a policy that matches nothing": [network(), policy("lna")],
+}
+
+
+@pytest.mark.parametrize("expected", MISTAKES)
+def test_a_mistake_is_named_where_it_is_written(expected):
+    result = check(*MISTAKES[expected])
+    assert (result.exit_code, expected in result.output) == (1, True), result.output
+    assert not [word for word in ("ConfigFragment", "AddressPool", "opaque", "network-") if word in result.output]
+
+
+def test_correct_files_pass_with_any_driver_and_only_they_are_counted():
+    users = [pod(LIMIT + "lan"), policy("lan"), quota(f"requests.{LIMIT}lan")]
+    result = check(network(), *users, options=["--driver", "example.com"])
+    assert (result.exit_code, result.output) == (0, "4 checked, 0 faults\n")
+
+
+def served(body):
+    """Yield a Network and its objects, with a node that offers it and a pod that uses it."""
+    body = body | {"metadata": body["metadata"] | {"creationTimestamp": "2020-01-01T00:00:00Z", "generation": 1}}
+    translation = translate(body, DRIVER)
+    yield body | {"status": {"observedGeneration": 1}}
+    for manifest in translation.objects:
+        manifest["metadata"]["creationTimestamp"] = body["metadata"]["creationTimestamp"]
+        yield manifest | ({"status": {"size": 254, "free": 253}} if manifest["kind"] == "AddressPool" else {})
+
+    yield named("v1", "Node", "a")
+    report = {"spec": {"nodeName": "a", "driver": DRIVER}, "status": {"links": ["eth1", "uplink0"]}}
+    yield named("dragoman.dev/v1alpha1", "NodeReport", "a", **report)
+    texts = {"deviceManager": "macvlan", "entry": translation.entry, "parentIfName": "eth1"}
+    attributes = {key: {"string": text} for key, text in texts.items()} | {"parentMtu": {"int": 1500}}
+    pool = {"name": "a", "generation": 1, "resourceSliceCount": 1}
+    spec = {"driver": DRIVER, "nodeName": "a", "pool": pool, "devices": [{"name": "mv", "attributes": attributes}]}
+    yield named("resource.k8s.io/v1", "ResourceSlice", "a", spec=spec)
+    status = {
+        "allocation": {"devices": {"results": [{"request": "net", "driver": DRIVER, "pool": "a", "device": "mv"}]}},
+        "reservedFor": [{"resource": "pods", "name": "web", "uid": "web"}],
+    }
+    metadata = {"name": "web", "namespace": "default", "uid": "claim", "resourceVersion": "1"}
+    spec = {"devices": {"requests": [objects.request("net", translation.name)]}}
+    yield named("resource.k8s.io/v1", "ResourceClaim", "web", metadata=metadata, spec=spec, status=status)
+
+
+@pytest.fixture
+async def cluster(tmp_path):
+    """Return a function that stores objects as they are, and returns a function that runs a command on them."""
+    async with ApiServer(extra=EXTRA_KINDS) as api:
+        settings = tmp_path / "settings.yaml"
+        settings.write_text(json.dumps({"kubernetes": {"server": api.url}}))
+
+        async def run(command, *given):
+            arguments = ["--config", str(settings), *command.split()]
+            result = await asyncio.to_thread(CliRunner().invoke, main, arguments, yaml.safe_dump_all(given))
+            return result.exit_code, result.output
+
+        def store(*bodies):
+            contents, resources = api.snapshot(), {each.kind: each for each in (*CORE, *RESOURCES, *EXTRA_KINDS)}
+            for body in bodies:
+                contents.put(resources[body["kind"]], body)
+            api.restore(contents)
+            return run
+
+        yield store
+
+
+async def test_in_a_cluster_a_network_stands_for_its_stored_objects(cluster):
+    # The Network, its claim and the nodes' settings.
+    assert await cluster(*served(network()))("config check --cluster --strict") == (0, "3 checked, 0 faults\n")
+
+    code, output = await cluster(*served(network("vf", ranges=[], parameters={"trust": True})))(
+        "config check --cluster"
+    )
+    assert (code, output.count("trust")) == (1, 1), output
+    assert "cluster: Network vf: spec.parameters.trust" in output
+
+
+CHANGES = {
+    "Network two: created": network("two", ranges=["198.51.100.0/24"]),
+    "new pods of network two could not start: it overlaps the older network lan": network("two"),
+    "could not start: no node has uplnk0; did you mean uplink0?": network(parent="uplnk0"),
+    "could not start: nodeSelector matches no node": network(nodeSelector={"matchLabels": {"rack": "1"}}),
+    "could not start on node a: mtu 9000 is above the 1500 of parent eth1": network(mtu=9000),
+    "+ spec.mtu: 1400\n  pods that use it: default/web\n": network(mtu=1400),
+    "could not get them again: default/web": network(namespaces=["team"]),
+    "the address range of network lan becomes stable": network(stable=True),
+    "network own would not be served: the DeviceClass own is hand-written": network("own"),
+}
+
+
+@pytest.mark.variation
+@pytest.mark.parametrize("expected", CHANGES)
+async def test_a_change_is_previewed(cluster, expected):
+    code, output = await cluster(*served(network()), objects.device_class("own"))("config diff -", CHANGES[expected])
+    assert (code, expected in output) == (1, True), output
+    assert output.count("could not start") == expected.count("could not start"), output
+    assert not [word for word in ("ConfigFragment", "AddressPool", "class lan", "network-") if word in output]
+
+
+async def test_a_deletion_is_previewed_and_frees_a_name(cluster):
+    run = cluster(*served(network(stable=True)), objects.device_class("own"))
+    assert (await run("config diff -", network(stable=True)))[0] == 0
+
+    code, output = await run("config diff --delete network/lan")
+    assert (code, "Network lan: deleted\n  pods that use it: default/web\n" in output) == (1, True), output
+    assert "stable addresses are lost unless a network of this name returns" in output
+    assert "could not get them again: default/web" in output
+
+    _, output = await run("config diff - --delete deviceclass/own", network("own", ranges=[]))
+    assert "would not be served" not in output
+
+
+async def test_status_has_a_row_for_each_network_and_says_why_one_is_not_ready(cluster):
+    condition = {"type": "Ready", "status": "False", "reason": "NotOffered", "message": "no node has eht1"}
+    broken = network("broken", parent="eht1", ranges=[]) | {
+        "status": {"observedGeneration": 0, "conditions": [condition]}
+    }
+    _, output = await cluster(*served(network()), broken, network("new"))("status --cluster -o json")
+
+    view = json.loads(output)
+    rows = {row["name"]: (row["nodes"], row.get("freeAddresses")) for row in view["networks"]}
+    assert rows == {"lan": (1, 253), "broken": (0, None), "new": (0, None)}
+    assert "network broken: no node has eht1" in [problem["message"] for problem in view["problems"]]
+    assert "network new has not been processed" in str(view["notes"])
