@@ -83,8 +83,8 @@ plugin = replace(dragoman_dummy.plugin, create=WithNode)
 
 
 async def test_a_pod_runs_without_a_device_node_that_the_machine_lacks_and_its_note_names_it(node, tmp_path):
-    thirdparty.install(tmp_path, "absent", ABSENT_NODE)  # it sorts before dummy, and so takes its place
-    node.agent.environ.update(thirdparty.path(tmp_path))
+    thirdparty.install(tmp_path, "absent", ABSENT_NODE)
+    node.agent.environ.update(thirdparty.path(tmp_path), DRAGOMAN_BLOCKED_PLUGINS='["dummy"]')
     await node.agent.start()
     node.api.create(samples.pod("web", "nic"))
     await phase(node, "Running")

@@ -246,7 +246,11 @@ def _verify(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> Veri
 
 def _assert_clean(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> None:
     """Assert that verification finds nothing. The manager may return the record's own ``attached`` with that."""
-    assert _verify(suite, bench, record, pod) in (Verified(), Verified(attached=record.attached))
+    verified = _verify(suite, bench, record, pod)
+    if verified.attached and record.attached and not record.attached.mtu:
+        # The kit adds the link's MTU if the manager's own attach has not.
+        verified = replace(verified, attached=replace(verified.attached, mtu=record.attached.mtu))
+    assert verified in (Verified(), Verified(attached=record.attached))
 
 
 def _assert_working(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> None:
