@@ -1,0 +1,106 @@
+"""Networks of VFs and with a VLAN, on a node that has no other settings. Pods join them with limits."""
+
+import pytest
+
+from dragoman_network.translate import DRIVER_LABEL
+from tests.cluster.daemonset.release import is_ready
+from tests.cluster.harness.programs import build
+from tests.cluster.sriov.site import tools_pod
+
+pytestmark = [
+    pytest.mark.extended,
+    pytest.mark.skipif(build.minor() < 36, reason="DRAExtendedResource is off by default before 1.36"),
+]
+
+RED, GREEN, SHARED, WHOLE = 30, 31, 32, 33
+"""VLANs. Each has the subnet ``198.18.VLAN.0/24``."""
+
+
+def router(vlan):
+    return f"198.18.{vlan}.1"
+
+
+def network(name, vlan, **spec):
+    spec |= {"vlan": vlan, "ranges": [f"198.18.{vlan}.0/24"], "gateways": [router(vlan)]}
+    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
+
+
+def joined(name, *networks):
+    pod = tools_pod(name)
+    limits = {f"deviceclass.resource.kubernetes.io/{each}": 1 for each in networks}
+    pod["spec"]["containers"][0]["resources"] = {"limits": limits}
+    return pod
+
+
+def address(link):
+    (found,) = (each["local"] for each in link["addr_info"] if each["family"] == "inet")
+    return found
+
+
+def add_router(site, card, vlan):
+    """Give the node the gateway's address in a VLAN. The card is not the pods' parent, so packets cross the wire."""
+    site.on_host(
+        f"/bin/ip link add router{vlan} up link {card} type vlan id {vlan};"
+        f"/bin/ip address add {router(vlan)}/24 dev router{vlan}"
+    )
+
+
+def apply_networks(site, *networks):
+    """Apply Networks, and wait until each is ready."""
+    site.apply(*networks)
+    for name in (each["metadata"]["name"] for each in networks):
+        site.until(lambda name=name: is_ready({"status": {}} | site.api.get("Network", name)), f"{name} is ready")
+
+
+@pytest.fixture
+def site(session_site):
+    site = session_site
+    site.clean()
+    site.configure()
+    yield site
+    site.delete_pods()
+    site.on_host(f"for vlan in {RED} {GREEN} {SHARED} {WHOLE}; do /bin/ip link delete router$vlan || true; done")
+    site.cluster.kubectl("delete", "networks", "--all")
+    kinds = ("DeviceClass", "ConfigFragment", "AddressPool")
+    site.until(
+        lambda: not any(site.api.list(kind, labelSelector=DRIVER_LABEL) for kind in kinds),
+        "the generated objects are gone",
+    )
+
+
+def test_two_networks_share_the_vfs_of_one_card_and_each_has_its_vlan(site):
+    red = network("red", RED, type="sriov", parent="pf0", vfCount=4)
+    apply_networks(site, red, network("green", GREEN, type="sriov", parent="pf0"))
+    add_router(site, "virt1", GREEN)
+    site.apply(joined("one", "red"), joined("both", "red", "green"))
+    site.running("one", "both")
+
+    links = [site.link("red", "one"), site.link("red", "both"), site.link("green", "both")]
+    assert len({link["parentdev"] for link in links}) == 3
+    assert [address(link).rpartition(".")[0] for link in links] == [f"198.18.{vlan}" for vlan in (RED, RED, GREEN)]
+    assert site.vlans_of_vfs("pf0") == [0, RED, RED, GREEN]
+    site.ping("one", address(links[1]))
+    site.ping("both", router(GREEN))
+
+    site.delete_pods()
+    site.until(lambda: site.vlans_of_vfs("pf0") == [0, 0, 0, 0], "the VFs have no VLAN")
+
+
+def test_a_macvlan_link_in_a_vlan_and_a_vlan_link_send_tagged_packets(site):
+    shared = network("shared", SHARED, type="macvlan", parent="virt1")
+    apply_networks(site, shared, network("whole", WHOLE, type="vlan", parent="virt1"))
+    for vlan in (SHARED, WHOLE):
+        add_router(site, "virt0", vlan)
+    site.apply(joined("app", "shared", "whole"))
+    site.running("app")
+
+    assert site.link("shared", "app")["linkinfo"]["info_kind"] == "macvlan"
+    assert site.link("whole", "app")["linkinfo"]["info_data"]["id"] == WHOLE
+    # Each router has its address only in its VLAN.
+    site.ping("app", router(SHARED))
+    site.ping("app", router(WHOLE))
+
+    parent = f"virt1.{SHARED}"
+    assert parent in site.on_host("ls /sys/class/net").split()
+    site.delete_pods()
+    site.until(lambda: parent not in site.on_host("ls /sys/class/net").split(), "the node's VLAN interface is gone")
