@@ -9,10 +9,12 @@ from pathlib import Path
 
 import click
 import pytest
+import yaml
 from click.testing import CliRunner
 from loguru import logger
 
 from dragoman.cli.main import main
+from dragoman_testkit.sandbox.demo._network import DEPLOYMENT, NETWORK
 
 WORKSPACE = Path(__file__).resolve().parents[2]
 PAGES = (
@@ -159,10 +161,11 @@ def test_config_check_would_find_a_misspelt_parameter_in_a_manifest_or_fragment(
     assert "podIfname" in done.stdout
 
 
-def test_the_readmes_claim_is_the_one_that_runs_in_the_sandbox():
-    (claim,) = blocks("README.md", "yaml")
+def test_the_readmes_example_is_the_one_that_runs_in_the_sandbox_and_in_the_demo():
+    _comment, _, example = (WORKSPACE / "deploy/examples/network.yaml").read_text("utf-8").partition("\n")
 
-    assert f"{claim}---" in (WORKSPACE / "deploy/examples/claim.yaml").read_text("utf-8")
+    assert blocks("README.md", "yaml") == [example]
+    assert list(yaml.safe_load_all(example)) == [NETWORK, DEPLOYMENT]
 
 
 def test_the_example_for_kind_is_the_one_that_runs_on_real_nodes():

@@ -1,4 +1,4 @@
-"""The commands of docs/start/tutorial.md, with the output that the page shows for each."""
+"""The commands of the tutorial or a page like it, with the output that the page shows for each."""
 
 import re
 import time
@@ -14,9 +14,9 @@ _VARYING = {
 }
 
 
-def steps(section):
+def steps(section, path="docs/start/tutorial.md"):
     """Return each command below a second-level heading, with its output."""
-    page = (WORKSPACE / "docs" / "start" / "tutorial.md").read_text("utf-8")
+    page = (WORKSPACE / path).read_text("utf-8")
     text = page.split(f"\n## {section}\n")[1].partition("\n## ")[0]
     blocks = re.findall(r"```console\n(.*?)```", text, re.DOTALL)
     found = [step for block in blocks for step in commands(block)]
@@ -32,7 +32,9 @@ def commands(block):
 
 def readme_commands():
     """Return what the README has a reader type into a running sandbox before the tutorial, with its output."""
-    return re.findall(r"(?m)^\$ (dragoman sandbox \w.*)\n(.*)", (WORKSPACE / "README.md").read_text("utf-8"))
+    found = re.findall(r"(?m)^\$ (dragoman sandbox \w.*)\n(.*)", (WORKSPACE / "README.md").read_text("utf-8"))
+    # The README's pool may hand out any address, also the one that is fixed in the tutorial.
+    return [(command, re.sub(r"192\.0\.2\.\d+", "…", shown)) for command, shown in found]
 
 
 def matches(shown, printed):

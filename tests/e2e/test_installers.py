@@ -1,4 +1,4 @@
-"""Each documented way to install from a git URL gives both commands, and they run the README's claim.
+"""Each documented way to install from a git URL gives both commands, and they run the README's example.
 
 It installs the last commit, and needs a package index.
 """
@@ -40,7 +40,7 @@ def sandbox(**options):
     [("pip", sys.executable), ("pip", "python3.15"), ("pipx", sys.executable), ("uv", sys.executable)],
     ids=["pip", "pip-3.15", "pipx", "uv"],
 )
-def test_the_installed_commands_run_the_readmes_claim(installer, python, tmp_path):
+def test_the_installed_commands_run_the_readmes_example(installer, python, tmp_path):
     if not shutil.which(python):
         pytest.skip(f"{python} is not on the path")
     venv, commands = tmp_path / "venv", tmp_path / "bin"
@@ -66,6 +66,6 @@ def test_the_installed_commands_run_the_readmes_claim(installer, python, tmp_pat
     with sandbox(**options) as config:
         variables["DRAGOMAN_CONFIG"] = config
         apply, show_link = tutorial.readme_commands()
-        tutorial.follow(apply[0], "…pod/reader created", run)
+        tutorial.follow(apply[0], "…deployment/web created", run)
         tutorial.follow(*show_link, run)
-        assert "reader" in run("kubectl-dragoman allocations")
+        assert "web-0" in run("kubectl-dragoman allocations")

@@ -38,8 +38,8 @@ def node(running):
     classes = {each["metadata"]["name"] for each in running.items("classes")}
     devices = running.devices()
     yield running
-    kinds = ("nad", "deployments", "pods", "claims", "templates", "classes", "addresspools", "clusterconfigs")
-    for kind in (*kinds, "poolstatus"):
+    kinds = ("nad", "networks", "deployments", "pods", "claims", "templates", "classes", "addresspools")
+    for kind in (*kinds, "clusterconfigs", "poolstatus"):
         for metadata in (each["metadata"] for each in running.items(kind) if not is_generated(each)):
             if "deletionTimestamp" not in metadata and (kind != "classes" or metadata["name"] not in classes):
                 running.run("delete", kind, metadata["name"], "-n", metadata.get("namespace", "default"))
@@ -51,7 +51,8 @@ def node(running):
 
 
 def is_generated(obj):
-    return "multus.dragoman.dev/driver" in obj["metadata"].get("labels", {})
+    labels = obj["metadata"].get("labels", {})
+    return "multus.dragoman.dev/driver" in labels or "network.dragoman.dev/driver" in labels
 
 
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.name)

@@ -23,8 +23,8 @@ def test_each_command_prints_what_the_page_shows():
             return subprocess.check_output(["sh", "-c", f"exec 2>&1; {command}; true"], **options)
 
         apply, show_link = tutorial.readme_commands()
-        tutorial.follow(apply[0], "…pod/reader created", run)
-        node.until(lambda: node.phases() == ["Running"])
+        tutorial.follow(apply[0], "…deployment/web created", run)
+        node.until(lambda: node.phases() == ["Running"] * 3)
         tutorial.follow(*show_link, run)
 
         for command, shown in tutorial.steps("In the sandbox"):

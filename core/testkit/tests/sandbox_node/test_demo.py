@@ -51,5 +51,5 @@ sys.exit(run([step]))
     assert done.returncode == 1, done.stdout + done.stderr
     assert "there are no links" in done.stdout
     assert "expected  ['none']" in done.stdout
-    assert "actual    ['lo', 'uplink0'" in done.stdout
+    assert "actual    ['eth1', 'eth1-wire', 'lo', 'uplink0'" in done.stdout
     assert "is served as driver net.dragoman.dev" in done.stdout

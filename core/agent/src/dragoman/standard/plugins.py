@@ -93,9 +93,11 @@ COMMAND_FOLDERS: Mapping[str, tuple[str, ...]] = {
         "./core/agent",
         "./core/allocator",
         "./core/kit",
+        "./plugins/addresses",
         "./plugins/dummy",
         "./plugins/macvlan",
         "./plugins/metadata",
+        "./plugins/network",
     ),
     "policy": (
         "./plugins/policy",
@@ -114,9 +116,11 @@ COMMAND_FOLDERS: Mapping[str, tuple[str, ...]] = {
         "./core/agent",
         "./core/allocator",
         "./core/kit",
+        "./plugins/addresses",
         "./plugins/dummy",
         "./plugins/macvlan",
         "./plugins/metadata",
+        "./plugins/network",
     ),
 }
 """Command to the folders of its plugin and of all that it needs of ours, which pip must not look for in an index."""

@@ -9,7 +9,9 @@ from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path
 
 from dragoman_testkit.sandbox import kernel, samples
-from dragoman_testkit.sandbox.demo import _crash, _steps
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
+from dragoman_testkit.sandbox.demo import _crash, _network, _steps
 from dragoman_testkit.sandbox.demo._scene import Scene
 from dragoman_testkit.sandbox.demo._story import Story
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
@@ -19,6 +21,7 @@ Step = Callable[[Scene], Awaitable[None]]
 
 STEPS: Sequence[Step] = (
     _steps.publish,
+    _network.join,
     _steps.attach,
     _steps.share,
     _steps.describe,
@@ -44,9 +47,10 @@ def run(steps: Sequence[Step] = STEPS) -> int:
 
 
 async def _run(steps: Sequence[Step], story: Story, folder: Path) -> bool:
-    link_kind = kernel.create_uplinks(samples.UPLINKS)
-    settings = samples.settings(link_kind)
-    async with SandboxNode(folder, settings=settings, pauses=Pauses(container=0.2)) as node:
+    link_kind = kernel.create_uplinks([*samples.UPLINKS, _network.PARENT])
+    settings = samples.settings(link_kind) | {"pluginConfigs": {"network": {"graceSeconds": 0.5}}}
+    api = ApiServer(extra=EXTRA_KINDS)
+    async with SandboxNode(folder, settings=settings, pauses=Pauses(container=0.2), api=api) as node:
         scene = Scene(node, story, link_kind)
         try:
             for step in steps:

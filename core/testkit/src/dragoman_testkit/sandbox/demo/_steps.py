@@ -1,4 +1,4 @@
-"""The demo's steps, except the crash: publish, attach, share, describe, refuse and clean up.
+"""The demo's steps, except the Network and the crash: publish, attach, share, describe, refuse and clean up.
 
 Each step gets the ``Scene``, which creates pods and reads the kernel and the API server. Its ``story`` prints the
 demo, and ``story.check(what, actual, expected)`` fails the demo if the two values differ. The pods are named after
@@ -46,14 +46,14 @@ async def publish(scene: Scene) -> None:
     scene.show_host()
 
     status = await node.agent.start()
-    await node.until(lambda: len(_devices(scene)) == 7, "7 devices are published")
+    await node.until(lambda: len(devices(scene)) == 7, "7 devices are published")
     runtime = f"{status['nri']['runtimeName']} {status['nri']['runtimeVersion']}"
     story.check(
         f"the agent is registered with the kubelet and connected to the runtime, {runtime}", status["ready"], True
     )
     story.show("$ dragoman devices", (await scene.run("devices")).splitlines())
 
-    published = {device["name"]: _pool(device) for device in _devices(scene)}
+    published = {device["name"]: _pool(device) for device in devices(scene)}
     expected = {f"dummy{index}": "lab" for index in range(4)}
     expected |= {"uplink0-mv0": "uplink", "uplink0-mv1": "uplink", "uplink1-mv": "shared"}
     story.check("the ResourceSlices name 7 devices in three pools", published, expected)
@@ -127,10 +127,7 @@ async def share(scene: Scene) -> None:
     capacity = next(view["capacity"]["links"] for view in views if view["device"] == "uplink1-mv")
     story.check("2 of 4 links are left", capacity, {"total": "4", "free": "2"})
 
-    blue, cyan = (scene.node.pods.container(name) for name in ("blue", "cyan"))
-    listening = asyncio.create_task(blue.exec(sys.executable, "-c", _LISTEN, "192.0.2.31"))
-    answer = await cyan.exec(sys.executable, "-c", _SPEAK, "192.0.2.31")
-    heard = (answer.strip(), (await listening).strip())
+    heard = await greet(scene, "cyan", "blue", "192.0.2.31")
     story.check("pod cyan reaches pod blue over it", heard, ("heard", "hello from 192.0.2.32"))
 
 
@@ -192,7 +189,16 @@ async def end(scene: Scene) -> None:
     story.check("its ResourceSlices stay unchanged for the next agent", _slice_versions(scene), slices)
 
 
-def _devices(scene: Scene) -> list[JsonObject]:
+async def greet(scene: Scene, speaker: str, listener: str, address: str) -> tuple[str, str]:
+    """Send a packet from one pod to the address of another, and return what each of them then prints."""
+    pods = scene.node.pods
+    listening = asyncio.create_task(pods.container(listener).exec(sys.executable, "-c", _LISTEN, address))
+    answer = await pods.container(speaker).exec(sys.executable, "-c", _SPEAK, address)
+    return answer.strip(), (await listening).strip()
+
+
+def devices(scene: Scene) -> list[JsonObject]:
+    """Return the published devices."""
     return [
         device for slice_ in scene.node.api.list("resourceslices") for device in slice_["spec"].get("devices") or ()
     ]
