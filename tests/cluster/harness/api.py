@@ -54,6 +54,7 @@ _PLACES: dict[str, tuple[str, str, bool]] = {
     "NodeReport": ("apis/dragoman.dev/v1alpha1", "nodereports", False),
     "ConfigFragment": ("apis/dragoman.dev/v1alpha1", "configfragments", False),
     "ClusterConfig": ("apis/dragoman.dev/v1alpha1", "clusterconfigs", False),
+    "Network": ("apis/dragoman.dev/v1alpha1", "networks", False),
     "AddressPool": ("apis/dragoman.dev/v1alpha1", "addresspools", False),
     "IPAMClaim": ("apis/k8s.cni.cncf.io/v1alpha1", "ipamclaims", True),
     "AddressBlock": ("apis/dragoman.dev/v1alpha1", "addressblocks", False),

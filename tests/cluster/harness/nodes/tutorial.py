@@ -1,4 +1,4 @@
-"""A shell in which the commands of docs/start/tutorial.md work on these nodes."""
+"""A shell in which the commands of docs/start/tutorial.md and docs/workloads/networks.md work on these nodes."""
 
 from __future__ import annotations
 
@@ -10,7 +10,8 @@ from pathlib import Path
 import yaml
 
 from tests.cluster.harness.nodes.cluster import CHART_VALUES
-from tests.cluster.harness.programs import agent_image, build, helm
+from tests.cluster.harness.objects import FOREVER
+from tests.cluster.harness.programs import agent_image, build, helm, image
 
 _FILES = Path("docs/examples/tutorial")
 _IMAGE = f"{agent_image.REPOSITORY}:{agent_image.STANDARD}"
@@ -22,9 +23,14 @@ Next: python -m tests.cluster shell, and there step 5 of docs/start/tutorial.md 
 
 
 def write(disk: Path) -> None:
-    """Write the chart, its values as ``local.yaml``, and the tutorial's files with these nodes' link and image."""
+    """Write the chart, its values as ``local.yaml``, and the pages' files with these nodes' link and image."""
     folder = disk / "tutorial"
+    shutil.rmtree(folder, ignore_errors=True)
     shutil.copytree(helm.DEPLOY, folder / "deploy")
+    for file in (folder / "deploy" / "examples").glob("network*.yaml"):
+        text = file.read_text().replace("eth1", _LINK).replace("busybox:1.37", image.BUSYBOX)
+        # As the first process, sleep ignores SIGTERM, so each deletion would take the whole grace period.
+        file.write_text(text.replace("[sleep, infinity]", f'[sh, -c, "{FOREVER}"]'))
     (folder / _FILES).mkdir(parents=True)
     for file in (agent_image.WORKSPACE / _FILES).iterdir():
         text = file.read_text().replace("eth1", _LINK).replace("python:3.13-slim", _IMAGE)

@@ -1,0 +1,287 @@
+"""Networks on three nodes, as docs/workloads/networks.md sets them up. The chart has its defaults, so Multus is off."""
+
+import ipaddress
+import itertools
+from http import HTTPStatus
+
+import pytest
+
+from dragoman_network.translate import DRIVER_LABEL, translate
+from tests.cluster.daemonset.release import is_ready
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes import tutorial
+from tests.cluster.harness.programs import agent_image, build, helm
+from tests.cluster.harness.waiting import until
+from tests.docs.tutorial import follow, steps
+
+pytestmark = [
+    pytest.mark.extended,
+    pytest.mark.skipif(build.minor() < 36, reason="DRAExtendedResource is off by default before 1.36"),
+]
+
+PAGE = "docs/workloads/networks.md"
+LIMIT = "deviceclass.resource.kubernetes.io/"
+VALUES = {"agent.minReadySeconds": 0, "agent.maxSurge": 3, "uninstall.enabled": False}
+GENERATED_KINDS = ("AddressPool", "ConfigFragment", "DeviceClass")
+DRY_RUN = {"dryRun": "All"}
+
+
+def follow_section(cluster, section):
+    machine = cluster.control_plane
+
+    def run(command):
+        printed = machine.run(*tutorial.shell(machine.disk), "-c", f"exec 2>&1; {command}; true", limit=600)
+        # The comparison takes any pooled address for another, except the one that the tutorial fixes.
+        return printed.replace("uplink0", "eth1").replace("192.0.2.10/", "192.0.2.11/")
+
+    for command, shown in steps(section, PAGE):
+        follow(command, shown, run)
+
+
+def generated(cluster):
+    """Return the UIDs of the objects that the controller has generated."""
+    found = (each for kind in GENERATED_KINDS for each in cluster.api.list(kind, labelSelector=DRIVER_LABEL))
+    return {each["metadata"]["uid"] for each in found}
+
+
+def release_pods(cluster, component="agent,controller"):
+    return cluster.api.within(helm.NAME).list("Pod", labelSelector=f"app.kubernetes.io/component in ({component})")
+
+
+def replace_release(cluster, values, **options):
+    """Upgrade the release, and wait until new pods have replaced all agents and the controller."""
+    old = {pod["metadata"]["uid"] for pod in release_pods(cluster)}
+    cluster.install(VALUES | values, **options)
+
+    def is_replaced():
+        return [is_ready(pod) and pod["metadata"]["uid"] not in old for pod in release_pods(cluster)] == [True] * 4
+
+    until(is_replaced, "the release has only new pods", 600)
+
+
+def wait_ready(cluster, name):
+    def is_current_and_ready():
+        network = cluster.api.get("Network", name)
+        is_current = network.get("status", {}).get("observedGeneration") == network["metadata"]["generation"]
+        return is_current and is_ready(network) and network["status"]["nodes"] == 3
+
+    until(is_current_and_ready, f"all nodes offer the Network {name}")
+
+
+def joined(name, network, **options):
+    container = objects.container("app") | {"resources": {"limits": {LIMIT + network: 1}}}
+    return objects.pod(name, containers=[container], **options)
+
+
+def address(case, pod, network):
+    return str(ipaddress.ip_interface(case.exec(pod, "ip", "-o", "-4", "address", "show", network).split()[3]).ip)
+
+
+def addresses(case, app, network):
+    """Return the address of each replica, as its kernel has it."""
+    names = [pod["metadata"]["name"] for pod in case.api.list("Pod", labelSelector=f"app={app}")]
+    return {name: address(case, name, network) for name in names}
+
+
+def reaches(case, pod, network, target):
+    return "lost" not in case.exec(pod, "sh", "-c", f"ping -c 1 -W 3 -I {network} {target} || echo lost")
+
+
+def wait_connected(case, network, by_pod):
+    for source, target in itertools.permutations(by_pod, 2):
+        case.until(lambda: reaches(case, source, network, by_pod[target]), f"{source} reaches {target}")  # noqa: B023  # called at once
+
+
+def check_new_pod(web, replicas):
+    """Check that the replicas have kept their addresses, and that a new pod joins them. Returns its link's MTU."""
+    web.create(joined("new", "lan"))
+    web.running("new")
+    assert addresses(web, "web", "lan") == replicas
+    everyone = replicas | {"new": address(web, "new", "lan")}
+    assert len(set(everyone.values())) == 4
+    wait_connected(web, "lan", everyone)
+
+    mtu = int(web.exec("new", "cat", "/sys/class/net/lan/mtu"))
+    web.delete("new")
+    return mtu
+
+
+def update(api, kind, name, section, changes):
+    """Change an object with the verb that the controller has. Raises ``ApiError``."""
+    while True:
+        stored = api.get(kind, name)
+        try:
+            return api.request("PUT", api.path(kind, name), stored | {section: stored[section] | changes})
+        except ApiError as error:
+            if error.code != HTTPStatus.CONFLICT:  # The status of a pool may change meanwhile.
+                raise
+
+
+def scale(case, deployment, replicas):
+    case.api.patch("Deployment", deployment, {"spec": {"replicas": replicas}})
+    case.until(lambda: list(map(is_ready, case.api.list("Pod"))) == [True] * replicas, f"{replicas} replicas run")
+
+
+@pytest.fixture(scope="module")
+def web(session_cluster):
+    """The namespace ``default`` after the page's first section."""
+    cluster = session_cluster
+    cluster.repair()
+    cluster.install(VALUES, "--wait")
+    tutorial.write(cluster.control_plane.disk)
+    case = Case(cluster.control_plane, None, "default")
+    try:
+        follow_section(cluster, "Three replicas")
+        yield case
+    finally:
+        cluster.kubectl("delete", "deployments,pods", "--all")
+        case.until(lambda: not case.api.list("Pod") and not case.api.list("ResourceClaim"), "the pods are gone")
+        cluster.kubectl("delete", "networks", "--all")
+        until(lambda: not generated(cluster), "the generated objects are gone")
+        cluster.uninstall()
+
+
+@pytest.fixture
+def team(cluster, web):
+    """The namespace ``team-b`` after the page's second section."""
+    case = Case(cluster.control_plane, None, "team-b")
+    before = generated(cluster)
+    try:
+        follow_section(cluster, "A second team")
+        yield case
+    finally:
+        case.api.delete("Deployment", "worker")
+        case.close()
+        cluster.api.delete("Network", "blue")
+        until(lambda: generated(cluster) == before, "the team's generated objects are gone")
+
+
+def test_the_replicas_ping_each_other_across_nodes(web):
+    replicas = addresses(web, "web", "lan")
+
+    assert len(set(replicas.values())) == 3
+    assert len({web.pod(name)["spec"]["nodeName"] for name in replicas}) > 1
+    wait_connected(web, "lan", replicas)
+
+
+@pytest.mark.usefixtures("web")
+@pytest.mark.parametrize("kind", GENERATED_KINDS)
+def test_the_controller_may_write_only_objects_with_the_plugins_label(cluster, kind):
+    token = cluster.kubectl("create", "token", "dragoman-controller", f"--namespace={helm.NAME}").strip()
+    controller = cluster.api.bearing(token)
+    spec = {"type": "macvlan", "parent": "absent0", "ranges": ["203.0.113.0/24"]}
+    yielded = translate({"metadata": {"name": "other"}, "spec": spec}, DRIVER).objects
+    (manifest,) = (each for each in yielded if each["kind"] == kind)
+
+    def refused():
+        return pytest.raises(ApiError, match="writes only the objects that it generates from Networks")
+
+    def labelled(labels):
+        return manifest | {"metadata": {"name": "other", "labels": labels}}
+
+    controller.request("POST", controller.path(kind), labelled({DRIVER_LABEL: DRIVER}), query=DRY_RUN)
+    for labels in ({}, {DRIVER_LABEL: "other.example.com"}):
+        with refused():
+            controller.request("POST", controller.path(kind), labelled(labels), query=DRY_RUN)
+
+    cluster.api.create(labelled({}))
+    try:
+        with refused():
+            update(controller, kind, "other", "metadata", {"labels": {DRIVER_LABEL: DRIVER}})
+        with refused():
+            controller.delete(kind, "other")
+    finally:
+        cluster.api.delete(kind, "other")
+
+
+@pytest.mark.usefixtures("web")
+def test_the_controller_may_give_no_class_an_extended_resource_name(cluster):
+    token = cluster.kubectl("create", "token", "dragoman-controller", f"--namespace={helm.NAME}").strip()
+
+    with pytest.raises(ApiError, match="no extendedResourceName"):
+        update(cluster.api.bearing(token), "DeviceClass", "lan", "spec", {"extendedResourceName": "example.com/gpu"})
+
+
+def test_the_second_teams_network_quota_and_policy_hold(web, team):
+    workers = addresses(team, "worker", "blue")
+    assert [each.rpartition(".")[0] for each in workers.values()] == ["198.51.100"] * 2
+    wait_connected(team, "blue", workers)
+
+    team.create(joined("visitor", "blue"))
+    team.running("visitor")
+    visitor = address(team, "visitor", "blue")
+    for name, target in workers.items():
+        team.until(lambda name=name: reaches(team, name, "blue", visitor), f"{name} reaches the visitor")
+        assert not reaches(team, "visitor", "blue", target)
+
+    # A claim is the other way to a link, so it must count too.
+    for network in ("blue", "lan"):
+        for manifest in (joined("extra", network), objects.claim("extra", objects.request("net", network))):
+            with pytest.raises(ApiError, match="exceeded quota"):
+                team.create(manifest)
+
+    web.create(joined("outsider", "blue"))
+    web.event("outsider", "FailedPrepareDynamicResources", "namespace")
+    assert web.pod("outsider")["status"]["phase"] == "Pending"
+    web.delete("outsider")
+
+
+def test_what_changes_while_the_controller_is_killed_is_made_up_for(cluster, web):
+    replicas = addresses(web, "web", "lan")
+    (controller,) = release_pods(cluster, "controller")
+    node = cluster.node(controller["spec"]["nodeName"])
+    container = controller["status"]["containerStatuses"][0]["containerID"].partition("//")[2]
+    pid = node.runtime.cri.inspect(container)["pid"]
+
+    # Frozen first, so that this process sees neither change.
+    node.run("sh", "-c", f"kill -STOP {pid}")
+    cluster.api.patch("Network", "lan", {"spec": {"mtu": 1400}})
+    cluster.api.delete("DeviceClass", "lan")
+    node.run("sh", "-c", f"kill -KILL {pid}")
+
+    wait_ready(cluster, "lan")
+    assert check_new_pod(web, replicas) == 1400
+    assert {web.exec(name, "cat", "/sys/class/net/lan/mtu") for name in replicas} == {"1500\n"}
+
+
+def test_a_network_survives_an_upgrade_of_the_chart(cluster, web):
+    replicas, before = addresses(web, "web", "lan"), generated(cluster)
+
+    replace_release(cluster, {"agent.resources.requests.cpu": "70m", "controller.resources.requests.cpu": "70m"})
+
+    check_new_pod(web, replicas)
+    wait_ready(cluster, "lan")
+    assert generated(cluster) == before
+
+
+def test_a_network_survives_a_reinstall(cluster, web):
+    cluster.install(VALUES | {"uninstall.enabled": True}, "--wait")
+    before = generated(cluster)
+    scale(web, "web", 0)
+    web.until(lambda: not web.api.list("ResourceClaim"), "the claims are gone")
+
+    cluster.helm("uninstall", helm.NAME)
+    until(lambda: not release_pods(cluster), "the release's pods are gone")
+    assert not cluster.api.list("ResourceSlice", fieldSelector=f"spec.driver={DRIVER}")
+    cluster.install(VALUES, "--wait")
+
+    scale(web, "web", 3)
+    wait_connected(web, "lan", addresses(web, "web", "lan"))
+    wait_ready(cluster, "lan")
+    assert generated(cluster) == before
+
+
+def test_the_last_release_serves_the_generated_objects_and_the_next_upgrade_takes_them_back(cluster, web):
+    replicas, before = addresses(web, "web", "lan"), generated(cluster)
+
+    replace_release(cluster, {"image.tag": agent_image.RELEASED}, chart=agent_image.released_chart())
+    check_new_pod(web, replicas)
+
+    cluster.api.patch("Network", "lan", {"spec": {"mtu": 1300}})
+    replace_release(cluster, {})
+    wait_ready(cluster, "lan")
+    assert check_new_pod(web, replicas) == 1300
+    assert generated(cluster) == before
