@@ -13,7 +13,7 @@ from tests.cluster.harness.nodes.container_runtime import CONTAINERD, IS_CRIO, R
 from tests.cluster.harness.programs import other_runtimes
 from tests.cluster.harness.scenarios import mapped_guard, witness
 from tests.cluster.harness.session import require_root
-from tests.compat import releases
+from tests.compat import commits, releases
 
 pytestmark = pytest.mark.skipif(CONTAINERD == "1.7", reason="the kubelet needs containerd 2 for user namespaces")
 
@@ -98,7 +98,7 @@ def test_a_stale_guard_blocks_the_container_of_the_next_sandbox(case):
 def test_a_pod_of_0_1_3_restarts_after_the_upgrade_to_containerd_2_4(case, tmp_path):
     case.agent.settings.setdefault("singleCdiSpec", True)  # not the default of 0.1.3
     with contextlib.ExitStack() as stack:
-        with released_agent(case, releases.V0_1_3, tmp_path):
+        with released_agent(case, commits.V0_1_3, tmp_path):
             start(case, "red")
             case.running("red")
             stack.enter_context(containerd(case, "2.4"))

@@ -13,16 +13,8 @@ import pytest
 from hatchling.builders.wheel import WheelBuilder
 
 from tests.cluster.harness.programs import cache
+from tests.compat.commits import FIRST, LAST, SECOND, V0_1_1
 
-FIRST, SECOND = "4f65ea9a379985ce8bfae77da5ea26c1cfe21af1", "14ee1fc4c994bae3991938d48b713a6ad16801ea"
-V0_1_1, V0_1_2 = "cd14149860b19ba0fc075188f303b81882ed5c87", "f5d1af59bba879a36abe54d26b01f6e901acb47e"
-V0_1_3 = "0a05fd9149668f8a0c3ab3402f54f0f3d27db553"
-V0_1_4 = "1fecc2aea3666613b8c97e062a74fb63ffb6c985"
-V0_1_5 = "b2809ea5fbd0e43ec232e6236579b2d43953d2d0"
-V0_1_6 = "53786968d1c3b0bbeff6e58c1b2c3a332be6db37"
-V0_1_7 = "50aeabf22b6acca33b9cee37d7715b6b14db2ecc"
-LAST = V0_1_7
-"""The previous release: the only one that runs beside today's, and to which a rollback leads."""
 DISTRIBUTIONS = [
     "hookspecs",
     "core/allocator",

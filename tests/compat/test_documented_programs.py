@@ -10,7 +10,8 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from tests.compat.releases import LAST, check_out, create_environment
+from tests.compat.commits import LAST
+from tests.compat.releases import check_out, create_environment
 from tests.e2e.wheels import install_project
 
 pytestmark = pytest.mark.soak

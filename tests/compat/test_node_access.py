@@ -8,7 +8,8 @@ from dragoman.kubelet.environment import prepare_environment
 from dragoman_kit import netns
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
-from tests.compat.releases import V0_1_6, each_release
+from tests.compat.commits import V0_1_6
+from tests.compat.releases import each_release
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace

@@ -18,7 +18,8 @@ from dragoman.status.node_report.client import NodeReportClient
 from dragoman.status.node_report.report import NodeReportWriter
 from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from tests.compat.releases import LAST, each_release
+from tests.compat.commits import LAST
+from tests.compat.releases import each_release
 from tests.compat.stored import NETWORKS, RELEASES
 
 pytestmark = pytest.mark.variation

@@ -10,7 +10,8 @@ import uuid
 import pytest
 
 from dragoman_testkit.waiting import eventually
-from tests.compat.releases import LAST, V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, each_release
+from tests.compat.commits import LAST, V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6
+from tests.compat.releases import each_release
 from tests.e2e.trial import holds
 from tests.policy import packets
 from tests.policy.connections import Connection, Sockets, exchange, traffic

@@ -3,7 +3,8 @@
 import pytest
 
 from dragoman_testkit.waiting import eventually
-from tests.compat.releases import LAST, V0_1_6, each_release
+from tests.compat.commits import LAST, V0_1_6
+from tests.compat.releases import each_release
 from tests.e2e.setups import reallocation
 from tests.e2e.setups.reallocation import pass_on, reported_pod, start_first_pod
 from tests.e2e.workplace import workplace

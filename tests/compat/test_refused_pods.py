@@ -10,7 +10,8 @@ from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods._status import pod_spec
 from dragoman_testkit.sandbox.runtime import CreateContainerError
 from dragoman_testkit.waiting import eventually
-from tests.compat.releases import V0_1_7, each_release
+from tests.compat.commits import V0_1_7
+from tests.compat.releases import each_release
 from tests.e2e.setups.boots import new_boot
 from tests.policy import packets
 from tests.policy.sites import POLICIES, app, flows, make_site, pod, policy

@@ -11,8 +11,9 @@ import pytest
 from dragoman_testkit.sysfs import write_files
 from dragoman_testkit.waiting import eventually
 from plugins.rdma.tests import simulated_node
+from tests.compat.commits import LAST, V0_1_3, V0_1_4, V0_1_5, V0_1_6
 from tests.compat.recorders.options import OPTIONS, PODS, run_pods, wired_node
-from tests.compat.releases import LAST, V0_1_3, V0_1_4, V0_1_5, V0_1_6, each_release
+from tests.compat.releases import each_release
 from tests.compat.stored import TRAFFIC_CLASSES, WITH_OPTIONS, edited_copy, restore
 from tests.e2e.setups import numa_tokens
 from tests.e2e.setups.cdi_files import metadata_file, spec_classes

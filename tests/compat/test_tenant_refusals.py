@@ -12,7 +12,8 @@ from dragoman_multus._controller.settings import MultusSettings
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually
-from tests.compat.releases import V0_1_7, each_release
+from tests.compat.commits import V0_1_7
+from tests.compat.releases import each_release
 from tests.e2e.setups.boots import new_boot
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace

@@ -8,7 +8,8 @@ import pytest
 
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_testkit import objects
-from tests.compat.releases import V0_1_6, each_release
+from tests.compat.commits import V0_1_6
+from tests.compat.releases import each_release
 from tests.e2e.setups.boots import new_boot
 from tests.e2e.workplace import workplace
 from tests.objects.addresses import address_pool

@@ -12,7 +12,7 @@ from tests.cluster.harness.projects import multus
 from tests.cluster.harness.scenarios.flows import POLICY_CRD
 from tests.cluster.harness.session import require_root
 from tests.cluster.harness.tools import Failed, run
-from tests.compat.releases import V0_1_2, V0_1_7
+from tests.compat.commits import V0_1_2, V0_1_7
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 BOTH = pytest.mark.parametrize("version", [helm.VERSION_3, helm.VERSION])

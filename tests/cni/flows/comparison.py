@@ -19,7 +19,7 @@ from tests.cni.flows.probe import Flow
 from tests.cni.flows.scenarios import Link, Scenario
 from tests.cni.flows.topology import Machines, ip
 from tests.cni.reference import Plugins
-from tests.compat import releases
+from tests.compat import commits, releases
 
 _RETRY_SECONDS = (0.1, 1.2, 3, 10)
 """The kernel repeats a lost neighbour solicitation after a second."""
@@ -199,7 +199,7 @@ class Comparison:
 
 @contextlib.contextmanager
 def started(programs: Path, folder: Path) -> Iterator[Comparison]:
-    python = releases.create_environment(releases.V0_1_4, folder / "release")
+    python = releases.create_environment(commits.V0_1_4, folder / "release")
     with (
         topology.machines() as machines,
         running_attacher(machines["host"], sys.executable, folder / "leases") as current,

@@ -15,7 +15,7 @@ from packaging.markers import Marker
 
 from tests.cluster.harness.programs import cache, runtime
 from tests.cluster.harness.tools import again, run
-from tests.compat.releases import LAST
+from tests.compat.commits import LAST
 
 REPOSITORY = "dragoman.invalid/dragoman"
 STANDARD, EXTENDED = "standard", "extended"
