@@ -311,7 +311,8 @@ class Workload:
 
 def address_pool(name: str, cidr: object, *, exclude: Sequence[str] = (), **spec: object) -> Object:
     """Return an AddressPool with one range."""
-    pool = {"metadata": {"name": name}, "spec": {"ranges": [{"cidr": str(cidr), "exclude": list(exclude)}], **spec}}
+    only_range = {"cidr": str(cidr), **({"exclude": list(exclude)} if exclude else {})}
+    pool = {"metadata": {"name": name}, "spec": {"ranges": [only_range], **spec}}
     return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool"} | pool
 
 
