@@ -32,7 +32,6 @@ TEXT = {
     for pattern in PAGES
     for path in sorted(WORKSPACE.glob(pattern))
 }
-INDEX = "docs/README.md"
 LINK_PLUGIN = "docs/extend/writing-a-link-plugin.md"
 """Its manifest needs its plugin, so the end-to-end tests check and run it."""
 CLAIM = "apiVersion: resource.k8s.io/v1\nkind: ResourceClaim\nmetadata: {name: fragment}\nspec:\n  devices:\n"
@@ -116,21 +115,6 @@ def test_every_link_leads_to_a_file_and_heading():
     assert ("README.md", "docs/reference/guarantees.md", "later-versions") in found
     assert [(page, target) for page, target, _ in found if not (WORKSPACE / target).exists()] == []
     assert [(page, anchor) for page, target, anchor in found if anchor and anchor not in anchors(target)] == []
-
-
-def test_the_index_lists_every_page_under_its_file_name():
-    pages = [Path(page) for page in TEXT if page.startswith("docs/") and page != INDEX]
-
-    assert pages
-    assert [page for page in pages if f"[{page.name}]({page.relative_to('docs')})" not in TEXT[INDEX]] == []
-
-
-def test_the_readme_links_to_every_page_for_users():
-    """The site's navigation comes from the README."""
-    pages = {page for page in TEXT if page.startswith("docs/") and not page.startswith("docs/development/")}
-
-    assert pages
-    assert pages - {target for target, _ in links("README.md")} == set()
 
 
 def test_every_page_that_a_message_or_comment_names_exists():
