@@ -5,7 +5,7 @@ import pytest
 from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.policy_pods import DB, OTHER, OUTSIDE, WEB, on_ports
 from tests.policy import packets
-from tests.policy.sites import POLICIES, app, flows, make_site, pod, policy
+from tests.policy.sites import LAN, POLICIES, app, flows, make_site, pod, policy
 
 pytestmark = [pytest.mark.variation, pytest.mark.nftables]
 
@@ -21,8 +21,12 @@ def labelled(name, host, labels):
 
 
 async def lose_link(site, holder):
+    def has_addresses():
+        usable = packets.run(site.netns(holder), "ip", "-oneline", "address", "show", "up", "-tentative")
+        return all(f" {address}/" in usable for address in holder.addresses[LAN])
+
     packets.run(site.netns(holder), "ip", "link", "delete", "lan")
-    await eventually(lambda: "lan" in site.trial.pod_links(holder.name), "the link returns")
+    await eventually(has_addresses, "the link returns with its addresses")
 
 
 async def test_a_selected_pod_that_could_bypass_its_rules_waits_unless_it_runs_or_is_a_migrating_guest():

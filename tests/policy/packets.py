@@ -65,9 +65,13 @@ def open_socket(namespace, address, type_=socket.SOCK_DGRAM, port=0, protocol=0)
     namespace, device = namespace if isinstance(namespace, Vrf) else (namespace, "")
     with inside(namespace):
         made = socket.socket(family_of(address), type_ | socket.SOCK_NONBLOCK, protocol)
-    made.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, device.encode())
-    made.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, bool(port))
-    made.bind((address, port))
+    try:
+        made.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, device.encode())
+        made.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, bool(port))
+        made.bind((address, port))
+    except OSError:
+        made.close()  # The garbage collector's warning would fail another test.
+        raise
     return made
 
 
