@@ -57,4 +57,4 @@ def test_a_policy_crd_that_prunes_opens_a_misspelt_rule_and_is_named_by_convert_
             stored_keys()
         assert warnings() == [True, True]
     finally:
-        case.api.delete("CustomResourceDefinition", flows.POLICY_CRD)
+        case.api.delete_crds(flows.POLICY_CRD)

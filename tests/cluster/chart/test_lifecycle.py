@@ -137,6 +137,5 @@ def test_an_uninstall_removes_what_was_generated_and_nothing_else(release):
     assert api.list("AddressPool"), "the pools stay"
     assert [each for each in api.list("ClusterRole") if "dragoman" in each["metadata"]["name"]] == []
 
-    api.delete("CustomResourceDefinition", "configfragments.dragoman.dev")
-    until(lambda: not api.get("CustomResourceDefinition", "configfragments.dragoman.dev"), "the CRD is gone")
+    api.delete_crds("configfragments.dragoman.dev")
     assert release.cli("multus", "clean") == ""

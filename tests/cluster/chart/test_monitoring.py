@@ -275,12 +275,11 @@ def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, 
         exported = "".join(f"{name} {value}\n" for name, value in running.metrics().items())
         exported += case.agent.ask("metrics")
     finally:
-        case.api.delete("CustomResourceDefinition", flows.POLICY_CRD)
+        case.api.delete_crds(flows.POLICY_CRD)
         running.terminate()
         del case.node.parts["controller"]
         case.node.kubectl("delete", "addresspools", "monitored")
-        for plural in ("nodeconfigs", "clusterconfigs"):
-            case.api.delete("CustomResourceDefinition", f"{plural}.dragoman.dev")
+        case.api.delete_crds("nodeconfigs.dragoman.dev", "clusterconfigs.dragoman.dev")
     families = text_string_to_metric_families(exported)
     samples = [sample for family in families for sample in family.samples]
     relabelings = chart.objects["ServiceMonitor/dragoman-agent"]["spec"]["endpoints"][0]["relabelings"]

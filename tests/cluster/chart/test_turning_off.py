@@ -7,7 +7,6 @@ import pytest
 from tests.cluster.harness.nodes.cluster import run_helm
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.projects import multus
-from tests.cluster.harness.waiting import until
 
 pytestmark = multus.NEEDS_MUTATING_POLICIES
 PAGE = (helm.DEPLOY.parent / "docs" / "workloads" / "multus.md").read_text()
@@ -41,8 +40,7 @@ def test_the_documented_command_removes_a_rule_and_then_the_policies_and_rights(
     finally:
         command("uninstall", "off", "--no-hooks")
         if not had_crd:
-            node.api.delete("CustomResourceDefinition", multus.CRD)
-            until(lambda: not node.api.get("CustomResourceDefinition", multus.CRD), "the CRD is gone")
+            node.api.delete_crds(multus.CRD)
     fresh = helm.objects(helm.template(values, "--namespace=default", "--no-hooks", release="off"))
     del upgraded["Lease/dragoman-controller"]  # It is rendered only with a cluster.
     assert upgraded == fresh

@@ -24,8 +24,7 @@ def served(case):
     generated = ("deviceclasses,configfragments", "--selector=multus.dragoman.dev/driver", "--output=name")
     case.until(lambda: "multus." not in case.node.kubectl("get", *generated), "the generated objects are gone")
     case.agent.repair()
-    for name in added:
-        case.api.delete("CustomResourceDefinition", name)
+    case.api.delete_crds(*added)
 
 
 def reading(name, sysctls):

@@ -68,8 +68,7 @@ def upgraded(session_cluster):
     with multus.installed(cluster, VALUES):
         yield addresses
         case.close()
-    for name in (multus.CRD, flows.POLICY_CRD):
-        cluster.api.delete("CustomResourceDefinition", name)
+    cluster.api.delete_crds(multus.CRD, flows.POLICY_CRD)
     cluster.switch.ip(f"address delete {SWITCH}/24 dev uplink0")
 
 

@@ -20,4 +20,4 @@ def test_each_command_prints_what_the_page_shows(cluster):
     for command, shown in steps("On a cluster"):
         follow(command, shown, run)
     # The chart keeps it, and later modules expect a cluster without any.
-    cluster.kubectl("delete", "crd", multus.POLICY_CRD)
+    cluster.api.delete_crds(multus.POLICY_CRD)

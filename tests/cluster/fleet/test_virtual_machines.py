@@ -76,7 +76,7 @@ def whereabouts(cluster):
         return [each.count(f"dragoman/{DRIVER}/") for each in (ids, [r["spec"]["containerid"] for r in reservations])]
 
     yield kept
-    cluster.kubectl("delete", "crd", *crds)
+    cluster.api.delete_crds(*crds)
 
 
 def owner(kind, name="web", uid="1"):

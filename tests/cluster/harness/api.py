@@ -8,16 +8,19 @@ import json
 import ssl
 import threading
 import time
+from functools import partial
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
 
 from tests.cluster.harness.machines.spaces import Spaces
 from tests.cluster.harness.nodes import files
+from tests.cluster.harness.waiting import until
 
 Object = dict[str, Any]
 
 _DRA, _RBAC = "apis/resource.k8s.io/v1", "apis/rbac.authorization.k8s.io/v1"
+_CRD = "CustomResourceDefinition"
 _ADMISSION = "apis/admissionregistration.k8s.io/v1"
 _PLACES: dict[str, tuple[str, str, bool]] = {
     "Namespace": ("api/v1", "namespaces", False),
@@ -61,7 +64,7 @@ _PLACES: dict[str, tuple[str, str, bool]] = {
     "AddressReservation": ("apis/dragoman.dev/v1alpha1", "addressreservations", False),
     "DeviceTaintRule": (_DRA, "devicetaintrules", False),
     "ResourcePoolStatusRequest": ("apis/resource.k8s.io/v1alpha3", "resourcepoolstatusrequests", False),
-    "CustomResourceDefinition": ("apis/apiextensions.k8s.io/v1", "customresourcedefinitions", False),
+    _CRD: ("apis/apiextensions.k8s.io/v1", "customresourcedefinitions", False),
 }
 """Where a kind's objects are: group and version, plural, in a namespace or not."""
 
@@ -206,6 +209,23 @@ class Api:
         except ApiError as error:
             if error.code != http.HTTPStatus.NOT_FOUND:
                 raise
+
+    def delete_crds(self, *names: str) -> None:
+        """Delete CRDs, and wait until they are gone. Raises ``NotReached``."""
+        for name in names:
+            self.delete(_CRD, name)
+
+        def is_gone(name: str) -> bool:
+            # After a conflict with its own status, the API server's finalizer drops a CRD for five minutes,
+            # unless something else in the CRD changes.
+            try:
+                self.patch(_CRD, name, {"metadata": {"annotations": {"example.com/retry": str(int(time.time()) // 2)}}})
+            except ApiError as error:
+                return error.code == http.HTTPStatus.NOT_FOUND
+            return False
+
+        for name in names:
+            until(partial(is_gone, name), f"the CRD {name} is gone")
 
     def path(self, kind: str, name: str = "") -> str:
         """Return the path of a kind's objects, or of one."""

@@ -134,8 +134,7 @@ class Cluster:
         until(lambda: not self.api.within(helm.NAME).list("Pod"), "the release's pods are gone")
         crds = self.api.list("CustomResourceDefinition")
         names = {each["metadata"]["name"] for each in crds if each["spec"]["group"].endswith(_CHART_GROUPS)}
-        if left := sorted(names.difference(keep)):
-            self.kubectl("delete", "crd", *left)
+        self.api.delete_crds(*names.difference(keep))
 
 
 def run_helm(node: Node, *words: str, version: str = helm.VERSION) -> str:
