@@ -17,10 +17,7 @@ from tests.cluster.harness.programs import agent_image, build, helm
 from tests.cluster.harness.waiting import until
 from tests.docs.tutorial import follow, steps
 
-pytestmark = [
-    pytest.mark.extended,
-    pytest.mark.skipif(build.minor() < 36, reason="DRAExtendedResource is off by default before 1.36"),
-]
+pytestmark = pytest.mark.skipif(build.minor() < 36, reason="DRAExtendedResource is off by default before 1.36")
 
 PAGE = "docs/workloads/networks.md"
 LIMIT = "deviceclass.resource.kubernetes.io/"
@@ -205,6 +202,7 @@ def test_the_controller_may_give_no_class_an_extended_resource_name(cluster):
         update(cluster.api.bearing(token), "DeviceClass", "lan", "spec", {"extendedResourceName": "example.com/gpu"})
 
 
+@pytest.mark.extended
 def test_the_second_teams_network_quota_and_policy_hold(web, team):
     workers = addresses(team, "worker", "blue")
     assert [each.rpartition(".")[0] for each in workers.values()] == ["198.51.100"] * 2
@@ -229,6 +227,7 @@ def test_the_second_teams_network_quota_and_policy_hold(web, team):
     web.delete("outsider")
 
 
+@pytest.mark.extended
 def test_what_changes_while_the_controller_is_killed_is_made_up_for(cluster, web):
     replicas = addresses(web, "web", "lan")
     (controller,) = release_pods(cluster, "controller")
@@ -247,6 +246,7 @@ def test_what_changes_while_the_controller_is_killed_is_made_up_for(cluster, web
     assert {web.exec(name, "cat", "/sys/class/net/lan/mtu") for name in replicas} == {"1500\n"}
 
 
+@pytest.mark.extended
 def test_a_network_survives_an_upgrade_of_the_chart(cluster, web):
     replicas, before = addresses(web, "web", "lan"), generated(cluster)
 
@@ -257,6 +257,7 @@ def test_a_network_survives_an_upgrade_of_the_chart(cluster, web):
     assert generated(cluster) == before
 
 
+@pytest.mark.extended
 def test_a_network_survives_a_reinstall(cluster, web):
     cluster.install(VALUES | {"uninstall.enabled": True}, "--wait")
     before = generated(cluster)
@@ -274,6 +275,7 @@ def test_a_network_survives_a_reinstall(cluster, web):
     assert generated(cluster) == before
 
 
+@pytest.mark.extended
 def test_the_last_release_serves_the_generated_objects_and_the_next_upgrade_takes_them_back(cluster, web):
     replicas, before = addresses(web, "web", "lan"), generated(cluster)
 
