@@ -122,7 +122,7 @@ def test_every_page_that_a_message_or_comment_names_exists():
     texts = [path.read_text("utf-8") for pattern in patterns for path in WORKSPACE.glob(pattern)]
     named = {found for text in texts for found in re.findall(r"\b(docs/[\w/-]+\.md)(?:#([\w-]+))?", text)}
 
-    assert ("docs/operate/operate.md", "autoscalers") in named
+    assert "autoscalers" in {anchor for _, anchor in named}
     assert [page for page, _ in named if page not in TEXT] == []
     assert [(page, anchor) for page, anchor in named if anchor and anchor not in anchors(page)] == []
 

@@ -45,7 +45,8 @@ async def test_a_pinned_pod_with_a_distant_nic_is_warned(make_trial, tmp_path):
 
     await trial.until(lambda: trial.events("distant", "NumaMisaligned"), "the pod is warned")
     assert trial.events("distant", "NumaMisaligned") == [
-        "the exclusive CPUs of container app are on NUMA node 0, while net1 (0000:81:10.0) is on NUMA node 1"
+        "the exclusive CPUs of container app are on NUMA node 0, while net1 (0000:81:10.0) is on NUMA node 1; "
+        "check the kubelet's Topology Manager policy and the pod's NUMA token"
     ]
     assert not trial.events("near", "NumaMisaligned")
     assert not sockets(trial)

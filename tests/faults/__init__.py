@@ -1,1 +1,1 @@
-"""Causes every fault of the troubleshooting page, and checks that all signals name it and clear after the fix."""
+"""Causes the faults that operators meet, and checks that all signals name each and clear after the fix."""

@@ -36,18 +36,17 @@ class StandIn:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Fault:
-    """``script`` causes the fault, yields, and applies the fix that the page advises.
+    """``script`` causes the fault, yields, and applies the fix that the problem advises.
 
     Both status commands must show a problem with ``reason`` and all ``words``, and an event or condition must have the
-    words. ``events`` must each be in a further one. ``metrics`` must all be raised. ``entries`` are the page's
-    quotations that the row covers. ``hold``: seconds for which the product keeps the fault on purpose after the fix,
-    which the time to clear leaves out. ``lab``: it needs the emulated hardware.
+    words. ``events`` must each be in a further one. ``metrics`` must all be raised. ``hold``: seconds for which
+    the product keeps the fault on purpose after the fix, which the time to clear leaves out. ``lab``: it needs the
+    emulated hardware.
     """
 
     script: Script
     reason: str
     words: Sequence[str]
-    entries: Sequence[str]
     metrics: Sequence[str]
     events: Sequence[str] = ()
     instead: Mapping[str, StandIn] = field(default_factory=dict)
@@ -59,18 +58,15 @@ class Fault:
         return self.script.__name__
 
 
-def fault(
-    reason: str, *quoted: str, naming: Sequence[str] = (), covers: Sequence[str] = (), **fields: Any
-) -> Callable[[Script], Fault]:
+def fault(reason: str, *quoted: str, naming: Sequence[str] = (), **fields: Any) -> Callable[[Script], Fault]:
     """Make a row of a script.
 
-    ``quoted`` are the messages as the page has them, and ``covers`` its quotations that only a stand-in shows.
+    ``quoted`` are parts of the message, in which ``…`` stands for any text.
     ``naming``: what else the message must say so that the operator knows where to look.
     """
     words = [*(part.strip() for text in quoted for part in text.split("…")), *naming]
     fields["metrics"] = [fields.pop("metric", f'dragoman_problems{{reason="{reason}"}}'), *fields.pop("also", ())]
-    entries = [reason, *quoted, *covers, *fields.get("events", ())]
-    return lambda script: Fault(script=script, reason=reason, words=words, entries=entries, **fields)
+    return lambda script: Fault(script=script, reason=reason, words=words, **fields)
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,4 @@
-"""The table: every fault of ``docs/operate/troubleshooting.md``."""
+"""The table: the faults that an operator may meet, each with its cause and its fix."""
 
 from tests.faults.fault import Fault
 from tests.faults.rows import agent, bridges, configuration, devices, lost, pods, policy

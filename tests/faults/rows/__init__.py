@@ -1,1 +1,1 @@
-"""The rows of the table, one module for each section of the troubleshooting page."""
+"""The rows of the table, one module for each subject."""

@@ -208,7 +208,7 @@ async def required_plugin_is_missing(node):
     await node.restart(requiredPlugins=None)
 
 
-@fault("AgentDown", naming=["sandbox", "has exited"], covers=["no agent listens at"], instead=AGENT_DEAD)
+@fault("AgentDown", naming=["sandbox", "has exited"], instead=AGENT_DEAD)
 async def agent_is_killed(node):
     await agent_in_pod(node)
     await node.agent.kill()

@@ -209,7 +209,8 @@ async def test_lost_work_is_reported_and_repaired_with_the_link_in_place(world):
 
     assert world.calls == [("before_attach", "paint", "pod"), ("after_attach", "paint", "pod")]
     assert world.events("DeviceDrifted") == [
-        "device dummy0: link plugin paint found a change (the paint is gone); repairing it"
+        "device dummy0: link plugin paint found a change (the paint is gone); repairing it; "
+        "if this recurs, stop the program that makes the change"
     ]
     assert world.node.engine.problems() == {}
 

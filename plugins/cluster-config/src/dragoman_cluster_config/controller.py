@@ -37,6 +37,12 @@ from dragoman_kit.timestamps import format_time
 _T = TypeVar("_T")
 _BATCH_SECONDS: Final = 0.5
 """How long changes are gathered into one plan."""
+_ADVICE: Final = {
+    "Invalid": "correct the ClusterConfig",
+    "Conflicting": "change a nodeSelector so that no node matches both",
+    "Rejected": "see the status of those nodes' NodeConfigs",
+}
+"""The end of a warning event, by the reason of the condition ``Applied``."""
 _RECHECK_SECONDS: Final = 10.0
 """How long until a write is repeated if the plan still needs it, as when the object was deleted again at once."""
 
@@ -238,4 +244,5 @@ class Reconciler:
         if is_new and applied["reason"] not in {"Applied", "Progressing"}:
             self._logger.warning("ClusterConfig %s: %s", config.name, applied["message"])
             subject = {**kind, "name": config.name, "uid": config.raw["metadata"]["uid"]}
-            controllers.record_event(self._cluster, subject, applied["reason"], applied["message"], is_warning=True)
+            message = f"{applied['message']}; {_ADVICE[applied['reason']]}"
+            controllers.record_event(self._cluster, subject, applied["reason"], message, is_warning=True)

@@ -119,7 +119,9 @@ class _Reconciler:
         except ApiRefused as error:
             # NotFound and Conflict only mean that the cache is behind, so they are retried without a warning.
             if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):
-                notices.append(ServiceNotice("EndpointSliceRefused", f"an EndpointSlice cannot be written: {error}"))
+                advice = "check the namespace's quota and admission rules; the write is retried"
+                message = f"an EndpointSlice cannot be written: {error}; {advice}"
+                notices.append(ServiceNotice("EndpointSliceRefused", message))
             raise
         finally:
             self._warn(key, service, notices)

@@ -16,6 +16,7 @@ from dragoman_numa._alignment import ContainerCpus, mismatches
 from dragoman_numa._proto import kubelet_pb2 as messages
 
 _KUBELET_SECONDS: Final = 10
+_ADVICE: Final = "check the kubelet's Topology Manager policy and the pod's NUMA token"
 _THROTTLED_SECONDS: Final = 1
 """The pause after the kubelet has refused a call, because all its clients share a limit of 100 a second."""
 _RETRY_SECONDS: Final = 30
@@ -44,7 +45,7 @@ class NumaCheck:
             return Observation(repeat_after=_THROTTLED_SECONDS if is_throttled else _RETRY_SECONDS)
 
         message = "; ".join(mismatches(containers, nics, self._cpu_nodes))
-        events = (PodEvent(reason="NumaMisaligned", message=message),) if message else ()
+        events = (PodEvent(reason="NumaMisaligned", message=f"{message}; {_ADVICE}"),) if message else ()
         return Observation(events=events, repeat_after=_RENEW_SECONDS if containers else _RETRY_SECONDS)
 
     def _containers(self, pod: ObservePod) -> list[ContainerCpus]:

@@ -179,12 +179,14 @@ class ControllerHost:
         if self._election and self._election.bypassed:
             yield _NO_ELECTION
         if self._election and self._election.error:
-            yield ReportedProblem(reason="LeaseUnavailable", message=self._election.error)
+            advice = "check the API server, and that the controller may get, create and update leases"
+            yield ReportedProblem(reason="LeaseUnavailable", message=self._election.error, advice=advice)
         yield from broken_plugins(self._hooks.statuses())
         if self._leading:
             yield from reported_by_plugins(self._plugins)
+            advice = "if this lasts, see the controller's log, and check its permissions and that the CRDs exist"
             for plugin, reason in self._readiness.reasons().items():
-                yield ReportedProblem(reason="ControllerNotReady", message=f"{plugin}: {reason}")
+                yield ReportedProblem(reason="ControllerNotReady", message=f"{plugin}: {reason}", advice=advice)
 
     def _publish_problems(self) -> dict[str, str]:
         """Emit events for the plugins' problems, and return them as an annotation for the next write of the Lease."""

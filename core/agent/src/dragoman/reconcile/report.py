@@ -26,6 +26,8 @@ from dragoman.reconcile.decide import Action, Step
 from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
 from dragoman_hookspecs import AttachPending, Problem
 
+_REPAIRING = "repairing it; if this recurs, stop the program that makes the change"
+
 
 def _with_advice(problem: Problem) -> str:
     return "; ".join(filter(None, (problem.message, problem.advice)))
@@ -90,11 +92,11 @@ class Reporter:
 
     def drifted(self, row: AllocationRow, differences: str) -> None:
         """Report that settings were changed. After a quick repair, only this shows that it happened."""
-        self._warn(row, "DeviceDrifted", f"it was changed {drift_place(row)} ({differences}); repairing it")
+        self._warn(row, "DeviceDrifted", f"it was changed {drift_place(row)} ({differences}); {_REPAIRING}")
 
     def link_drifted(self, row: AllocationRow, plugin: str, difference: str) -> None:
         """Report that the work of a link plugin was changed."""
-        self._warn(row, "DeviceDrifted", f"link plugin {plugin} found a change ({difference}); repairing it")
+        self._warn(row, "DeviceDrifted", f"link plugin {plugin} found a change ({difference}); {_REPAIRING}")
 
     def verified(self, row: AllocationRow, problems: Sequence[Problem]) -> None:
         """Store the problems that the device's manager finds now, and report those that are new."""

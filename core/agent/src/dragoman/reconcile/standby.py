@@ -24,7 +24,10 @@ async def mute(context: EngineContext, row: AllocationRow, attachment: Attachmen
     try:
         await context.links.set_muted(attachment.netns, row.interface, muted=True)
     except DeviceError as error:
-        message = f"{row.interface} may draw the traffic of the pod that still has its addresses: {error}"
+        message = (
+            f"{row.interface} may draw the traffic of the pod that still has its addresses: {error}; "
+            "before the next migration, check that the node's kernel has NF_TABLES_INET and NF_TABLES_ARP"
+        )
         logger.bind(pod=attachment.sandbox.label).warning("{}", message)
         context.events.enqueue(Event.on_pod(attachment.sandbox, "LinkNotMuted", message))
 

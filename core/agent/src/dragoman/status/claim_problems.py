@@ -100,7 +100,7 @@ class ClaimProblems:
         for uid, worker in self._workers.items():
             if not worker.reporter.problems:  # otherwise the cause is reported already, as a problem of the claim
                 for reason in worker.reporter.waiting.values():
-                    advice = "see the pod's events"
+                    advice = "see the pod's events; pods that need a link at the same time need a ResourceClaimTemplate"
                     yield ReportedProblem(
                         reason="PodWaiting", message=reason, advice=advice, facts=Facts(claim_uid=uid)
                     )

@@ -44,7 +44,7 @@ PLUGIN_PROBLEMS: Mapping[PluginState, tuple[str, str]] = {
     PluginState.INVALID_SETTINGS: ("InvalidSettings", "correct its section in the settings"),
     PluginState.FAILED: ("PluginFailed", "upgrade or uninstall it, or add it to blockedPlugins"),
     PluginState.INCOMPATIBLE: ("PluginFailed", "install a version that supports this agent"),
-    PluginState.DUPLICATE: ("PluginFailed", ""),
+    PluginState.DUPLICATE: ("PluginFailed", "that takes effect at the next start"),
 }
 """For each state of a plugin that is a problem: the problem's reason, and the advice."""
 

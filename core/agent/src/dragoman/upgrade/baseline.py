@@ -12,6 +12,7 @@ from dragoman_kit.reports import ReportedProblem
 
 BLOCKED = "UpgradeBlocked"
 """The reason under which both agents report that the new one does not take over."""
+FIX_OR_ROLL_BACK = "remove that cause, or roll the update back; the old agent goes on serving"
 
 _WORKING = frozenset({"loaded", "disabled", "degraded"})
 """The states of a plugin that could be loaded."""
@@ -138,4 +139,5 @@ def failing_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[R
     used = {before.name for before in old.plugins if before.state in {"loaded", "disabled"} and _is_used(before, old)}
     for plugin in plugins:
         if plugin.state == "degraded" and plugin.name in used:
-            yield ReportedProblem(reason="PluginFailing", message=f"plugin {plugin.name} fails: {plugin.reason}")
+            message = f"plugin {plugin.name} fails: {plugin.reason}"
+            yield ReportedProblem(reason="PluginFailing", message=message, advice=FIX_OR_ROLL_BACK)

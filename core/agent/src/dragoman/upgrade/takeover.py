@@ -37,7 +37,7 @@ from dragoman.settings.paths import control_socket
 from dragoman.status.inspector import Inspector
 from dragoman.upgrade import baseline
 from dragoman.upgrade.attempts import Attempts, FailedAttempt
-from dragoman.upgrade.baseline import BLOCKED, Baseline, KnownPlugin
+from dragoman.upgrade.baseline import BLOCKED, FIX_OR_ROLL_BACK, Baseline, KnownPlugin
 from dragoman.upgrade.candidate import CandidateChecks, moved_paths
 from dragoman.upgrade.coordinator import Handover, OldAgent
 from dragoman.upgrade.namespace_check import CheckedLockRequest, NamespaceMismatch
@@ -180,7 +180,7 @@ class Takeover:
             try:
                 old_agent = await self._request.ask()
             except NamespaceMismatch as error:
-                problems = [ReportedProblem(reason=_NAMESPACES, message=str(error))]
+                problems = [ReportedProblem(reason=_NAMESPACES, message=str(error), advice=FIX_OR_ROLL_BACK)]
             else:
                 count = failure.count + 1 if failure else 1
                 self._begin(_Attempt(old=old, predecessor=predecessor, agent=identity, count=count))
@@ -193,7 +193,7 @@ class Takeover:
     async def _plugin_objections(self, predecessor: Predecessor) -> list[ReportedProblem]:
         request = CheckTakeover(namespaces=await predecessor.pod_namespaces())
         objections = await self._inspector.hooks.link_plugins.check_takeover(request)
-        return [ReportedProblem(reason="PluginFailing", message=objection) for objection in objections]
+        return [ReportedProblem(reason="PluginFailing", message=text, advice=FIX_OR_ROLL_BACK) for text in objections]
 
     def _begin(self, attempt: _Attempt) -> None:
         self._show(())
@@ -222,10 +222,13 @@ class Takeover:
         if error := self._live.file_error:
             yield ReportedProblem(reason="SettingsRefused", message=error, advice="correct the settings")
         if error := self._live.node_config_error:
-            yield ReportedProblem(reason="InvalidSpec", message=f"the NodeConfig is rejected: {error}")
+            advice = "correct it, or the ClusterConfig from which it comes"
+            yield ReportedProblem(reason="InvalidSpec", message=f"the NodeConfig is rejected: {error}", advice=advice)
 
     def _no_handover(self, error: DragomanError) -> ReportedProblem:
-        advice = "" if is_listening(self._socket) else "set paths.runDir (chart: host.runDir) to that agent's"
+        advice = "set paths.runDir (chart: host.runDir) to that agent's"
+        if is_listening(self._socket):
+            advice = "if this lasts, see that agent's log; running pods keep their devices if you stop it"
         return ReportedProblem(reason="NoHandover", message=f"another agent runs on this node: {error}", advice=advice)
 
     # --- after the handover ------------------------------------------------------------------------------------------

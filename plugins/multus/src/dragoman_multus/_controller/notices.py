@@ -62,7 +62,8 @@ def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:
         yield from events.by_reason(notes).items()
         if unused := sorted(set(pod.limits) - request.resources):
             message = f"its limit for {', '.join(unused)} was removed, but none of its networks gives it such a device"
-            yield "ResourceLimitRemoved", message
+            advice = "add the network of that resource to its annotation, or remove the limit"
+            yield "ResourceLimitRemoved", f"{message}: {advice}"
 
     # ``text.networks`` is the annotation at the pod's creation. Since then, a webhook may have added networks for
     # Multus (``for_multus``), or the pod's owner may have edited the annotation (``requested``).

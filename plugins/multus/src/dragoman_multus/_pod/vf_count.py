@@ -98,5 +98,6 @@ def _first_late_link(attached: Sequence[Network]) -> Network | None:
 
 
 def _with_risk(claim: Claim, lack: str, why: str) -> Claim:
-    note = ShortNodeRisk("", f"one node with {lack} can keep the pod from being scheduled anywhere, because {why}")
+    risk = f"one node with {lack} can keep the pod from being scheduled anywhere, because {why}"
+    note = ShortNodeRisk("", f"{risk}; if the scheduler times out, keep the pod off that node with a nodeSelector")
     return replace(claim, notes=(*claim.notes, note))

@@ -91,5 +91,5 @@ def _notices(
 
     for finding in findings:
         if pod := finding.pod:
-            message = f"{KIND} {policy.name} selects this pod, but {finding.message}"
+            message = f"{KIND} {policy.name} selects this pod, but {finding.message}; {finding.advice}"
             yield Notice("v1", "Pod", pod.namespace, pod.name, pod.uid, finding.reason, message)

@@ -113,7 +113,8 @@ def _watch(read: Callable[[], Overview], interval: float, output: str) -> None:
         try:
             overview = read()
         except DragomanError as error:
-            overview = Overview(problems=(ReportedProblem(reason="Unreachable", message=str(error)),))
+            advice = "remove the cause, or wait: the command keeps trying"
+            overview = Overview(problems=(ReportedProblem(reason="Unreachable", message=str(error), advice=advice),))
 
         if overview != shown:
             if output == "table" and sys.stdout.isatty():

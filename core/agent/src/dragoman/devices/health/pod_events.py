@@ -58,5 +58,6 @@ def _event(sandbox: Sandbox, outage: DeviceOutage) -> Event:
     if outage.ended:
         event = Event.on_pod(sandbox, "DeviceRecovered", f"device {outage.device} was down {outage.period}{why}")
     else:
-        event = Event.on_pod(sandbox, "DeviceUnhealthy", f"device {outage.device} is unhealthy{why}")
+        message = f"device {outage.device} is unhealthy{why}; dragoman status --cluster says what to check on the node"
+        event = Event.on_pod(sandbox, "DeviceUnhealthy", message)
     return replace(event, warning=not outage.ended, annotations=tuple(outage.annotations().items()))

@@ -228,7 +228,7 @@ async def report_exit(settings: Settings, error: DragomanError, driver: str = ""
     with contextlib.suppress(DragomanError, TimeoutError):
         async with asyncio.timeout(_EXIT_TIMEOUT), KubeClient(access, threads=2) as client:
             events = EventWriter(client, clock, driver=driver, node=node)
-            events.enqueue(problem_event(node_subject(node), problem.reason, problem.message))
+            events.enqueue(problem_event(node_subject(node), problem.reason, str(problem)))
             writer = NodeReportWriter(NodeReportClient(client, node=node, driver=driver), clock, lambda: settings)
             await writer.write_candidate([problem])
             if writer.problem is None:

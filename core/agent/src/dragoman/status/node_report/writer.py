@@ -252,7 +252,8 @@ class NodeStatusWriter:
         # A new failure to apply the NodeConfig also gets an event.
         if applied.status == "False" and applied not in old:
             subject = Subject(kind=NODE_CONFIG, namespace="", name=metadata.name, uid=metadata.uid)
-            self._enqueue(Event(subject=subject, reason=applied.reason, message=applied.message))
+            message = f"{applied.message}; dragoman status {live.now.node} says what to do"
+            self._enqueue(Event(subject=subject, reason=applied.reason, message=message))
 
     def _not_applied(self) -> tuple[str, str]:
         """Return the reason and the message why the NodeConfig is not fully applied. The message is "" if it is."""
