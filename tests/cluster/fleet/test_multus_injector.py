@@ -13,7 +13,7 @@ from tests.cluster.harness.projects.multus import NETWORKS, STATUS, annotated, d
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 
-PAGE = helm.DEPLOY.parent / "docs" / "workloads" / "multus.md"
+PAGE = helm.DEPLOY.parent / "docs" / "reference" / "multus.md"
 LAN = {"type": "macvlan", "master": "uplink0", "ipam": {"type": "whereabouts", "range": "198.18.0.0/24"}}
 ZONE = "example.com/zone"
 

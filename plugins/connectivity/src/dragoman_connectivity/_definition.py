@@ -35,7 +35,7 @@ class Definition:
 
 
 def class_name(name: str) -> str:
-    """Return the DeviceClass of the definition ``namespace/name``, as docs/workloads/multus.md specifies it."""
+    """Return the DeviceClass of the definition ``namespace/name``, as docs/reference/multus.md specifies it."""
     return f"multus.{name.replace('/', '.')}"
 
 

@@ -1,7 +1,7 @@
 """Notes on the parts of a pod's spec that behave differently under Dragoman than under Multus.
 
 They depend on when the links arrive, or on who allocates them. Each function in ``_CHECKS`` looks at one such part, and
-docs/workloads/multus.md has the same list. The pod may come from a file, so any part of it may be malformed.
+docs/reference/multus.md has the same list. The pod may come from a file, so any part of it may be malformed.
 """
 
 from __future__ import annotations

@@ -127,7 +127,7 @@ INJECTOR: Final = (
         "annotation still holds. It lacks /etc/podnetinfo, user-defined injections, and the limit for a resource that "
         "is not the link itself, such as a shared RDMA device."
     ),
-    "Write those into the manifest; docs/workloads/multus.md#network-resources-injector has the volume.",
+    "Write those into the manifest; docs/reference/multus.md#network-resources-injector has the volume.",
 )
 MUTATING_WEBHOOK: Final = (
     (

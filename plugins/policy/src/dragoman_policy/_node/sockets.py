@@ -3,6 +3,10 @@
 Network policy needs that for connections that are older than the pod's first rules, because conntrack has not seen them
 begin. The evidence is the pod's listening ports, TCP's byte counters, and whether a port is in the range that clients
 use.
+
+The direction stays unknown for TCP that the pod forwards, which then stalls unless both directions are allowed. It can
+be unknown or wrong if a server has closed its listener and its port is 32768 or higher. For UDP between two ports on
+the same side of that limit, the end that sends first counts as the client.
 """
 
 from __future__ import annotations
