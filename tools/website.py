@@ -2,7 +2,7 @@
 """Build the Markdown pages into a searchable site with Sphinx. A broken link fails the build.
 
 The pages are written for GitHub. This copies them to a source folder and adds what a site needs: navigation from the
-README's lists, a page for each linked file or folder, and the API reference.
+folders, a page for each linked file or folder, and the API reference.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import re
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 WORKSPACE = Path(__file__).resolve().parent.parent
@@ -21,8 +21,20 @@ _LINK = re.compile(r"\]\((?!https?:)([^)#]+)(#[^)]*)?\)")
 """A relative Markdown link. The groups are its path and its fragment."""
 _STATE_DIAGRAM = re.compile(r"```mermaid\nstateDiagram-v2\n(.*?)```\n", re.DOTALL)
 _LANGUAGES = {".py": "python", ".yaml": "yaml", ".json": "json", ".toml": "toml"}
-_API_SECTION = "Reference"
-"""The API reference joins the last group of the navigation whose caption begins with this."""
+_NAVIGATION = {
+    "Start": ("docs/start/tutorial.md", "docs/start/concepts.md", "docs/start/sandbox.md", "docs/start/*.md"),
+    "Workloads": ("docs/workloads/networks.md", "docs/workloads/requests.md", "docs/workloads/*.md"),
+    "Migrate": ("docs/migrate/migrating-from-multus.md", "docs/migrate/*.md"),
+    "Operate": ("docs/operate/*.md",),
+    "Reference": ("docs/reference/*.md", "CHANGELOG.md", "SECURITY.md"),
+    "Plugins": ("plugins/*/README.md",),
+    "Extend": ("docs/extend/writing-a-manager.md", "docs/extend/writing-*.md", "docs/extend/*.md"),
+    "Plugin API": ("docs/extend/hooks/*.md", "hookspecs/README.md", "core/*/README.md"),
+    "Development": ("CONTRIBUTING.md", "docs/development/*.md", "tests/README.md"),
+}
+"""The glob patterns of each group's pages, by caption. A page stands where it first matches."""
+_API_GROUP = "Plugin API"
+"""The group that ends with the API reference."""
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -54,9 +66,12 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 def sources(root: Path) -> dict[str, str]:
     """Return the text of each file for the source folder, by name. Raises ``FileNotFoundError`` for a broken link."""
-    # Follow the links from the README, to find all pages, files and folders that belong to the site.
+    groups = navigation(root)
+    listed = {root / "README.md", *(page for pages in groups.values() for page in pages)}
+
+    # Follow the links, to find the other pages, files and folders that belong to the site.
     texts: dict[Path, str] = {}
-    pending = [root / "README.md"]
+    pending = sorted(listed)
     while pending:
         path = pending.pop()
         if path not in texts:
@@ -65,9 +80,6 @@ def sources(root: Path) -> dict[str, str]:
                 pending += _targets(path, texts[path])
 
     # Adapt each page for Sphinx, which fails on one that is neither in the navigation nor marked as outside it.
-    readme = root / "README.md"
-    sections = navigation(readme, texts[readme])
-    listed = {readme, *(page for pages in sections.values() for page in pages)}
     files = {}
     for path, text in texts.items():
         page = _with_graphs(_relinked(root, path, text)) if _has_links(path) else text
@@ -75,41 +87,18 @@ def sources(root: Path) -> dict[str, str]:
         files[_name(root, path)] = _front_matter(path) + page if is_outside_navigation else page
 
     # Append the navigation to the first page.
-    reference_captions = [caption for caption in sections if caption.startswith(_API_SECTION)]
-    api_caption = reference_captions[-1] if reference_captions else None
-    for caption, pages in sections.items():
-        files["index.md"] += _toctree(root, caption, pages, with_api=caption == api_caption)
+    for caption, pages in groups.items():
+        files["index.md"] += _toctree(root, caption, pages)
     return files
 
 
-def navigation(readme: Path, text: str) -> dict[str, dict[Path, str]]:
-    """Return the navigation: the pages that the README lists, with their titles, by the caption of their group."""
-    # Each "###" heading below "## Documentation", with the text up to the next heading.
-    documentation = text.partition("## Documentation")[2]
-    parts = re.findall(r"^### (.*)\n((?s:.*?))(?=^#|\Z)", documentation, re.MULTILINE)
-    groups = []
-    for heading, body in parts:
-        groups += _groups(heading, body)
-
-    sections = {}
-    for caption, group_text in groups:
-        # The pattern skips links with a "#", because a section of a page gets no entry of its own.
-        links = re.findall(r"\[([^]]*)\]\(([^)#]*)\)", group_text)
-        sections[caption] = {_target(readme, link): title for title, link in links}
-
-    # The pages for contributors that the README does not list join the last group.
-    for page in sorted(readme.parent.glob("docs/development/*.md")):
-        last_caption, _ = groups[-1]
-        first_line = page.read_text("utf-8").partition("\n")[0]
-        sections[last_caption].setdefault(page, first_line.removeprefix("# "))
-    return sections
-
-
-def _groups(caption: str, text: str) -> list[tuple[str, str]]:
-    """Return each row of a part's table under its label, or the whole part if it has no table."""
-    # A row is "| label | [title](link), … |".
-    rows = re.findall(r"^\| (.*?) \| (\[.*) \|$", text, re.MULTILINE)
-    return [(f"{caption} · {label}", links) for label, links in rows] or [(caption, text)]
+def navigation(root: Path) -> dict[str, list[Path]]:
+    """Return the pages of each group that has any, by caption."""
+    groups = {}
+    for caption, patterns in _NAVIGATION.items():
+        if pages := [page for pattern in patterns for page in sorted(root.glob(pattern))]:
+            groups[caption] = list(dict.fromkeys(pages))
+    return groups
 
 
 def api_modules() -> list[str]:
@@ -215,9 +204,9 @@ def _with_graphs(text: str) -> str:
     return _STATE_DIAGRAM.sub(replace, text)
 
 
-def _toctree(root: Path, caption: str, pages: Mapping[Path, str], *, with_api: bool) -> str:
-    entries = [f"{title} <{_name(root, page)}>" for page, title in pages.items()]
-    if with_api:
+def _toctree(root: Path, caption: str, pages: Sequence[Path]) -> str:
+    entries = [_name(root, page) for page in pages]
+    if caption == _API_GROUP:
         entries.append("api/index")
     return "\n".join(["\n```{toctree}", ":hidden:", f":caption: {caption}", "", *entries, "```\n"])
 
