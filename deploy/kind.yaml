@@ -1,4 +1,4 @@
-# The README's cluster. Three nodes, so that traffic between pods crosses the second network.
+# The tutorial's cluster. Three nodes, so that traffic between pods crosses the second network.
 apiVersion: kind.x-k8s.io/v1alpha4
 kind: Cluster
 name: dragoman

@@ -1,11 +1,11 @@
-# Runs the README's commands for kind. It depends on public registries, so no release waits for it.
+# Runs the tutorial's commands for kind. It depends on public registries, so no release waits for it.
 name: kind
 
 on:
   push:
     branches: [main]
   pull_request:
-    paths: [README.md, "deploy/**", .github/workflows/kind.yml]
+    paths: [docs/start/tutorial.md, "deploy/**", .github/workflows/kind.yml]
   schedule:
     - cron: "17 4 * * 1"
   workflow_dispatch:
@@ -18,7 +18,7 @@ defaults:
     shell: bash
 
 jobs:
-  readme:
+  tutorial:
     runs-on: ubuntu-24.04  # has Docker, kubectl and Helm
     timeout-minutes: 30
     steps:
@@ -28,16 +28,18 @@ jobs:
         with: {go-version: stable, cache: false}
       - name: Install kind
         run: go install sigs.k8s.io/kind@v0.33.0
-      - name: Run the README's commands
-        id: readme
+      - name: Run the tutorial's commands
+        id: tutorial
         run: |
-          commands=$(sed -n '/^## On a kind cluster$/,/^## /s/^\$ //p' README.md)
-          bash -euxo pipefail -c "${commands:?the README has no commands for kind}"
-      - name: Check that each replica reaches the others on net1
+          commands=$(sed -n '/^## On a kind cluster$/,/^## /s/^\$ //p' docs/start/tutorial.md)
+          bash -euxo pipefail -c "${commands:?the tutorial has no commands for kind}"
+      - name: Check that the replicas on a Network reach each other
         run: |
+          kubectl apply -f deploy/examples/network.yaml
+          kubectl rollout status deployment/web --timeout 5m
           addresses=$(kubectl get resourceclaims --output 'jsonpath={.items[*].status.devices[*].networkData.ips[*]}')
           test "$(wc -w <<<"$addresses")" = 3
-          for pod in $(kubectl get pods --selector app=backup --output name); do
+          for pod in $(kubectl get pods --selector app=web --output name); do
             for address in $addresses; do
               kubectl exec "$pod" -- ping -c 1 "${address%/*}"
             done

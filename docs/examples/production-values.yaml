@@ -1,4 +1,5 @@
-# Chart values for production. Each section of docs/start/production.md explains some of them.
+# Chart values for production; see docs/start/production.md. The namespace backup gets VLAN 100 on bond0.
+# The class needs an AddressPool named storage. A Network can replace the class, the pool and the macvlan settings.
 image:
   repository: registry.example.com/dragoman
 host:

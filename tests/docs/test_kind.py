@@ -1,4 +1,4 @@
-"""The kind workflow runs the README's commands, and those fit the chart and the cluster's file."""
+"""The kind workflow runs the tutorial's commands, and those fit the chart and the cluster's file."""
 
 import re
 import shlex
@@ -9,7 +9,8 @@ import yaml
 
 from tests.docs.tutorial import WORKSPACE
 
-README = (WORKSPACE / "README.md").read_text("utf-8")
+PAGE = "docs/start/tutorial.md"
+TUTORIAL = (WORKSPACE / PAGE).read_text("utf-8")
 
 
 def load(path):
@@ -18,12 +19,13 @@ def load(path):
 
 @pytest.fixture
 def run_workflow(tmp_path):
-    """Run the workflow's step on a README. In place of the real programs, it finds scripts that print their calls."""
-    steps = load(".github/workflows/kind.yml")["jobs"]["readme"]["steps"]
-    (script,) = [step["run"] for step in steps if step.get("id") == "readme"]
+    """Run the workflow's step on a tutorial. In place of the real programs, it finds scripts that print their calls."""
+    steps = load(".github/workflows/kind.yml")["jobs"]["tutorial"]["steps"]
+    (script,) = [step["run"] for step in steps if step.get("id") == "tutorial"]
 
-    def run(readme, failing=None):
-        (tmp_path / "README.md").write_text(readme, "utf-8")
+    def run(tutorial, failing=None):
+        (tmp_path / PAGE).parent.mkdir(parents=True)
+        (tmp_path / PAGE).write_text(tutorial, "utf-8")
         for name in ("docker", "helm", "kind", "kubectl"):
             (tmp_path / name).write_text(f'#!/bin/sh\necho {name} "$@"\nexit {int(name == failing)}\n')
             (tmp_path / name).chmod(0o755)
@@ -35,12 +37,12 @@ def run_workflow(tmp_path):
     return run
 
 
-def test_the_workflow_runs_the_readmes_block_from_its_first_command_to_its_last(run_workflow):
-    (block,) = re.findall(r"```console\n(\$ kind create .*?)```", README, re.DOTALL)
+def test_the_workflow_runs_the_tutorials_block_from_its_first_command_to_its_last(run_workflow):
+    (block,) = re.findall(r"```console\n(\$ kind create .*?)```", TUTORIAL, re.DOTALL)
     assert "\\\n" not in block, "the workflow takes only the lines that start with a prompt"
     commands = [shlex.split(line, comments=True) for line in re.findall(r"(?m)^\$ (.*)", block)]
 
-    done = run_workflow(README)
+    done = run_workflow(TUTORIAL)
 
     assert done.returncode == 0, done.stderr
     calls = [line.split() for line in done.stdout.splitlines()]
@@ -48,20 +50,20 @@ def test_the_workflow_runs_the_readmes_block_from_its_first_command_to_its_last(
 
 
 def test_the_workflow_stops_at_a_command_that_fails(run_workflow):
-    done = run_workflow(README, failing="helm")
+    done = run_workflow(TUTORIAL, failing="docker")
 
     assert done.returncode != 0
-    assert done.stdout.splitlines()[-1].startswith("helm install")
+    assert done.stdout.splitlines()[-1].startswith("docker network create")
 
 
-def test_the_workflow_fails_if_the_readme_has_no_such_section(run_workflow):
+def test_the_workflow_fails_if_the_tutorial_has_no_such_section(run_workflow):
     assert run_workflow("# Dragoman\n").returncode != 0
 
 
-def test_the_readme_loads_the_charts_default_image_into_the_cluster_that_it_created():
+def test_the_tutorial_loads_the_charts_default_image_into_the_cluster_that_it_created():
     image = load("deploy/chart/values.yaml")["image"]
     name = f"{image['repository']}:{load('deploy/chart/Chart.yaml')['appVersion']}"
 
-    assert f" --tag {name} " in README
-    assert f"$ kind load docker-image --name {load('deploy/kind.yaml')['name']} {name}\n" in README
+    assert f" --tag {name} " in TUTORIAL
+    assert f"$ kind load docker-image --name {load('deploy/kind.yaml')['name']} {name}\n" in TUTORIAL
     assert image["pullPolicy"] == "IfNotPresent"

@@ -15,11 +15,11 @@ from loguru import logger
 
 from dragoman.cli.main import main
 from dragoman_testkit.sandbox.demo._network import DEPLOYMENT, NETWORK
+from tests.docs import tutorial
 
 WORKSPACE = Path(__file__).resolve().parents[2]
 PAGES = (
     "*.md",
-    "docs/*.md",
     "docs/*/*.md",
     "docs/extend/hooks/*.md",
     "hookspecs/*.md",
@@ -152,10 +152,10 @@ def test_the_readmes_example_is_the_one_that_runs_in_the_sandbox_and_in_the_demo
     assert list(yaml.safe_load_all(example)) == [NETWORK, DEPLOYMENT]
 
 
-def test_the_example_for_kind_is_the_one_that_runs_on_real_nodes():
-    _comment, _, example = (WORKSPACE / "deploy/examples/multus.yaml").read_text("utf-8").partition("\n")
+def test_the_readmes_commands_are_the_first_of_the_tutorial_which_runs_in_the_sandbox():
+    in_readme = [command for command, _ in tutorial.readme_commands()]
 
-    assert blocks("docs/start/kind.md", "yaml") == [example]
+    assert in_readme == [command for command, _ in tutorial.steps("In the sandbox")[:2]]
 
 
 def test_every_command_and_option_on_a_page_exists(program):

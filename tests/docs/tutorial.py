@@ -31,7 +31,7 @@ def commands(block):
 
 
 def readme_commands():
-    """Return what the README has a reader type into a running sandbox before the tutorial, with its output."""
+    """Return what the README has a reader type into a running sandbox, with its output."""
     found = re.findall(r"(?m)^\$ (dragoman sandbox \w.*)\n(.*)", (WORKSPACE / "README.md").read_text("utf-8"))
     # The README's pool may hand out any address, also the one that is fixed in the tutorial.
     return [(command, re.sub(r"192\.0\.2\.\d+", "…", shown)) for command, shown in found]

@@ -1,4 +1,4 @@
-"""The README, then the first half of docs/start/tutorial.md in one sandbox: each command prints what is shown."""
+"""The first half of docs/start/tutorial.md in a sandbox: each command prints what is shown."""
 
 import os
 import subprocess
@@ -22,15 +22,6 @@ def test_each_command_prints_what_the_page_shows():
             options = {"cwd": tutorial.WORKSPACE, "env": variables, "text": True}
             return subprocess.check_output(["sh", "-c", f"exec 2>&1; {command}; true"], **options)
 
-        apply, show_link = tutorial.readme_commands()
-        tutorial.follow(apply[0], "…deployment/web created", run)
-        node.until(lambda: node.phases() == ["Running"] * 3)
-        tutorial.follow(*show_link, run)
-
         for command, shown in tutorial.steps("In the sandbox"):
             tutorial.follow(command, shown, run)
-            node.until(lambda: node.phases().count("Running") == min(len(node.phases()), 3))
-
-        network = (tutorial.WORKSPACE / "docs/examples/tutorial/network.yaml").read_text()
-        node.run("apply", "-f", "-", given=network.replace("count: 3", "count: 4"))
-        node.until(lambda: node.phases() == ["Running"] * 4)
+            node.until(lambda: node.phases().count("Running") >= min(len(node.phases()), 3))

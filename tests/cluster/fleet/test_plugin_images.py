@@ -27,7 +27,7 @@ IMAGE = "dragoman-serial"
 
 
 def documented_command(start):
-    (line,) = re.findall(rf"(?m)^\$ ({start} .*)", (agent_image.WORKSPACE / "docs/start/kind.md").read_text())
+    (line,) = re.findall(rf"(?m)^\$ ({start} .*)", (agent_image.WORKSPACE / "docs/start/tutorial.md").read_text())
     return shlex.split(line, comments=True)
 
 

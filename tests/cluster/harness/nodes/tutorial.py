@@ -19,7 +19,7 @@ _IMAGE = f"{agent_image.REPOSITORY}:{agent_image.STANDARD}"
 _LINK = "uplink0"
 INSTRUCTIONS = f"""The nodes share a network on their link {_LINK}. There is no registry, but they have {_IMAGE}.
 The copies of the tutorial's files use that link and that image.
-Next: python -m tests.cluster shell, and there step 5 of docs/start/tutorial.md with --values local.yaml"""
+Next: python -m tests.cluster shell, and there step 6 of docs/start/tutorial.md with --values local.yaml"""
 
 
 def write(disk: Path) -> None:
