@@ -1,6 +1,6 @@
 """The one reader and writer of YAML and JSON text, for manifests and settings. Settings can also be TOML.
 
-``docs/reference/manifests.md`` lists the accepted forms and the limits.
+``docs/reference/commands.md`` lists the accepted forms and the limits.
 """
 
 from dragoman_kit.documents._errors import DocumentError
