@@ -1,4 +1,4 @@
-"""Procedures of the page on operating Dragoman: debug logs on one node, and replacing a NIC."""
+"""Procedures of the manual: debug logs on one node, and replacing a NIC."""
 
 import re
 from pathlib import Path
@@ -12,7 +12,7 @@ from tests.e2e.setups.configs import controller
 from tests.iproute import ip
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loop_scope="session")]
-PAGE = Path(__file__).parents[2] / "docs/operate/operate.md"
+PAGE = Path(__file__).parents[2] / "docs/operate/troubleshooting.md"
 
 
 async def logs_debug(trial):

@@ -112,7 +112,7 @@ def test_classes_and_their_source_check(rng, locks_all, tmp_path):
         return objects.device_class("vf", objects.manager_is("sr-iov"), of_class)
 
     assert wider(keys, document, grants, tmp_path / "class.yaml") == {
-        # security.md: the rule {} allows any value.
+        # tenants.md: the rule {} allows any value.
         *each("{}", "allowed.mtu", "allowed.txQueueLength", "allowed.addresses", "allowed.promiscuous"),
         # An object without keys is like an absent one.
         *each("{}", "allowed", "rateLimit", "linkPlugins"),

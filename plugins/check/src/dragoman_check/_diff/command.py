@@ -47,6 +47,10 @@ def diff(
     ConfigFragments, Networks, classes, pools, templates, definitions or policies. A plain settings file stands for
     every node's main file. What config check refuses is an error here too.
 
+    An object that FILES leave out is assumed to stay. The nodes' present settings are read from the chart's ConfigMap
+    and pod templates, so you need the right to list those; conf.d and variables with valueFrom are not seen. Filters
+    are matched against published devices only. Two entries that exclude each other on one parent are not foreseen.
+
     As with kubectl diff, the exit code is 0 without differences, 1 with differences, and 2 for an error.
     """
     if not (files or more or delete):

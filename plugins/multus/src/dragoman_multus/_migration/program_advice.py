@@ -113,13 +113,13 @@ CLUSTER_AUTOSCALER: Final = (
     ),
     (
         "Keep the nodes with devices in groups of their own (agent.nodeSelector) with a minimum size of 1, and give "
-        "pods that must not move a PodDisruptionBudget. See docs/operate/operate.md#autoscalers."
+        "pods that must not move a PodDisruptionBudget. See docs/operate/maintain-nodes.md#autoscalers."
     ),
 )
 KARPENTER: Final = (
     "Moved pods have claims. By default it adds no node for such a pod, and does not consolidate a node that runs one.",
     "Run them on nodes that Karpenter does not manage, or in a static NodePool. "
-    "See docs/operate/operate.md#autoscalers.",
+    "See docs/operate/maintain-nodes.md#autoscalers.",
 )
 INJECTOR: Final = (
     (

@@ -59,7 +59,11 @@ class Address(click.ParamType[tuple[str, int] | None]):
 def controller(
     options: Options, listen: tuple[str, int] | None, leader_elect: bool, lease_namespace: str | None
 ) -> None:
-    """Run the installed plugins' controllers until SIGTERM. Run it per cluster, not per node."""
+    """Run the installed plugins' controllers until SIGTERM. Run it per cluster, not per node.
+
+    Replicas elect a leader through the Lease dragoman-controller. Another takes over about 2 s after the leader stops,
+    or 17 s after it crashes. Run only one replica with --no-leader-elect.
+    """
     if lease_namespace and (error := dns_label(lease_namespace)):  # ``dns_label`` returns what is wrong with a name
         raise click.BadParameter(error, param_hint="--lease-namespace")
     settings = cluster_wide.load(options.source)
