@@ -64,7 +64,7 @@ class AddressCommands:
 def command(connect: Connect) -> click.Command:
     """Build the command; ``connect`` connects to a cluster."""
 
-    @click.command("addresses")
+    @click.command("addresses", short_help="Show who has which IP address.")
     @click.argument("address", required=False, callback=_addresses)
     @click.option("--pool", metavar="NAME", help="Only addresses from this AddressPool.")
     @click.option("--network", metavar="NAME", help="Only addresses from pools of this network.")

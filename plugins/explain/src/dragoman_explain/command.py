@@ -11,7 +11,7 @@ from click.shell_completion import CompletionItem
 from dragoman_hookspecs import CheckParameters, Connect, DeviceManager, Explainer, ParameterFindings
 from dragoman_kit.commands import options
 
-_HELP = """Show what would be allocated for claims and pods, or why they are stuck.
+_HELP = """Say why a pod waits or cannot connect, or what would be allocated for a pod or claim.
 
 SUBJECT is KIND NAME, KIND/NAME or KIND/NAMESPACE/NAME, or a file of manifests (- for standard input). KIND is pod,
 claim, template, or a workload such as deployment, which stands for its pods. Without a subject: every pod that waits
@@ -69,7 +69,7 @@ def command(
     functions that add causes to a report, and ``managers`` the installed device managers. By default there are none.
     """
 
-    @click.command("explain", help=_HELP, short_help="Show what would be allocated for claims, or why they are stuck.")
+    @click.command("explain", help=_HELP, short_help="Say why a pod waits or cannot connect.")
     @click.argument("subjects", nargs=-1, metavar="[SUBJECT]...", shell_complete=_complete_subject)
     @_namespace
     @click.option("-A", "--all-namespaces", is_flag=True, help="Without a subject: all namespaces, even with -n.")

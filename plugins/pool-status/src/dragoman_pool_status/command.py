@@ -28,7 +28,7 @@ def command(connect: Connect) -> click.Command:
     @click.option("--holders", is_flag=True, help="Also list the claims that hold devices, and pending evictions.")
     @click.option("-o", "--output", type=click.Choice(["table", "json", "yaml"]), default="table", show_default=True)
     def pools(output: str, **arguments: Any) -> None:
-        """Show what is free in the pools of a cluster, or of manifests."""
+        """Count each node's free devices, for any DRA driver."""
         from dragoman_pool_status import show  # noqa: PLC0415 - not for every start of dragoman
 
         report = show.report(show.Question(**arguments), connect)

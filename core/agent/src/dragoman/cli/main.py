@@ -10,7 +10,7 @@ from typing import Any
 import click
 
 from dragoman import logs
-from dragoman.cli import hints
+from dragoman.cli import hints, overview
 from dragoman.cli.options import Options
 from dragoman.cli.output import WRITE_ERRNOS, reporting_write_errors
 from dragoman.cli.plugin_group import PluginGroup
@@ -51,6 +51,10 @@ class Program(PluginGroup):
             if hint := hints.for_command(args):
                 ctx.fail(f"{error.message} {hint}")
             raise
+
+    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """Write the commands, grouped by task."""
+        overview.write_commands(formatter, self.help_lines(ctx))
 
     def main(self, *args: Any, **kwargs: Any) -> Any:
         """Run the program; output that cannot be written is an error."""
@@ -93,7 +97,9 @@ def _configure_logs(*, debug: bool) -> None:
     logs.configure("debug" if debug else "warning")
 
 
-@click.group("dragoman", cls=Program, context_settings={"help_option_names": ["-h", "--help"]})
+@click.group(
+    "dragoman", cls=Program, epilog=overview.WHERE_TO_START, context_settings={"help_option_names": ["-h", "--help"]}
+)
 @click.option(
     "--config",
     type=click.Path(path_type=Path),

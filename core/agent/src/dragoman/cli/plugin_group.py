@@ -9,7 +9,7 @@ import click
 
 from dragoman.cli.lazy import LazyCommand, LazyGroup, words_of
 from dragoman.model.packages import package_note
-from dragoman.standard.plugins import COMMAND_FOLDERS
+from dragoman.standard.plugins import COMMAND_FOLDERS, PACKAGES
 
 _PLUGINS = f"{__name__}.plugins"
 """The key under which the context has the plugins' commands, so that each plugin is loaded, and warned of, once."""
@@ -38,9 +38,15 @@ class PluginGroup(LazyGroup):
         return command
 
     def help_lines(self, ctx: click.Context) -> dict[str, str]:
-        """Add the commands of plugins."""
+        """Add the commands of plugins. The line of a standard command whose plugin is missing names its package."""
+        missing = {}
+        for path in COMMAND_FOLDERS:
+            *group, name = path.split(" ")
+            if group == words_of(ctx):
+                missing[name] = f"Unavailable: needs the package {PACKAGES[f'commands.{path}']}."
+
         of_plugins = {name: command.get_short_help_str(limit=120) for name, command in self.of_plugins(ctx).items()}
-        return super().help_lines(ctx) | of_plugins
+        return missing | super().help_lines(ctx) | of_plugins
 
     def of_plugins(self, ctx: click.Context) -> Mapping[str, click.Command]:
         """Return the commands that plugins add to this group, by name. Warns about those that are left out."""
