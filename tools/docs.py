@@ -32,6 +32,7 @@ import dragoman_hookspecs
 from dragoman.model.allocations import states
 from dragoman.plugins.blocked import EFFECTS
 from dragoman.reconcile import decide
+from dragoman.settings.model import Limits
 from dragoman.status.monitoring import metrics
 from dragoman_hookspecs import hooks
 
@@ -138,6 +139,16 @@ def shared_types() -> str:
     return "\n".join(f"## `{kind.__name__}`\n\n{field_tables.describe(kind)}" for kind in kinds)
 
 
+def hook_timeouts() -> str:
+    """List the hooks that the agent calls by their default timeout."""
+    by_seconds: dict[float, list[str]] = {}
+    for name, seconds in dataclasses.asdict(Limits()).items():
+        if name != "register_commands":  # only the command line calls it, with a fixed timeout
+            by_seconds.setdefault(seconds, []).append(f"`{name}`")
+    rows = [f"| {seconds:g} s | {', '.join(names)} |" for seconds, names in sorted(by_seconds.items())]
+    return "\n".join(["| timeout | hooks |", "|---|---|", *rows, ""])
+
+
 def value_types() -> list[type]:
     """Return the dataclasses of the plugin API, in alphabetical order."""
     public = (getattr(dragoman_hookspecs, name) for name in sorted(dragoman_hookspecs.__all__))
@@ -221,12 +232,12 @@ FILES: Mapping[str, Callable[[], str]] = {
 """The files that are generated whole, each with the function that returns its content."""
 PARTS: Mapping[str, Callable[[], str]] = {
     "settings": settings_schema.reference,
-    "distributions": workspace_files.table,
     "plugins": workspace_files.plugin_table,
     "metrics": agent_metrics,
     "blocked": blocked_builtins,
     **{module.__name__: functools.partial(hooks_page, module) for module in HOOK_MODULES},
     "types": shared_types,
+    "timeouts": hook_timeouts,
     "steps": steps,
     "allocations": lambda: machine(states.AllocationState, states.ALLOCATION_TRANSITIONS),
     "attachments": lambda: machine(states.AttachmentState, states.ATTACHMENT_TRANSITIONS),

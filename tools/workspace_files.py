@@ -56,15 +56,6 @@ def files(generated: Mapping[Path, str]) -> dict[Path, str]:
     return texts
 
 
-def table() -> str:
-    """List the distributions for a page in docs/development."""
-    rows = [
-        f"| `{member.name}` | [`{member.folder}`](../../{member.folder}) | {member.description} |"
-        for member in distributions.members()
-    ]
-    return "\n".join(["| distribution | folder | what it is |", "|---|---|---|", *rows, ""])
-
-
 def plugin_table() -> str:
     """List the names of each standard plugin, for a page in docs/operate."""
     rows = ["| plugin | package | settings key | manager type |", "|---|---|---|---|"]

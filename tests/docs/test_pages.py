@@ -161,8 +161,8 @@ def test_the_readmes_commands_are_the_first_of_the_tutorial_which_runs_in_the_sa
 def test_every_command_and_option_on_a_page_exists(program):
     unknown = {(page, word) for page in TEXT for each in commands(page) if (word := unknown_word(program, each))}
 
-    # That page's example plugin adds the command, and test_snippets.py runs it.
-    assert unknown == {("docs/extend/writers-controllers-commands.md", "count-claims")}
+    # That page's example plugin adds the command, and test_example.py runs it.
+    assert unknown == {("docs/extend/writers-controllers-commands.md", "show-claim-index")}
     assert unknown_word(program, "--config x allocations release --froce") == "--froce"
 
 
@@ -185,10 +185,10 @@ def test_the_pages_name_exactly_the_environments_of_tox():
 
 
 @pytest.mark.parametrize("contract", ["layers", "kit-layers"])
-def test_contributing_shows_the_layers_that_are_enforced(contract):
+def test_the_architecture_page_shows_the_layers_that_are_enforced(contract):
     contracts = configparser.ConfigParser()
     contracts.read(WORKSPACE / ".importlinter")
     # The first line is the agent's __main__, or the kit's released paths.
     _, _, layers = contracts[f"importlinter:contract:{contract}"]["layers"].strip().partition("\n")
 
-    assert textwrap.indent(layers, "    ") in TEXT["CONTRIBUTING.md"]
+    assert textwrap.indent(layers, "    ") in TEXT["docs/development/architecture.md"]

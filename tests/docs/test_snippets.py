@@ -2,49 +2,33 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 import threading
-from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
-from click.testing import CliRunner
 
-from dragoman_hookspecs import (
-    Health,
-    JsonObject,
-    NoSettings,
-    Parameters,
-    RegisterChecks,
-    RegisterCommands,
-    RunController,
-    WatchHealth,
-)
+from dragoman_hookspecs import Health, NoSettings, Parameters, RegisterChecks, WatchHealth
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate, context
 
-DOCS = Path(__file__).resolve().parents[2] / "docs"
-PAGE = (DOCS / "extend" / "writing-a-manager.md").read_text("utf-8")
-GUIDE = "writers-controllers-commands.md"
-CLAIM: JsonObject = {"metadata": {"uid": "u-1"}}
+GUIDES = Path(__file__).resolve().parents[2] / "docs" / "extend"
 
 
-def blocks(section: int) -> list[str]:
-    """Return the programs of a section of the page."""
-    (text,) = re.findall(rf"^## {section}\. .*?(?=^## |\Z)", PAGE, re.DOTALL | re.MULTILINE)
-    return re.findall(r"^```python\n(.*?)^```$", text, re.DOTALL | re.MULTILINE)
-
-
-def names_of(definition: str) -> dict[str, Any]:
-    """Run the program of the controllers' guide that has a definition, and return its names."""
-    programs = re.findall(r"^```python\n(.*?)^```$", (DOCS / "extend" / GUIDE).read_text(), re.DOTALL | re.MULTILINE)
-    (program,) = [each for each in programs if definition in each]
-    names: dict[str, Any] = {}
-    exec(compile(program, GUIDE, "exec"), names)
+def names_of(page: str, *definitions: str) -> dict[str, Any]:
+    """Run the programs of a guide that have these definitions, and return their names."""
+    programs = re.findall(r"^```python\n(.*?)^```$", (GUIDES / page).read_text("utf-8"), re.DOTALL | re.MULTILINE)
+    names: dict[str, Any] = {"__name__": __name__}
+    for definition in definitions:
+        (program,) = [each for each in programs if definition in each]
+        exec(compile(program, page, "exec"), names)
     return names
+
+
+def with_ports(subclass: str) -> dict[str, Any]:
+    return names_of("writing-a-manager.md", "class Ports(", f"class {subclass}(")
 
 
 @pytest.mark.kernel
@@ -58,9 +42,7 @@ def names_of(definition: str) -> dict[str, Any]:
     ids=["down", "deleted", "small"],
 )
 def test_the_health_watch_of_the_page_reports_every_port_of_a_broken_bridge(fault, words, tmp_path):
-    example, watch, *_ = blocks(2)
-    names, reports, stopped = {"__name__": __name__}, [], threading.Event()
-    exec(compile(example + watch, "writing-a-manager.md", "exec"), names)
+    names, reports, stopped = with_ports("WatchedPorts"), [], threading.Event()
 
     def report(batch):
         reports.append(batch)
@@ -84,9 +66,7 @@ def test_the_health_watch_of_the_page_reports_every_port_of_a_broken_bridge(faul
 
 @pytest.mark.kernel
 def test_the_recovery_of_the_page_records_the_index_of_the_new_link(tmp_path):
-    example, _, override, *_ = blocks(2)
-    names = {"__name__": __name__}
-    exec(compile(example + override, "writing-a-manager.md", "exec"), names)
+    names = with_ports("IndexedPorts")
 
     with netns.private_host(), Netlink() as netlink:
         netlink.add_link("br0", "bridge")
@@ -100,10 +80,7 @@ def test_the_recovery_of_the_page_records_the_index_of_the_new_link(tmp_path):
 
 @pytest.mark.kernel
 def test_the_metadata_of_the_page_has_the_queue_length_of_the_claim(tmp_path):
-    example, *others = blocks(2)
-    (override,) = [block for block in others if "class DescribedPorts" in block]
-    names = {"__name__": __name__}
-    exec(compile(example + override, "writing-a-manager.md", "exec"), names)
+    names = with_ports("DescribedPorts")
     parameters = Parameters(own=names["PortParameters"](queue_length=50))
 
     with netns.private_host(), Netlink() as netlink:
@@ -114,79 +91,8 @@ def test_the_metadata_of_the_page_has_the_queue_length_of_the_claim(tmp_path):
         assert bench.describe("device_metadata", record).attributes["queueLength"] == 50
 
 
-class OneClaim:
-    """A cluster that has one claim, which goes."""
-
-    def __init__(self) -> None:
-        self.shown: list[str] = []
-        self.metrics: Callable[[], str] = str
-
-    def list(self, path: str) -> Sequence[JsonObject]:
-        assert path == "/apis/resource.k8s.io/v1/resourceclaims"
-        return [CLAIM]
-
-    def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
-        del path, stopped
-        for type_, object_ in (("ADDED", CLAIM), ("SYNCED", {}), ("DELETED", CLAIM)):
-            changed(type_, object_)
-            self.shown.append(self.metrics())
-
-
-def descriptors() -> Any:
-    """The descriptors of the page's controller and command."""
-    return names_of("class CountingClaims")["plugin"]
-
-
-def test_the_controller_of_the_page_counts_the_claims() -> None:
-    controller, _ = descriptors()
-    cluster: Any = OneClaim()
-
-    def take(metrics: Callable[[], str]) -> None:
-        cluster.metrics = metrics
-
-    controller.create(None, NoSettings()).run_controller(
-        RunController(cluster=cluster, stopped=threading.Event(), metrics=take)
-    )
-
-    assert cluster.shown == ["claims 1\n", "claims 1\n", "claims 0\n"]
-
-
-def test_the_informer_of_the_page_labels_a_node() -> None:
-    names = names_of("def label_nodes")
-    stopped, applied = threading.Event(), []
-
-    class OneNode:
-        def watch(self, path, changed, stopped):
-            changed("ADDED", {"metadata": {"name": "n1", "labels": {"rack": "r1"}}})
-            changed("SYNCED", {})
-            stopped.wait()
-
-        def apply(self, path, body):
-            applied.append((path, body["metadata"]["labels"]))
-            stopped.set()
-
-    names["label_nodes"](RunController(cluster=OneNode(), stopped=stopped), None)
-
-    assert applied == [("/api/v1/nodes/n1", {"example.com/rack": "R1"})]
-
-
-def test_the_command_of_the_page_counts_the_claims() -> None:
-    _, commands = descriptors()
-    added: list[Any] = []
-
-    @contextlib.contextmanager
-    def connect(*_: object, **__: object) -> Iterator[Any]:
-        yield OneClaim()
-
-    commands.create(None, NoSettings()).register_commands(RegisterCommands(add=added.append, connect=connect))
-
-    (command,) = added
-    assert command.name == "count-claims"
-    assert CliRunner().invoke(command).output == "1\n"
-
-
 def test_the_check_of_the_page_finds_a_port_that_is_used_twice() -> None:
-    names = names_of("def check_uplinks")
+    names = names_of("writers-controllers-commands.md", "def check_uplinks")
     added: list[Any] = []
     names["plugin"].create(None, NoSettings()).register_checks(RegisterChecks(add=lambda *each: added.append(each)))
     [(_, _, check)] = added

@@ -6,6 +6,11 @@ undo. If ``verify_links`` finds that the work of the steps is missing, core runs
 is a *repair*.
 
 Most requests have an ``Attachment``, which describes one link in one pod.
+
+Each hook runs for all plugins before the next hook starts, by the ``order`` in their descriptors. Where a plugin and a
+common parameter set the same thing, the later write wins: the parameter overrides ``before_attach``, and
+``after_attach`` overrides the parameter. A claim that names a plugin which the node lacks is not prepared. While a
+plugin's settings are invalid or its ``start`` fails, no link that needs the plugin enters a pod.
 """
 
 from __future__ import annotations

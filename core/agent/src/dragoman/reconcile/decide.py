@@ -3,7 +3,7 @@
 ``next_step`` takes a claim's observed state and returns the action of the first rule in ``RULES`` that applies. It has
 no side effects: the claim's worker runs the step and asks again.
 
-docs/development/states.md is generated from ``RULES``.
+The table of steps in docs/development/architecture.md is generated from ``RULES``.
 
 A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
 An *attachment* is the ledger's row for a device in a pod sandbox. A device has *drifted* if its settings differ from

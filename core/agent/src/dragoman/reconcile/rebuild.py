@@ -5,6 +5,9 @@ verifies them like any others. Until the rebuild has finished, new claims are se
 nothing that looks unclaimed is removed.
 
 ``ledger.rebuilt`` is True while the rebuild is still needed, not once it is done.
+
+A device whose status was not written yet, or was too large, cannot be rebuilt. Its pod keeps its links and addresses,
+and the ledger check reports the pod as ``DeviceNotRecorded``.
 """
 
 from __future__ import annotations

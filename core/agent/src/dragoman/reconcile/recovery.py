@@ -6,6 +6,9 @@ retried. One that is slow goes on in the background, and its lock holds back onl
 
 A *row* is the ledger's entry for one device of a claim, and a *record* is a row in the form that plugins get.
 While ``ledger.rebuilt`` is True, rows may be missing because the ledger was lost. No leftovers are removed then.
+
+After a reboot every device counts as lost until its manager has recovered it, because IOMMU groups, RDMA names and
+random MACs differ between boots. CDI specs that have survived are removed or rewritten before the kubelet is answered.
 """
 
 from __future__ import annotations

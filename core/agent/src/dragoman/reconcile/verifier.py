@@ -5,6 +5,12 @@ A device that seems lost or changed is marked as *suspect*. Its claim's worker t
 A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
 A *round* is one verification by one plugin. A device's *drift* is how its settings differ from its parameters. The same
 loop also updates the *standby* links, which share their addresses with a link in another pod (see ``standby``).
+
+For a *lost* device, such as a VF whose driver was reloaded, the worker closes the guard, has the manager recover the
+device, and attaches it again. A running container keeps its old device nodes, so it must restart to use new ones. For
+drift, such as a VF's VLAN that was changed on the host, the settings are written again with the device in place. What
+cannot be written live stays reported, as ``Drifted``. A pod may rename, readdress or take down its own link: that is
+neither. A link that the pod deletes or moves to another namespace is lost.
 """
 
 from __future__ import annotations

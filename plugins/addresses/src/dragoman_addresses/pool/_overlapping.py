@@ -8,6 +8,10 @@ reservations protect our addresses even from an IPPool that does not exist yet.
 whereabouts' clean-up deletes our reservations, because they name no pod that it serves (pkg/reconciler/iploop.go), and
 the node creates them again. A finalizer would prevent that, but would also block the removal of whereabouts once a
 node is lost or Dragoman is uninstalled.
+
+A running agent adds its addresses to a new IPPool within about a second. Until then whereabouts can assign one of them
+twice if the reservation does not count: whereabouts has ``enable_overlapping_ranges: false``, the reservation is
+deleted or may not be created, or it is in another namespace than whereabouts uses.
 """
 
 from __future__ import annotations

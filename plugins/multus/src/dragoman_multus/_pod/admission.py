@@ -7,6 +7,16 @@ that annotation. The controller later creates the template. ``dragoman sandbox``
 The policy is in ``deploy/chart/templates/multus-admission.yaml``. tests/cluster/test_multus_admission.py compares them.
 Only the real policy adds NUMA tokens, the limits for a device plugin's resource that keep a pod's CPUs near its
 devices. This copy leaves them out, because the sandbox has no device plugins.
+
+A converted pod gets:
+
+- the claim in every container, because only containers that reference a claim wait for its links;
+- a node affinity and a toleration in place of ``nodeName``, because only the scheduler allocates claims;
+- an annotation in place of its links' sysctls, which the runtime would write before the links exist;
+- the label by which the controller selects the pods that it watches.
+
+The limits that it loses are those in the chart value ``multus.resources``. They are not taken from the definitions,
+because a tenant could name a GPU resource there, and every converted pod would lose its limit for GPUs.
 """
 
 from __future__ import annotations
