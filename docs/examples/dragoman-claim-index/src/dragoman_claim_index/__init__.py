@@ -62,7 +62,7 @@ class IndexController:
             queue.add(_namespace(key))
 
         queue = WorkQueue(reconcile, self.context.logger)
-        by_namespace = Index[str, tuple[str, str]](lambda key, _: [_namespace(key)])
+        by_namespace: Index[str, tuple[str, str]] = Index(lambda key, _: [_namespace(key)])
         claims = Informer(cluster, CLAIMS, transform=self.entry, on_change=changed, indexes=[by_namespace])
         config_maps = Informer(cluster, CONFIG_MAPS, transform=lambda body: body.get("data", {}), on_change=changed)
         request.ready(lambda: "" if claims.synced and config_maps.synced else "its caches are being filled")
