@@ -45,7 +45,7 @@ class Rejected(DragomanError):
 
 
 class Crashed(Rejected):
-    """The plugin's code has raised an exception or timed out, so another attempt may succeed."""
+    """The plugin's code has raised, timed out or returned something unusable. Another attempt may succeed."""
 
 
 class StillLoading(Crashed):

@@ -356,7 +356,7 @@ def _create(
     plugin, reported, cluster, metrics = run_with_timeout("create", create, timeout, key=same_call)
     errors = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)
     if errors:
-        raise Rejected("; ".join(errors))
+        raise Crashed("; ".join(errors))
 
     status = replace(status, hooks=implemented(plugin))
     return LoadedPlugin(
