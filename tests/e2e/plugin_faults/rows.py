@@ -165,7 +165,8 @@ class Row:
     @property
     def stops_every_claim(self):
         """Whether all pods with claims need the plugin, so that no other pod can be expected to work."""
-        if self.kind != "Writer" or self.point == "report_pod":
+        # Only some pods need ``report_pod``. But while it hangs, the same plugin cannot write metadata.
+        if self.kind != "Writer" or (self.point == "report_pod" and self.fault != "hang"):
             return False
         return self.expected.pods is not Pods.WORK or (self.fault == "hang" and self.point != "import")
 
