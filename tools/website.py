@@ -28,7 +28,7 @@ _NAVIGATION = {
     "Operate": ("docs/operate/*.md",),
     "Reference": ("docs/reference/*.md", "CHANGELOG.md", "SECURITY.md"),
     "Plugins": ("plugins/*/README.md",),
-    "Extend": ("docs/extend/writing-a-manager.md", "docs/extend/writing-*.md", "docs/extend/*.md"),
+    "Extend": ("docs/extend/writing-a-manager.md", "docs/extend/writ*.md", "docs/extend/*.md"),
     "Plugin API": ("docs/extend/hooks/*.md", "hookspecs/README.md", "core/*/README.md"),
     "Development": ("CONTRIBUTING.md", "docs/development/*.md", "tests/README.md"),
 }

@@ -1,4 +1,4 @@
-"""The loss of a node, handled by hand as the production page says or by a fencing operator, and its return."""
+"""The loss of a node, handled by hand as maintain-nodes.md says or by a fencing operator, and its return."""
 
 from __future__ import annotations
 

@@ -50,7 +50,7 @@ class Restores:
             api.create(traffic.temporary_policy())
 
     def restore(self) -> None:
-        """Follow the steps of the production page."""
+        """Follow the steps in docs/operate/maintain-nodes.md."""
         self._wait_for_agents()
         self._checker.check_temporary_port(is_open=True)
         self._advance_watches()

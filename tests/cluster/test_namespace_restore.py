@@ -1,4 +1,4 @@
-"""The steps of the production page for a namespace, with Kubernetes' own controllers and the chart's policies."""
+"""The manual's steps to restore a namespace, with Kubernetes' own controllers and the chart's policies."""
 
 import json
 import re

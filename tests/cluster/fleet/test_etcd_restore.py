@@ -1,4 +1,4 @@
-"""The production page's steps for a restore of etcd, on three nodes whose agents and controller keep running."""
+"""The manual's steps for a restore of etcd, on three nodes whose agents and controller keep running."""
 
 import contextlib
 import ipaddress
