@@ -1,11 +1,13 @@
 from __future__ import annotations
 
+import itertools
+
 import pytest
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef
-from dragoman.model.devices.pools import Assignment, PoolConfig, PoolFilter, assign, matches, pins
+from dragoman.model.devices.pools import Assignment, PoolConfig, PoolFilter, PoolIndex, assign, matches, pins
 from dragoman_hookspecs import Device, FilterValue, InvalidConfig, Match
 from dragoman_kit import schema
 
@@ -100,41 +102,56 @@ def test_a_manager_cannot_answer_for_another_type() -> None:
     assert not matches(PoolFilter(device_managers=("sr-iov",)), device, "dummy")
 
 
+def test_the_index_finds_exactly_the_pools_whose_filters_match() -> None:
+    choices = {
+        "device_managers": [(), ("sr-iov",), ("dummy", "vlan")],
+        "if_names": [(), ("ens1f0v1", "eth9"), ("eth9",)],
+        "parent_if_names": [(), ("eth1",)],
+        "vendor_ids": [(), ("0x15B3",), ("0x8086",)],
+    }
+    filters = [PoolFilter(**dict(zip(choices, values, strict=True))) for values in itertools.product(*choices.values())]
+    pools = [PoolConfig(name=f"pool-{number:02}", filter=each) for number, each in enumerate([None, *filters])]
+    for device, manager in ((VF, "sr-iov"), (DUMMY, "dummy")):
+        expected = [pool.name for pool in pools if matches(pool.filter, device, manager)]
+        assert expected
+        assert PoolIndex(pools).matching(device, manager) == expected
+
+
 def test_without_pools_every_device_is_published_without_a_pool() -> None:
-    assert assign(VF, "sr-iov", ()) == Assignment()
+    assert assign(VF, "sr-iov", PoolIndex()) == Assignment()
 
 
 def test_a_device_that_matches_no_pool_is_not_advertised() -> None:
-    assert assign(VF, "sr-iov", [PoolConfig(name="a")]).refusal == "no pool matches it"
+    assert assign(VF, "sr-iov", PoolIndex([PoolConfig(name="a")])).refusal == "no pool matches it"
 
 
 def test_the_alphabetically_first_pool_wins_and_the_ambiguity_is_reported() -> None:
     pools = [PoolConfig(name="b", filter=EVERYTHING), PoolConfig(name="a", filter=EVERYTHING), PoolConfig(name="A0")]
-    assert assign(VF, "sr-iov", pools) == Assignment(pool="a", ambiguity="it matches several pools: a, b")
+    assert assign(VF, "sr-iov", PoolIndex(pools)) == Assignment(pool="a", ambiguity="it matches several pools: a, b")
 
 
 def test_an_allocated_device_keeps_its_recorded_pool_despite_the_filters() -> None:
     pools = [PoolConfig(name="a", filter=EVERYTHING), PoolConfig(name="b")]
-    assert assign(VF, "sr-iov", pools, pins([row(VF, "b")])[VF.name]).pool == "b"
+    assert assign(VF, "sr-iov", PoolIndex(pools), pins([row(VF, "b")])[VF.name]).pool == "b"
 
 
 @pytest.mark.parametrize("recorded", ["gone", None])
 def test_a_recorded_pool_holds_even_if_it_is_configured_no_more_or_was_none(recorded: str | None) -> None:
     pools = [PoolConfig(name="a", filter=EVERYTHING)]
-    assert assign(VF, "sr-iov", pools, pins([row(VF, recorded)])[VF.name]) == Assignment(pool=recorded)
+    assert assign(VF, "sr-iov", PoolIndex(pools), pins([row(VF, recorded)])[VF.name]) == Assignment(pool=recorded)
 
 
 def test_shares_in_one_pool_keep_the_parent_there_and_shares_in_two_withdraw_it() -> None:
     pools = [PoolConfig(name="a", filter=EVERYTHING)]
     agreed = pins([row(VF, "b", share="s1"), row(VF, "b", share="s2")])
-    assert assign(VF, "sr-iov", pools, agreed[VF.name]).pool == "b"
+    assert assign(VF, "sr-iov", PoolIndex(pools), agreed[VF.name]).pool == "b"
     torn = pins([row(VF, "b", share="s1"), row(VF, "a", share="s2")])
-    assert assign(VF, "sr-iov", pools, torn[VF.name]).refusal == "its allocations name different pools: a, b"
+    assert assign(VF, "sr-iov", PoolIndex(pools), torn[VF.name]).refusal == "its allocations name different pools: a, b"
 
 
 def test_a_pool_and_no_pool_are_a_conflict_too() -> None:
     torn = pins([row(VF, None, share="s1"), row(VF, "a", share="s2")])
-    assert assign(VF, "sr-iov", (), torn[VF.name]).refusal == "its allocations name different pools: (none), a"
+    assert assign(VF, "sr-iov", PoolIndex(), torn[VF.name]).refusal == "its allocations name different pools: (none), a"
 
 
 def test_admin_access_pins_nothing() -> None:

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from dragoman.devices.inventory import MergedInventory, NodeDevice
 from dragoman.model.devices.pool_attributes import own_attributes, with_pool_attributes
-from dragoman.model.devices.pools import PoolConfig, assign
+from dragoman.model.devices.pools import PoolConfig, PoolIndex, assign
 from dragoman.model.slices.attributes import with_core_attributes
 from dragoman.model.slices.fitting import fit_counter_sets, fit_device
 from dragoman.model.slices.limits import Server, SliceWarning, WarningKind, is_qualified_name
@@ -88,11 +88,6 @@ class Publishing:
     own_pools: Callable[[Device, str], Sequence[PoolConfig]] | None = None
     """Given a device and its manager, returns the pools of the ConfigFragment that the device comes from, if any."""
 
-    def pools_for(self, item: NodeDevice) -> Sequence[PoolConfig]:
-        """Return the pools that a device can be in."""
-        own = self.own_pools(item.device, item.manager) if self.own_pools else ()
-        return own or self.pools
-
 
 class _CachedDecision(NamedTuple):
     inputs: object
@@ -149,6 +144,7 @@ class _PublicationBuilder:
         taints: Mapping[str, Taint],
     ) -> None:
         self._rules = rules
+        self._pools = PoolIndex(rules.pools)
         self._pinned = pinned
         self._taints = taints
         self._shared = merged.shared
@@ -183,14 +179,19 @@ class _PublicationBuilder:
             # A value of the wrong type from a plugin must affect only that device.
             return self._refuse(item, f"its manager returned a value of a wrong type: {error}")
 
+    def _pools_for(self, item: NodeDevice) -> PoolIndex:
+        """Return the pools that a device can be in."""
+        own = self._rules.own_pools(item.device, item.manager) if self._rules.own_pools else ()
+        return PoolIndex(own) if own else self._pools
+
     def _is_offered(self, item: NodeDevice) -> bool:
         """Return whether the device would be published if it had no holder."""
-        return item.seen and not assign(item.device, item.manager, self._rules.pools_for(item)).refusal
+        return item.seen and not assign(item.device, item.manager, self._pools_for(item)).refusal
 
     def _decide(self, item: NodeDevice) -> Decision:
         """Assign a device to its pool, add the attributes, and fit it to the API's limits."""
         device, rules = item.device, self._rules
-        pools = rules.pools_for(item)
+        pools = self._pools_for(item)
         if item.withheld:
             return self._refuse(item, item.withheld)
 
@@ -203,7 +204,7 @@ class _PublicationBuilder:
             is_held = bool(self._pinned.get(device.name))
             return self._refuse(item, assignment.refusal, intended=None if is_held else Intended.NO_POOL)
 
-        pool = next((config for config in pools if config.name == assignment.pool), PoolConfig(name=""))
+        pool = pools.by_name.get(assignment.pool or "") or PoolConfig(name="")
         warn = partial(self._warn, device.name)
         attributes = with_core_attributes(
             own_attributes(device), manager=item.manager, pool=assignment.pool, driver=rules.driver, warn=warn

@@ -20,7 +20,7 @@ from typing import Final, NamedTuple
 import msgspec
 
 from dragoman.devices.publication import Decision, Intended
-from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
+from dragoman.model.devices.pools import PoolConfig, PoolFilter, PoolIndex, matches
 from dragoman.model.spelling import near_miss
 from dragoman.plugins import PluginState
 from dragoman.status import manager_progress
@@ -110,9 +110,11 @@ def diagnose(
     stops |= _replaced_pools(facts, [*own.configs, *of_fragments.configs])
 
     # An empty pool of the node's own settings is also a problem for ``dragoman status``.
-    empty = [pool for pool in own.configs if not _matching(pool.filter, own.devices)]
-    problems = [_empty_pool(pool, for_own_pools, chain) for pool in empty]
-    problems += overlapping_pools(own.configs, own.devices)
+    index = PoolIndex(own.configs)
+    pools_of = [(each.device.name, index.matching(each.device, each.manager)) for each in own.devices]
+    matched = {name for _, names in pools_of for name in names}
+    problems = [_empty_pool(pool, for_own_pools, chain) for pool in own.configs if pool.name not in matched]
+    problems += overlapping_pools(pools_of)
 
     pools = tuple(Pool(name, stops[name]) for name in sorted(stops)) if len(stops) <= _MAX_POOLS else None
     complete = msgspec.structs.replace(chain, pools=pools, stops=tuple(_stops_of_all(of_agent)))

@@ -10,10 +10,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from dragoman.devices.publication import Decision, Intended
+from dragoman.devices.publication import Intended
 from dragoman.model.causes import facts_of, note_on_cut
 from dragoman.model.claims.claim import ClaimRef
-from dragoman.model.devices.pools import PoolConfig, matches
 from dragoman.model.packages import package_note
 from dragoman.model.slices.limits import SliceWarning, WarningKind
 from dragoman.model.spelling import letters
@@ -49,12 +48,11 @@ PLUGIN_PROBLEMS: Mapping[PluginState, tuple[str, str]] = {
 """For each state of a plugin that is a problem: the problem's reason, and the advice."""
 
 
-def overlapping_pools(pools: Sequence[PoolConfig], decisions: Sequence[Decision]) -> Iterator[ReportedProblem]:
-    """Find devices that match several filters."""
+def overlapping_pools(pools_of: Iterable[tuple[str, Sequence[str]]]) -> Iterator[ReportedProblem]:
+    """Find devices that match several filters. ``pools_of`` has each device's name with its matching pools, sorted."""
     by_pools: dict[tuple[str, ...], list[str]] = defaultdict(list)
-    for decision in decisions:
-        names = tuple(sorted(pool.name for pool in pools if matches(pool.filter, decision.device, decision.manager)))
-        by_pools[names].append(decision.device.name)
+    for device, pools in pools_of:
+        by_pools[tuple(pools)].append(device)
 
     for names, devices in by_pools.items():
         if len(names) > 1:

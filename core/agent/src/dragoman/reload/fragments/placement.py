@@ -17,7 +17,7 @@ from typing import Final
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.causes import text_only_warnings
 from dragoman.model.devices.host_links import LinkUsage, Topology, host_conflict, moved_link
-from dragoman.model.devices.pools import PoolConfig, PoolFilter, assign, matches
+from dragoman.model.devices.pools import PoolConfig, PoolFilter, PoolIndex, assign, matches
 from dragoman.reload.fragments.composition import Composition, EntryKey, own_entries
 from dragoman.reload.fragments.fragment import entry_classes
 from dragoman.settings import Settings
@@ -43,7 +43,7 @@ class Placement:
     """
 
     def __init__(self, settings: Settings, composition: Composition, installed: Installed) -> None:
-        self._pools = settings.pools
+        self._pools = PoolIndex(settings.pools)
         self._added = composition.added
         """What the fragments have added, by manager and entry name, in the order of precedence."""
         managers = (
