@@ -6,24 +6,22 @@ A limit such as ``example.com/nic: 2`` asks for devices of the class that has th
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
 from typing import Final
 
 from msgspec.structs import replace
 
 from dragoman_allocator.accounting import complete, extended, footprint
 from dragoman_allocator.decode import decode
-from dragoman_allocator.objects import ClaimDevices, DeviceClass, Node, Pod
+from dragoman_allocator.objects import ClaimDevices, Node, Pod
 from dragoman_kit.commands.workloads import PodTemplate
 
 CLAIM_NAME: Final = "<resource limits>"
 """What messages call that claim."""
 
 
-def claim_of(template: PodTemplate, classes: Iterable[DeviceClass]) -> ClaimDevices | None:
+def claim_of(template: PodTemplate, providers: extended.ExtendedClasses) -> ClaimDevices | None:
     """Return the claim's requests, each named after its container, or None if no class provides a limit."""
     pod = complete(decode(Pod, {"spec": template.body["spec"]}))
-    providers = extended.ExtendedClasses(classes)
     if not providers.wanted_by(pod):
         return None
 
