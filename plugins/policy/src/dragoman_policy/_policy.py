@@ -125,7 +125,7 @@ def read_policy(body: JsonObject) -> Policy:
 
     data = _without_nulls({} if body.get("spec") is None else body["spec"])
     try:
-        spec = schema.decode(_spec.Spec, data, "spec")
+        spec = _read_spec(data)
     except InvalidConfig as error:
         faults += error.faults
         spec = _spec_without_rules(object_at(data))
@@ -147,6 +147,14 @@ def read_policy(body: JsonObject) -> Policy:
         rules={direction: valid_rules[direction] for direction in Direction if direction in isolated},
         faults=tuple(faults),
     )
+
+
+def _read_spec(data: Any) -> _spec.Spec:
+    """Decode a spec, but not its rules, which can be large and are decoded later. Raises ``InvalidConfig``."""
+    members = object_at(data)
+    lists: dict[str, Any] = {key: tuple(members[key]) for key in Direction if isinstance(members.get(key), list)}
+    rest = {key: value for key, value in members.items() if key not in lists} if lists else data
+    return replace(schema.decode(_spec.Spec, rest, "spec"), **lists)
 
 
 def _spec_without_rules(data: JsonObject) -> _spec.Spec:

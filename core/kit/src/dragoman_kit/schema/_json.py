@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 import math
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from dragoman_hookspecs import Fault, InvalidConfig
@@ -16,7 +16,7 @@ _MAX_DEPTH: Final = 128
 
 def json_errors(value: object) -> list[Fault]:
     """Return an error for each non-string key, tuple, date, NaN or other object, or one if it is nested too deeply."""
-    if _is_plain(value, _MAX_DEPTH):
+    if _is_plain(value):
         return []
     try:
         return list(_errors(value, ()))
@@ -24,15 +24,25 @@ def json_errors(value: object) -> list[Fault]:
         return list(error.faults)
 
 
-def _is_plain(value: object, depth: int) -> bool:
+def _is_plain(root: object) -> bool:
     """Return True for the usual JSON, which needs no closer look. This saves building the path of each value."""
-    if isinstance(value, str):
-        return value.isascii()
-    if isinstance(value, dict) and depth:
-        return all(isinstance(key, str) and key.isascii() and _is_plain(item, depth - 1) for key, item in value.items())
-    if isinstance(value, list) and depth:
-        return all(_is_plain(item, depth - 1) for item in value)
-    return value is None or isinstance(value, int)
+    # Depth first, so that a value that contains itself reaches the limit at once.
+    pending: list[tuple[Iterable[object], int]] = [((root,), 0)]
+    while pending:
+        values, depth = pending.pop()
+        if depth > _MAX_DEPTH:
+            return False
+        for value in values:
+            if isinstance(value, dict):
+                for key in value:
+                    if not (isinstance(key, str) and key.isascii()):
+                        return False
+                pending.append((value.values(), depth + 1))
+            elif isinstance(value, list):
+                pending.append((value, depth + 1))
+            elif not (value.isascii() if isinstance(value, str) else value is None or isinstance(value, int)):
+                return False
+    return True
 
 
 def _errors(value: object, path: tuple[Segment, ...]) -> Iterator[Fault]:

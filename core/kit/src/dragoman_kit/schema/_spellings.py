@@ -55,22 +55,24 @@ def _format_of_choices(*choices: Any) -> values.Format[Any] | None:
 _one_of = functools.cache(values.one_of)
 
 
-class _Place:
-    """The types that a value can have. The items of a long list share one, so that each type is looked up once."""
+class _Place(dict[Segment, "_Place"]):
+    """The types that a value can have. The items of a long list share one, so that each type is looked up once.
+
+    Indexed with a key or an index, it returns the place of that part of the value.
+    """
 
     def __init__(self, hints: Sequence[Any]) -> None:
         self._hints = () if Any in hints else hints
-        self._children: dict[Segment, _Place] = {}
 
     def normalise(self, data: Any) -> Any:
         if not self._hints:
             return data
         if isinstance(data, dict):
-            return {key: self._below(key).normalise(item) for key, item in data.items()}
+            return {key: self[key].normalise(item) for key, item in data.items()}
         if isinstance(data, list):
             # From this index on the types are the same, even for a tuple of a fixed length.
             last = max(len(get_args(bare)) for hint in self._hints for bare in types_at(hint))
-            return [self._below(min(index, last)).normalise(item) for index, item in enumerate(data)]
+            return [self[min(index, last)].normalise(item) for index, item in enumerate(data)]
         if data is None or not self._formats:
             return data
 
@@ -88,9 +90,6 @@ class _Place:
         # A type without a format takes the value as it is. So "4" stays text for int | str.
         return [] if None in formats else list(filter(None, formats))
 
-    def _below(self, segment: Segment) -> _Place:
-        if segment not in self._children:
-            self._children[segment] = _Place(
-                [each for hint in self._hints for each in annotations_at(hint, (segment,))]
-            )
-        return self._children[segment]
+    def __missing__(self, segment: Segment) -> _Place:
+        self[segment] = _Place([each for hint in self._hints for each in annotations_at(hint, (segment,))])
+        return self[segment]

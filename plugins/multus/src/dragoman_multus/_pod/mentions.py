@@ -44,6 +44,8 @@ _MIGRATION_NETWORKS: Final = {
     "HyperConverged": ("spec", "liveMigrationConfig", "network"),
 }
 """By kind, the field that names a network for virt-handler's pods, which run in the object's namespace."""
+_REQUEST_KEYS: Final = frozenset({NETWORKS_ANNOTATION, DEFAULT_NETWORK, "value", "multus", "kind", "provider"})
+"""``_of_object`` finds nothing in an object without one of these keys."""
 _COPIES: Final = ("managedFields", "kubectl.kubernetes.io/last-applied-configuration")
 """These keys hold copies of the object's own fields, which would be found a second time."""
 _DESCRIPTIONS: Final = ("openAPIV3Schema", "validate", "match", "exclude")
@@ -99,7 +101,7 @@ def find(value: Any, path: str = "", parents: tuple[JsonObject, ...] = ()) -> It
     if isinstance(value, dict):
         parents = (*parents, value)
         prefix = f"{path}." if path else ""
-        for mention in _of_object(value):
+        for mention in () if _REQUEST_KEYS.isdisjoint(value) else _of_object(value):
             # A value such as {"type": "string"} is a JSON schema that describes the key, and requests nothing.
             is_schema = bool(text_at(mention.value, "type"))
             if mention.value and not is_schema:

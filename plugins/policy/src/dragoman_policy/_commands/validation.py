@@ -59,7 +59,8 @@ def _null_labels(part: object, path: tuple[Segment, ...]) -> Iterator[tuple[Segm
         for key, value in part.items() if isinstance(part, dict) else enumerate(part):
             if value is None and path[-1] == "matchLabels":
                 yield (*path, key)
-            yield from _null_labels(value, (*path, key))
+            elif key != "ipBlock":  # It has no labels, and a policy may have thousands.
+                yield from _null_labels(value, (*path, key))
 
 
 def _annotation_warnings(metadata: JsonObject, policy: Policy) -> Iterator[ConfigWarning]:
