@@ -1,7 +1,7 @@
 """Decode the JSON of API objects into the structs of ``objects``, and encode structs as JSON.
 
 Input may be v1, v1beta2, v1beta1 or v1alpha3 of ``resource.k8s.io``. There are two paths. The fast path lets msgspec
-decode v1 text directly into structs. If that fails, or the version is old, the slow path goes through plain values: it
+decode v1 directly into structs. If that fails, or the version is old, the slow path goes through plain values: it
 converts the version and replaces nulls with zero values, and it is the one that reports errors. v1beta2 does not count
 as old, because it has the shape of v1.
 
@@ -159,6 +159,10 @@ def _from_mapping(kind: type[T], json: Mapping[str, Any], version: str | None = 
     version = json.get("apiVersion") or version
     _check(kind, version, json.get("kind"))
     json = conversion.from_version(version, kind, json)
+    try:
+        return msgspec.convert(json, kind)
+    except (msgspec.MsgspecError, RecursionError, ValueError):
+        pass  # Take the slow path, which accepts null anywhere and reports errors.
     decoded: T = reading(lambda plain: msgspec.convert(without_nulls(kind, plain), kind), json)
     return decoded
 
