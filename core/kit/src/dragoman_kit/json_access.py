@@ -39,7 +39,7 @@ def text_at(data: object, *keys: str) -> str:
 
 def _value_at(data: object, keys: tuple[str, ...]) -> object:
     for key in keys:
-        if not isinstance(data, Mapping):
+        if not isinstance(data, (dict, Mapping)):  # The test for a dict takes a fraction of the time.
             return None
         data = data.get(key)
     return data

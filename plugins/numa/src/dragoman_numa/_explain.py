@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from dragoman_hookspecs import Cause, ExplainSubject
+from dragoman_hookspecs import Cause, ExplainSubject, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import EVENTS, NODES
-from dragoman_kit.json_access import text_at
+from dragoman_kit.commands.reader import once_per_reader
+from dragoman_kit.json_access import object_at, text_at
 from dragoman_numa._objects import tokens_of
 
+_MISALIGNED = "NumaMisaligned"
 _ADVICE = (
     "a node has them while its agent runs and publishes devices of the resource; see 'dragoman status --cluster'. "
     "If the chart value plugins.numa.resources lacks the resource, add it, or recreate the pod without this limit"
@@ -24,10 +26,8 @@ def missing_tokens(request: ExplainSubject) -> Iterator[Cause]:
         return
 
     node_name = request.subject["spec"].get("nodeName")
-    nodes = [
-        node for node in request.nearby.list(NODES) or () if not node_name or node["metadata"]["name"] == node_name
-    ]
-    allocatables = [(node.get("status") or {}).get("allocatable") or {} for node in nodes]
+    by_node = _allocatables(request.nearby)
+    allocatables = [by_node.get(node_name, {})] if node_name else by_node.values()
     if not any(allocatables):
         return  # the nodes are unknown
 
@@ -43,13 +43,27 @@ def misalignment(request: ExplainSubject) -> Iterator[Cause]:
     if request.stuck or not request.claims or text_at(pod, "status", "phase") != "Running":
         return
 
-    for event in request.nearby.list(EVENTS, pod["metadata"]["namespace"]) or ():
-        is_about_pod = text_at(event, "involvedObject", "uid") == pod["metadata"].get("uid")
-        if is_about_pod and event.get("reason") == "NumaMisaligned":
-            yield Cause(
-                text=text_at(event, "message"),
-                advice="its traffic is slower; to align them, give the kubelet a Topology Manager policy, list a "
-                "resource with the NICs of one NUMA node in the chart value plugins.numa.resources, and recreate the "
-                "pod with a token of that resource",
-                reason=event["reason"],
-            )
+    for message in _misalignments(request.nearby, pod["metadata"]["namespace"]).get(pod["metadata"].get("uid"), ()):
+        yield Cause(
+            text=message,
+            advice="its traffic is slower; to align them, give the kubelet a Topology Manager policy, list a "
+            "resource with the NICs of one NUMA node in the chart value plugins.numa.resources, and recreate the "
+            "pod with a token of that resource",
+            reason=_MISALIGNED,
+        )
+
+
+@once_per_reader
+def _misalignments(objects: ObjectReader, namespace: str) -> dict[str, list[str]]:
+    """Return the agent's warnings, by the UID of their pod."""
+    messages: dict[str, list[str]] = {}
+    for event in objects.list(EVENTS, namespace) or ():
+        if event.get("reason") == _MISALIGNED:
+            messages.setdefault(text_at(event, "involvedObject", "uid"), []).append(text_at(event, "message"))
+    return messages
+
+
+@once_per_reader
+def _allocatables(objects: ObjectReader) -> dict[str, JsonObject]:
+    """Return each node's allocatable resources, by its name."""
+    return {node["metadata"]["name"]: object_at(node, "status", "allocatable") for node in objects.list(NODES) or ()}

@@ -23,6 +23,7 @@ def _definitions(objects: ObjectReader, namespace: str) -> dict[str, JsonObject]
     return {body["metadata"]["name"]: body for body in objects.list(NETWORK_DEFINITIONS, namespace) or ()}
 
 
+@once_per_reader
 def find_network(objects: ObjectReader, name: NetworkName) -> Network | None:
     """Return what a definition describes, if it is found and valid."""
     with contextlib.suppress(InvalidConfig):

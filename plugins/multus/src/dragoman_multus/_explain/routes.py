@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from ipaddress import ip_address, ip_interface
 
-from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, merge_parameters
+from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, merge_parameters
 from dragoman_kit.claims import ReportedDevice, reported_devices
 from dragoman_multus._definition import addressing, cluster_routes
 from dragoman_multus._definition.names import KEEP_ROUTES_ANNOTATION, network_of
@@ -37,9 +37,17 @@ def explain_routes(request: ExplainSubject) -> Iterator[Cause | Fact]:
             continue
         if definition := find_definition(request.objects, name):
             needs_address = device.status.is_link and (_is_bond(device) or not is_exempt)
-            yield from _route_warnings(
-                definition, device, cluster_routes.versions_of(request.subject), needs_address=needs_address
-            )
+            try:
+                network = find_network(request.objects, name) or translate(definition)  # The latter raises why not.
+            except InvalidConfig as error:
+                yield Cause(
+                    text=f"network {device.report_as} has become invalid since the pod started: {error}",
+                    advice="correct the definition before you recreate the pod",
+                )
+                continue
+            versions = cluster_routes.versions_of(request.subject)
+            yield from _route_warnings(network, device, versions, needs_address=needs_address)
+            yield from _gateways(network, device, definition["spec"]["config"])
 
 
 def _is_bond(device: ReportedDevice) -> bool:
@@ -93,17 +101,8 @@ def _former_gateways(network: Network, device: ReportedDevice) -> Iterator[Cause
 
 
 def _route_warnings(
-    definition: JsonObject, device: ReportedDevice, cluster_versions: frozenset[int], *, needs_address: bool
+    network: Network, device: ReportedDevice, cluster_versions: frozenset[int], *, needs_address: bool
 ) -> Iterator[Cause | Fact]:
-    try:
-        network = translate(definition)
-    except InvalidConfig as error:
-        yield Cause(
-            text=f"network {device.report_as} has become invalid since the pod started: {error}",
-            advice="correct the definition before you recreate the pod",
-        )
-        return
-
     for warning in network.warnings:
         if isinstance(warning, HarmlessKey):
             yield Fact(interface=device.interface, text=f"note: in its definition, {warning}")
@@ -123,7 +122,6 @@ def _route_warnings(
             advice=f'to keep that on eth0, annotate network {network.name} with {KEEP_ROUTES_ANNOTATION}: "true", '
             "and recreate the pod",
         )
-    yield from _gateways(network, device, definition["spec"]["config"])
 
 
 def _default_versions(network: Network, device: ReportedDevice) -> frozenset[int]:
