@@ -28,7 +28,7 @@ _PARSERS = {
     "json": "import gc, json, sys; gc.disable(); json.load(open(sys.argv[1]))",
     "yaml": "import gc, sys, yaml; gc.disable(); list(yaml.load_all(open(sys.argv[1]), yaml.CSafeLoader))",
 }
-_LINE = "{:<54} {:>15} {:>19} {:>6} {:>6} {:>6} {:>6}  {}"
+_LINE = "{:<58} {:>15} {:>19} {:>6} {:>6} {:>6} {:>6}  {}"
 
 
 def main() -> int:
@@ -67,7 +67,9 @@ def _seed(dragoman: Path, folder: Path) -> inputs.Seed:
 def _run(row: Row, seed: inputs.Seed, folder: Path, dragoman: Path, against: Path | None) -> None:
     sizes = [*row.sizes, 10 * row.sizes[1]]
     stem = re.sub(r"\W+", "-", row.name)
-    files = [folder / f"{stem}-{size}.{row.suffix}" for size in sizes]
+    first = next(index for index, other in enumerate(ROWS) if other.objects is row.objects)  # Rows share inputs.
+    input_stem = re.sub(r"\W+", "-", ROWS[first].name)
+    files = [folder / f"{input_stem}-{size}.{row.suffix}" for size in sizes]
     for size, file in zip(sizes, files, strict=True):
         if not file.exists():
             _write(file, list(row.objects(seed, size)))

@@ -155,6 +155,46 @@ def definitions(count: int) -> Iterator[dict]:
     yield from (definition(f"net-{n}", f"{ipaddress.ip_address('10.0.0.0') + 256 * n}/24") for n in range(count))
 
 
+def network(number: int, **spec) -> dict:
+    subnet = f"{ipaddress.ip_address('100.64.0.0') + 256 * number}/24"
+    return {
+        "apiVersion": "dragoman.dev/v1alpha1",
+        "kind": "Network",
+        "metadata": {"name": f"lan-{number}"},
+        "spec": {"type": "macvlan", "parent": "eth1", "ranges": [subnet], **spec},
+    }
+
+
+def networks(count: int) -> Iterator[dict]:
+    yield from map(network, range(count))
+
+
+def member(name: str, network_name: str) -> dict:
+    """Return a pod that joins a Network with a resource limit."""
+    body = pod(name)
+    body["spec"]["containers"][0]["resources"] = {"limits": {f"deviceclass.resource.kubernetes.io/{network_name}": 1}}
+    return body
+
+
+def networks_with_pods(count: int) -> Iterator[dict]:
+    for number in range(count):
+        yield from (network(number), member(f"web-{number}", f"lan-{number}"))
+
+
+def cluster_with_networks(seed: Seed, count: int) -> Iterator[dict]:
+    """Yield a dump of five nodes, with Networks that no controller has seen yet."""
+    yield from running(seed, 5)
+    for number, body in enumerate(networks(count)):
+        body["metadata"] |= {"uid": _uid("lan", number), "generation": 1, "creationTimestamp": "2020-01-01T00:00:00Z"}
+        yield body
+
+
+def change() -> list[dict]:
+    """Return a change for ``config diff``, which gives every node other devices and a new Network."""
+    config = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ClusterConfig", "metadata": {"name": "all"}}
+    return [config | {"spec": {"spec": settings(3)[0]}}, network(16_000)]
+
+
 def address_pools(count: int) -> Iterator[dict]:
     for number in range(count):
         spec = {"ranges": [{"cidr": f"{ipaddress.ip_address('10.0.0.0') + 256 * number}/24"}]}

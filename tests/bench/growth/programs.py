@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import json
 import os
@@ -9,14 +10,20 @@ import re
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import TypeVar
 
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS, of_object
 from dragoman_testkit.waiting import until
 from tests.bench import process
 
+_Result = TypeVar("_Result")
 _TIMEOUT = 600
+_LEASE_BYTES = 5000
+"""What an idle controller may still receive between two readings, as it renews its lease."""
 # A child starts with its parent's peak memory, so a small process stands between the benchmark and the command.
 _LAUNCHER = """
 import os, subprocess, sys
@@ -49,6 +56,50 @@ def wait_until(condition: Callable[[], object]) -> None:
     until(condition, "the sandbox gets there", _TIMEOUT, pause=0.5)
 
 
+def when_idle(pid: int) -> Cost:
+    """Wait until a process has done its work, and return what it has cost since its start."""
+    readings = [-1.0]
+
+    def is_idle() -> bool:
+        time.sleep(1.5)
+        readings.append(process.precise_cpu_seconds(pid))
+        return readings[-1] - readings[-2] < 0.03
+
+    wait_until(is_idle)
+    return Cost(seconds=readings[-1], megabytes=process.peak_memory(pid))
+
+
+def with_cluster(objects: Iterable[dict], work: Callable[[ApiServer], _Result]) -> _Result:
+    """Serve the objects from the embedded API server while ``work`` runs in a thread."""
+
+    async def serve() -> _Result:
+        async with ApiServer(extra=EXTRA_KINDS) as api:
+            contents = api.snapshot()
+            for body in objects:
+                contents.put(of_object(body), body)
+            api.restore(contents)
+            return await asyncio.to_thread(work, api)
+
+    return asyncio.run(serve())
+
+
+def controller(dragoman: Path, api: ApiServer, log: Path, env: dict[str, str]) -> Cost:
+    """Run the controller, and return what it has cost until it is idle and sends no more requests."""
+    command = [dragoman, "controller", "--listen", "127.0.0.1:0"]
+    with log.open("w") as out, subprocess.Popen(command, stdout=out, stderr=out, env=env) as child:
+        try:
+            # It is also idle while it waits for the server, which a large list keeps busy.
+            answered = 0
+            while child.poll() is None:
+                cost = when_idle(child.pid)
+                answered, before = api.answered_bytes, answered
+                if before and answered - before < _LEASE_BYTES:
+                    return cost
+            raise RuntimeError(f"the controller has exited: {log.read_text()[-300:]}")
+        finally:
+            child.terminate()
+
+
 @dataclass(frozen=True, slots=True)
 class Sandbox:
     """A running ``dragoman sandbox``."""
@@ -70,18 +121,11 @@ class Sandbox:
     def wait_for_pods(self, count: int) -> None:
         wait_until(lambda: sum(pod["status"].get("phase") == "Running" for pod in self.get("pods")) == count)
 
+    def wait_for_networks(self, count: int) -> None:
+        wait_until(lambda: sum(bool(each.get("status", {}).get("nodes")) for each in self.get("networks")) == count)
+
     def idle_agent(self) -> Cost:
-        """Wait until the agent has done its work, and return what it has cost since its start."""
-        pid = self._agent_pid()
-        readings = [-1.0]
-
-        def is_idle() -> bool:
-            time.sleep(1.5)
-            readings.append(process.precise_cpu_seconds(pid))
-            return readings[-1] - readings[-2] < 0.03
-
-        wait_until(is_idle)
-        return Cost(seconds=readings[-1], megabytes=process.peak_memory(pid))
+        return when_idle(self._agent_pid())
 
     def _agent_pid(self) -> int:
         children = " ".join(path.read_text() for path in Path(f"/proc/{self.pid}/task").glob("*/children")).split()

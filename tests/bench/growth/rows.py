@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import os
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import partial
@@ -9,7 +11,7 @@ from pathlib import Path
 
 from tests.bench import process
 from tests.bench.growth import inputs
-from tests.bench.growth.programs import Cost, measure, sandbox
+from tests.bench.growth.programs import Cost, controller, measure, sandbox, with_cluster
 
 Program = Callable[[Path, Path, Path], Mapping[str, Cost]]
 """Takes the program ``dragoman``, the input and a file for the output. Returns its costs, by the name of each part."""
@@ -63,6 +65,55 @@ def agent(dragoman, settings, output):
         return costs
 
 
+def agent_with_networks(dragoman, file, output):
+    """Give a running agent these Networks, then one more, and then a pod."""
+    steps = {
+        "all at once": json.loads(file.read_text())["items"],
+        "one more": [inputs.network(16_000)],
+        "a pod": [inputs.member("web", "lan-0")],
+    }
+    costs = {}
+    with sandbox(dragoman, output.with_suffix(".log")) as node:
+        before, networks = node.idle_agent(), 0
+        for step, objects in steps.items():
+            node.apply(*objects)
+            networks += sum(body["kind"] == "Network" for body in objects)
+            node.wait_for_networks(networks)
+            node.wait_for_pods(sum(body["kind"] == "Pod" for body in objects))
+            total = node.idle_agent()
+            costs[step], before = Cost(seconds=total.seconds - before.seconds, megabytes=total.megabytes), total
+    return costs
+
+
+def in_cluster(commands: Mapping[str, int]) -> Program:
+    """Return a program that serves the input from an API server, runs the controller, and then runs these commands.
+
+    Each command has its exit code. ``CHANGE`` in its arguments stands for a file with ``inputs.change``.
+    """
+
+    def run(dragoman, file, output):
+        change, kubeconfig, settings = (output.with_suffix(f".{name}.json") for name in ("change", "kube", "settings"))
+        change.write_text("\n".join(map(json.dumps, inputs.change())))
+        sections = {"multus": {"namespaces": ["*"], "graceSeconds": 0}, "network": {"graceSeconds": 0}}
+        settings.write_text(json.dumps({"kubernetes": {"kubeconfig": str(kubeconfig)}, "pluginConfigs": sections}))
+        env = os.environ | {"DRAGOMAN_CONFIG": str(settings), "KUBECONFIG": str(kubeconfig)}
+
+        def work(api):
+            entries = {"context": {"cluster": "x"}, "cluster": {"server": api.url}}
+            config = {f"{section}s": [{"name": "x", section: entry}] for section, entry in entries.items()}
+            kubeconfig.write_text(json.dumps({"current-context": "x", **config}))
+            costs = {"controller": controller(dragoman, api, output.with_suffix(".log"), env)}
+            for line, code in commands.items():
+                words = [change if word == "CHANGE" else word for word in line.split()]
+                cost = measure([dragoman, *words], output, code=code, env=env)
+                costs[line] = Cost(seconds=cost.seconds, megabytes=cost.megabytes)  # The output has times.
+            return costs
+
+        return with_cluster(json.loads(file.read_text())["items"], work)
+
+    return run
+
+
 def apply(dragoman, file, output):
     with sandbox(dragoman, output.with_suffix(".log")) as node:
         before = process.precise_cpu_seconds(node.pid)
@@ -92,16 +143,21 @@ def _plain(objects: Callable[..., Iterable[dict]], **options: object) -> Callabl
     return lambda _seed, size: objects(size, **options)
 
 
-_NODES = 5, 250
+_NODES = 5, 100
+_OF_THE_CLUSTER = {"status --cluster": 1, "config check --cluster": 0, "config diff CHANGE": 1, "addresses": 0}
+_OF_THE_NODES = {
+    **dict.fromkeys(("devices --cluster", "allocations --cluster", "plugins --cluster", "pools --holders"), 0),
+    "explain deployment backup": 0,
+}
 _STUCK = partial(inputs.waiting, count=5)
 _FITTING = partial(inputs.waiting, count=1)
 _CHECK = command("config check FILE")
 
 ROWS = [
-    Row("pools; nodes", command("pools -f FILE"), inputs.cluster, (5, 500)),
-    Row("pools; nodes, YAML", command("pools -f FILE"), inputs.cluster, (1, 25), "yaml"),
+    Row("pools; nodes", command("pools -f FILE"), inputs.cluster, _NODES),
+    Row("pools; nodes, YAML", command("pools -f FILE"), inputs.cluster, (1, 10), "yaml"),
     Row("addresses; nodes", command("addresses -f FILE"), inputs.cluster, _NODES),
-    Row("policy check; nodes", command("policy check backup-0 other-7 80 -f FILE", 3), inputs.running, _NODES),
+    Row("policy check; nodes", command("policy check backup-0 other-7 80 -f FILE", 3), inputs.running, (5, 50)),
     Row("explain pod; nodes", command("explain pod backup-0 -f FILE"), inputs.cluster, _NODES),
     Row(
         "explain deployment; nodes and running replicas",
@@ -123,14 +179,18 @@ ROWS = [
     Row("config check; large policies", _CHECK, _plain(inputs.policies), (1, 48)),
     Row("config check; address pools", _CHECK, _plain(inputs.address_pools), (3, 300)),
     Row("config check; definitions", _CHECK, _plain(inputs.definitions), (3, 300)),
+    Row("config check; Networks with a pod each", _CHECK, _plain(inputs.networks_with_pods), (3, 100)),
     Row("config check; routes of a claim", _CHECK, _plain(inputs.routes), (2, 25)),
     Row("config check; entries and pools", _CHECK, _plain(inputs.settings), (3, 300), "yaml"),
-    Row("config check; unknown keys", command("config check FILE", 1), _plain(inputs.unknown_keys), (3, 300), "yaml"),
+    Row("config check; unknown keys", command("config check FILE", 1), _plain(inputs.unknown_keys), (3, 1000), "yaml"),
     Row("multus convert; definitions", command("multus convert -f FILE"), _plain(inputs.definitions), (3, 300), "yaml"),
+    Row("cluster; nodes", in_cluster(_OF_THE_CLUSTER | _OF_THE_NODES), inputs.running, (5, 50)),
+    Row("cluster; Networks", in_cluster(_OF_THE_CLUSTER), inputs.cluster_with_networks, (3, 30)),
     Row("allocator, decode_list; nodes", library(_DECODE), inputs.slices, (5, 500)),
     Row("allocator, allocate; nodes", library(_ALLOCATE), inputs.slices, (5, 500)),
     Row("metadata, read_file; devices", library(_METADATA), _plain(inputs.device_metadata), (1, 1000)),
     Row("sandbox apply; templates", apply, _plain(inputs.templates), (5, 500)),
     Row("agent; devices in one pool", agent, _plain(inputs.settings, pool_each=False), (10, 100), "yaml"),
     Row("agent; devices with a pool each", agent, _plain(inputs.settings), (10, 100), "yaml"),
+    Row("agent; Networks", agent_with_networks, _plain(inputs.networks), (3, 20)),
 ]
