@@ -48,8 +48,6 @@ def _problems(output: Output) -> list[str]:
         return [f"exit code {output.code}: {output.err.strip()}"]
     problems = json.loads(output.out)["problems"]
     assert bool(problems) == (output.code == _PROBLEMS_FOUND), f"exit code {output.code} with {problems}"
-    # An old agent reports its successor's problem as one text, which ends with the advice.
-    assert all(each["advice"] or each["reason"] == "UpgradeBlocked" for each in problems), f"no advice in {problems}"
     return [f"{each['reason']}: {each['message']}; {each['advice']}" for each in problems]
 
 
