@@ -19,18 +19,21 @@ from typing import Any, Literal, get_args, get_origin
 from field_tables import field_docstrings, one_line
 
 from dragoman.cli import descriptors
-from dragoman.settings import Settings
+from dragoman.settings import Settings, controller_sections
 from dragoman.settings.host_only import host_only_keys
-from dragoman.settings.installed import section_schemas
+from dragoman.settings.installed import Installed, section_schemas
 from dragoman.settings.losses import MERGE
 from dragoman.settings.model import LIVE
-from dragoman_hookspecs import Commands, JsonObject, json_key, values
+from dragoman_hookspecs import Commands, Descriptor, JsonObject, json_key, values
+from dragoman_kit.host import Selector
 from dragoman_kit.schema import annotations_at, field_types, format_of, types_at
 
 HOST_ONLY = "x-host-only"
 """Marks an entry that can be set only in a node's files or environment, not by an object in the cluster."""
 FORMAT = "x-format"
 """The ``values.Format`` of an entry, whose other keywords describe only the normal form. See ``spellings``."""
+_CONTROLLER = "controller"
+"""The note on a setting that only the controller reads, from its own files when it starts."""
 _SCALARS = {bool: "boolean", int: "integer", float: "number", str: "string", PurePath: "string"}
 _ENABLED = {
     "type": "boolean",
@@ -48,17 +51,21 @@ _FORMAT_NAMES: Mapping[object, str] = {
 
 
 @functools.cache
-def settings_schema() -> JsonObject:
-    """Return the schema of a settings file. Sections of other plugins are allowed and not described."""
+def _standard_plugins() -> list[Descriptor]:
+    """Return the descriptors of the workspace's plugins that have settings."""
     names = {path.parent.name for path in Path(__file__).resolve().parents[1].glob("plugins/*/pyproject.toml")}
     entries = [entry for entry in entry_points(group="dragoman.plugins") if entry.name in names]
     if missing := names - {entry.name for entry in entries}:
         raise SystemExit(f"install these plugins first: {', '.join(sorted(missing))}")
+    return [plugin for plugin in descriptors.installed(entries) if not isinstance(plugin, Commands)]
 
+
+@functools.cache
+def settings_schema() -> JsonObject:
+    """Return the schema of a settings file. Sections of other plugins are allowed and not described."""
     schema = schema_of(Settings)
-    installed = [plugin for plugin in descriptors.installed(entries) if not isinstance(plugin, Commands)]
     # `part` is deviceManagerConfigs or pluginConfigs, and `classes` has the settings class of each plugin in it.
-    for part, classes in section_schemas(installed).items():
+    for part, classes in section_schemas(_standard_plugins()).items():
         sections = {key: schema_of(cls) for key, cls in sorted(classes.items())}
         for section in sections.values():
             section["properties"] = {"enabled": _ENABLED, **section["properties"]}
@@ -172,35 +179,41 @@ def reference() -> str:
     live_keys = set(map(json_key, LIVE))  # The agent's other settings need a restart.
     tables: dict[str, list[list[str]]] = {"Agent": [], "`pools`": []}
     for key, entry in top_level.items():
-        for row in _rows(key, entry, notes=() if key in live_keys else ("restart",)):
-            path = row[0]
-            if path.startswith("`pools[]"):
-                tables["`pools`"].append(row)
-            elif "Configs." not in path:
-                tables["Agent"].append(row)
+        row, *rows_below = _rows(key, entry, notes=() if key in live_keys else ("restart",))
+        tables["Agent"].append(row)
+        if key not in section_schemas(()):
+            tables["`pools`" if key == "pools" else "Agent"] += rows_below
 
     # Each plugin's section below ``deviceManagerConfigs`` and ``pluginConfigs`` gets a table of its own.
+    of_controller = controller_sections.settings_keys(Installed(descriptors=_standard_plugins()))
     for part in section_schemas(()):
         for name, section in top_level[part]["properties"].items():
-            tables[f"`{part}.{name}`"] = list(_section_rows(section))
+            notes = (_CONTROLLER,) if name in of_controller else ()
+            tables[f"`{part}.{name}`"] = list(_section_rows(section, notes))
 
+    tables["Selectors"] = list(_section_rows(schema_of(Selector), notes=()))
     return "\n".join(_table(title, rows) for title, rows in tables.items() if rows)
 
 
-def _section_rows(section: JsonObject) -> Iterator[list[str]]:
+def _section_rows(section: JsonObject, notes: tuple[str, ...]) -> Iterator[list[str]]:
     for key, entry in section["properties"].items():
         if key != "enabled":  # Every section has it.
-            yield from _rows(key, entry, notes=())
+            yield from _rows(key, entry, notes)
 
 
 def _table(title: str, rows: list[list[str]]) -> str:
-    head = "| key | type | default | notes | meaning |\n|---|---|---|---|---|\n"
-    return f"## {title}\n\n{head}" + "".join(f"| {' | '.join(row)} |\n" for row in rows)
+    """Return a table under a heading, without the columns that are empty in all rows."""
+    columns = [
+        (name, "---", *cells)
+        for name, *cells in zip(("key", "type", "default", "notes", "meaning"), *rows, strict=True)
+        if any(cells)
+    ]
+    return f"## {title}\n\n" + "".join(f"| {' | '.join(row)} |\n" for row in zip(*columns, strict=True))
 
 
 def _rows(path: str, entry: JsonObject, notes: tuple[str, ...], *, required: bool = False) -> Iterator[list[str]]:
     """Yield the table row of a setting, and those of the settings below it."""
-    if entry.get(HOST_ONLY) and "host only" not in notes:
+    if entry.get(HOST_ONLY) and not {"host only", _CONTROLLER} & set(notes):
         notes = (*notes, "host only")
     default = "required" if required else ""
     if "default" in entry:
@@ -211,8 +224,16 @@ def _rows(path: str, entry: JsonObject, notes: tuple[str, ...], *, required: boo
         path, entry = f"{path}[]", entry["items"]
     elif "properties" not in entry and entry.get("additionalProperties"):
         path, entry = f"{path}.*", entry["additionalProperties"]
+    listed_once = _selector_keys(entry)
     for key, child in entry.get("properties", {}).items():
-        yield from _rows(f"{path}.{key}", child, notes, required=key in entry.get("required", ()))
+        if key not in listed_once:
+            yield from _rows(f"{path}.{key}", child, notes, required=key in entry.get("required", ()))
+
+
+def _selector_keys(entry: JsonObject) -> set[str]:
+    """Return the keys that an entry has from ``Selector``. The set is empty if the entry is not a selector."""
+    common = schema_of(Selector)["properties"]
+    return set(common) if common.items() <= entry.get("properties", {}).items() else set()
 
 
 def _type_name(entry: JsonObject) -> str:
@@ -220,6 +241,8 @@ def _type_name(entry: JsonObject) -> str:
         return ", ".join(f"`{value}`" for value in entry["enum"])
     if entry.get(FORMAT) in _FORMAT_NAMES:
         return _FORMAT_NAMES[entry[FORMAT]]
+    if _selector_keys(entry):
+        return "[selector](#selectors)"
     if "anyOf" in entry:
         return " or ".join(map(_type_name, entry["anyOf"]))
     return f"list of {_type_name(entry['items'])}" if "items" in entry else str(entry.get("type", "any"))

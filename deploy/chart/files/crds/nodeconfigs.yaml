@@ -64,7 +64,7 @@ spec:
               draRegistrationTimeout:
                 pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d) ?){1,5})$
                 x-kubernetes-preserve-unknown-fields: true
-                description: Seconds allowed for each attempt.
+                description: Seconds allowed for each attempt to register.
                 nullable: true
               draRegistrationMaxAttempts:
                 pattern: ^(-?(0|[1-9][0-9]{0,17}))$
@@ -73,8 +73,8 @@ spec:
                 nullable: true
               deviceManagerConfigs:
                 type: object
-                description: One section per device manager. A misspelt key is an error; another unknown one is reported and
-                  ignored.
+                description: One section for each device manager. A misspelt name is an error. Any other unknown section is
+                  only reported.
                 x-kubernetes-preserve-unknown-fields: true
                 properties:
                   bond:
@@ -91,7 +91,7 @@ spec:
                         nullable: true
                       bonds:
                         type: array
-                        description: The entries, each with a name of its own.
+                        description: The bond devices to offer. Each needs its own name.
                         items:
                           type: object
                           description: The right to build bonds. A claim chooses their members and mode.
@@ -111,7 +111,8 @@ spec:
                               minimum: 0
                               maximum: 1
                               x-kubernetes-preserve-unknown-fields: true
-                              description: Offer one device for all bonds. Otherwise each is a device, which needs no `DRAConsumableCapacity`.
+                              description: Offer one device for all bonds. If false, offer `count` devices, which need no
+                                `DRAConsumableCapacity`.
                               nullable: true
                         nullable: true
                     nullable: true
@@ -129,7 +130,7 @@ spec:
                         nullable: true
                       bridges:
                         type: array
-                        description: The devices, each with a name of its own.
+                        description: The bridges to offer, each as one shared device with its own name.
                         items:
                           type: object
                           description: One shared device, whose claims get ports of one bridge.
@@ -474,7 +475,8 @@ spec:
                         nullable: true
                       selectors:
                         type: array
-                        description: A device is offered if any selector matches it. Without selectors nothing is offered.
+                        description: A device is offered if any selector matches it. `defaultRoute` is refused, because the
+                          node needs that link.
                         items:
                           type: object
                           description: Selects the interfaces that match one value of every field given.
@@ -525,8 +527,8 @@ spec:
                               nullable: true
                             name:
                               type: string
-                              description: The attribute `entry` of its devices. One that an unnamed or earlier selector matches
-                                too belongs to that.
+                              description: The devices' attribute `entry`. If several selectors match, an unnamed one wins.
+                                Otherwise the first wins.
                               nullable: true
                             standalone:
                               pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
@@ -553,7 +555,7 @@ spec:
                               - ETHERNET
                               - INFINIBAND
                               - Infiniband
-                              description: Only PCI functions of this kind.
+                              description: Only PCI functions with this link layer.
                               nullable: true
                         nullable: true
                     nullable: true
@@ -571,7 +573,8 @@ spec:
                         nullable: true
                       tags:
                         type: array
-                        description: The ConfigFragment of a Multus definition with a node selector adds one.
+                        description: Devices that only choose a pod's node. The controller adds them for Multus definitions
+                          with a node selector.
                         items:
                           type: object
                           description: One device, which any number of claims share.
@@ -852,7 +855,8 @@ spec:
                               nullable: true
                             selectors:
                               type: array
-                              description: Only VFs that one of these matches by `drivers`, `vendorIDs`, `deviceIDs` and `pciAddrs`.
+                              description: Only VFs that one of these matches. `ifNames`, `macs` and `defaultRoute` are refused
+                                here; use `pfs`.
                               items:
                                 type: object
                                 description: Selects the interfaces that match one value of every field given.
@@ -913,7 +917,7 @@ spec:
                               - ETHERNET
                               - INFINIBAND
                               - Infiniband
-                              description: Only VFs of this kind of PF.
+                              description: Only VFs whose PF has this link layer.
                               nullable: true
                             rdma:
                               pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
@@ -931,12 +935,14 @@ spec:
                             vfCount:
                               pattern: ^(-?(0|[1-9][0-9]{0,17}))$
                               x-kubernetes-int-or-string: true
-                              description: As in `ifaces`, for the PFs of `pfs`; the highest of all that ask wins.
+                              description: Number of VFs to create on each PF in `pfs`. If several groups or `ifaces` set
+                                one, the highest wins.
                               nullable: true
                             mtu:
                               pattern: ^(-?(0|[1-9][0-9]{0,17}))$
                               x-kubernetes-int-or-string: true
-                              description: The MTU of a claim that sets none. That of the PFs of `pfs` is raised to it.
+                              description: The default of the parameter `mtu`. The MTU of each PF in `pfs` is raised to this
+                                value.
                               nullable: true
                             driver:
                               type: string
@@ -947,7 +953,7 @@ spec:
                               - VFIO-PCI
                               - Kernel
                               - Vfio-pci
-                              description: The driver of a claim that sets none.
+                              description: The default of the parameter `driver`.
                               nullable: true
                             needVhostNet:
                               pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
@@ -961,7 +967,7 @@ spec:
                               minimum: 0
                               maximum: 1
                               x-kubernetes-preserve-unknown-fields: true
-                              description: Do not report it if `pfs` matches no PF.
+                              description: Report no problem on a node where `pfs` matches no PF.
                               nullable: true
                         nullable: true
                     nullable: true
@@ -1238,7 +1244,7 @@ spec:
                         minimum: 0
                         maximum: 1
                         x-kubernetes-preserve-unknown-fields: true
-                        description: Hold pods back while the agent may not write it. Otherwise they start without it then.
+                        description: If true, pods wait while the agent lacks the right to write their `network-status` annotation.
                         nullable: true
                     nullable: true
                   network:
@@ -1579,17 +1585,16 @@ spec:
                 minimum: 0
                 maximum: 1
                 x-kubernetes-preserve-unknown-fields: true
-                description: Publish the devices of different resources, entries and pools in turns instead of by name, which
-                  makes pods with many VFs cheaper to schedule. A selector without `has()` can then fail on a device that
-                  it never met before. A request for two devices from several pools or entries gets two cards where it got
-                  one, unless the claim has a `matchAttribute` constraint.
+                description: Publish the devices of different resources, entries and pools in turns, which speeds up scheduling
+                  pods with many VFs. First guard your selectors with `has()`, and add `matchAttribute` to claims whose devices
+                  must be on one card.
                 nullable: true
               singleCdiSpec:
                 pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
                 minimum: 0
                 maximum: 1
                 x-kubernetes-preserve-unknown-fields: true
-                description: Give new links one CDI spec instead of three, which saves the runtime work when many pods start.
+                description: Give new links one CDI spec instead of three, so that the runtime starts many pods faster.
                 nullable: true
               inventory:
                 type: object
@@ -1841,8 +1846,8 @@ spec:
                     pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                       ?){1,5})$
                     x-kubernetes-preserve-unknown-fields: true
-                    description: Seconds between renewals of the NodeReport. By default 300 in a pod, whose status shows an
-                      exit, and else 10.
+                    description: Seconds between renewals of the NodeReport. By default 300 if the agent runs in a pod, and
+                      otherwise 10.
                     nullable: true
                 nullable: true
               health:

@@ -19,7 +19,7 @@ class BondEntry:
     count: int = 1000
     """How many bonds the node's pods can have."""
     shared: bool = True
-    """Offer one device for all bonds. Otherwise each is a device, which needs no `DRAConsumableCapacity`."""
+    """Offer one device for all bonds. If false, offer `count` devices, which need no `DRAConsumableCapacity`."""
 
     def __post_init__(self) -> None:
         if not self.name:
@@ -38,7 +38,7 @@ class BondSettings:
     """Settings of the bond manager."""
 
     bonds: tuple[BondEntry, ...] = ()
-    """The entries, each with a name of its own."""
+    """The bond devices to offer. Each needs its own name."""
 
     def __post_init__(self) -> None:
         if faults := tuple(entries.name_faults("bonds", [entry.name for entry in self.bonds])):

@@ -55,7 +55,7 @@ class BridgeSettings:
     """Settings of the bridge manager."""
 
     bridges: tuple[BridgeEntry, ...] = ()
-    """The devices, each with a name of its own."""
+    """The bridges to offer, each as one shared device with its own name."""
 
     def __post_init__(self) -> None:
         if faults := tuple(entries.name_faults("bridges", [entry.name for entry in self.bridges])):

@@ -57,7 +57,7 @@ class NodeTagSettings:
     """Devices that give a pod nothing, and only choose its node."""
 
     tags: tuple[Tag, ...] = ()
-    """The ConfigFragment of a Multus definition with a node selector adds one."""
+    """Devices that only choose a pod's node. The controller adds them for Multus definitions with a node selector."""
 
     def __post_init__(self) -> None:
         if faults := tuple(entries.name_faults("tags", [tag.name for tag in self.tags])):

@@ -24,13 +24,13 @@ class NamedSelector(Selector):
     """Selects the interfaces that match one value of every field given."""
 
     name: str = ""
-    """The attribute `entry` of its devices. One that an unnamed or earlier selector matches too belongs to that."""
+    """The devices' attribute `entry`. If several selectors match, an unnamed one wins. Otherwise the first wins."""
     standalone: bool = False
     """Only PCI functions that have neither VFs nor a PF on the node."""
     rdma: bool | None = None
     """With `true`, only PCI functions with an RDMA device. With `false`, pods get links without their RDMA devices."""
     link_layer: Literal["Ethernet", "InfiniBand"] | None = None
-    """Only PCI functions of this kind."""
+    """Only PCI functions with this link layer."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,7 +38,7 @@ class NetdevSettings:
     """Host interfaces and RDMA devices that pods may take."""
 
     selectors: tuple[NamedSelector, ...] = ()
-    """A device is offered if any selector matches it. Without selectors nothing is offered."""
+    """A device is offered if any selector matches it. `defaultRoute` is refused, because the node needs that link."""
 
     def __post_init__(self) -> None:
         faults = [

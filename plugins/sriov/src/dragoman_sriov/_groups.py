@@ -29,23 +29,23 @@ class Group:
     indexes: tuple[int | str, ...] = field(default=(), metadata=NOT_EMPTY)
     """Only VFs with these numbers, or in ranges such as "0-3"."""
     selectors: tuple[Selector, ...] = field(default=(), metadata=NOT_EMPTY)
-    """Only VFs that one of these matches by `drivers`, `vendorIDs`, `deviceIDs` and `pciAddrs`."""
+    """Only VFs that one of these matches. `ifNames`, `macs` and `defaultRoute` are refused here; use `pfs`."""
     link_layer: Literal["Ethernet", "InfiniBand"] | None = None
-    """Only VFs of this kind of PF."""
+    """Only VFs whose PF has this link layer."""
     rdma: bool | None = None
     """With `true`, only VFs with an RDMA device. With `false`, pods get the VFs without their RDMA devices."""
     priority: int = 0
     """Of several groups that match a VF, the lowest number wins, and then the first."""
     vf_count: int | None = None
-    """As in `ifaces`, for the PFs of `pfs`; the highest of all that ask wins."""
+    """Number of VFs to create on each PF in `pfs`. If several groups or `ifaces` set one, the highest wins."""
     mtu: int | None = None
-    """The MTU of a claim that sets none. That of the PFs of `pfs` is raised to it."""
+    """The default of the parameter `mtu`. The MTU of each PF in `pfs` is raised to this value."""
     driver: Literal["kernel", "vfio-pci"] | None = None
-    """The driver of a claim that sets none."""
+    """The default of the parameter `driver`."""
     need_vhost_net: bool = False
     """The default of the parameter `needVhostNet`."""
     optional: bool = False
-    """Do not report it if `pfs` matches no PF."""
+    """Report no problem on a node where `pfs` matches no PF."""
 
     def __post_init__(self) -> None:
         if faults := tuple(self._faults()):

@@ -22,18 +22,18 @@ _MESSAGE = (
 def errors(spec: Any, installed: Installed) -> list[Fault]:
     """Return an error for each controller's section that sets anything in the spec of a NodeConfig."""
     sections = object_at(spec, PLUGIN_PART)
-    return [Fault(f"{PLUGIN_PART}.{key}", _MESSAGE) for key in sorted(_keys(installed)) if sections.get(key)]
+    return [Fault(f"{PLUGIN_PART}.{key}", _MESSAGE) for key in sorted(settings_keys(installed)) if sections.get(key)]
 
 
 def without(spec: Any, installed: Installed) -> Any:
     """Return the spec of a NodeConfig without the controllers' sections."""
-    sections, keys = object_at(spec, PLUGIN_PART), _keys(installed)
+    sections, keys = object_at(spec, PLUGIN_PART), settings_keys(installed)
     if not isinstance(spec, Mapping) or keys.isdisjoint(sections):
         return spec
     return {**spec, PLUGIN_PART: {key: section for key, section in sections.items() if key not in keys}}
 
 
-def _keys(installed: Installed) -> set[str]:
+def settings_keys(installed: Installed) -> set[str]:
     """Return the settings keys of the controllers, except those that a plugin on the node shares."""
     plugins = [plugin for plugin in installed.descriptors if section_part(plugin) == PLUGIN_PART]
     on_node = {plugin.settings_key for plugin in plugins if not isinstance(plugin, Controller | Commands)}

@@ -194,7 +194,7 @@ class MonitoringSettings:
     traffic_counters: bool = False
     """Also export the traffic counters of each attached link, by pod and claim."""
     heartbeat: Seconds | None = None
-    """Seconds between renewals of the NodeReport. By default 300 in a pod, whose status shows an exit, and else 10."""
+    """Seconds between renewals of the NodeReport. By default 300 if the agent runs in a pod, and otherwise 10."""
 
     def __post_init__(self) -> None:
         if self.heartbeat is not None:
@@ -229,11 +229,11 @@ class Settings:
     dra_registration_retry_interval: Seconds = 1
     """Seconds between attempts to register with the kubelet."""
     dra_registration_timeout: Seconds = 5
-    """Seconds allowed for each attempt."""
+    """Seconds allowed for each attempt to register."""
     dra_registration_max_attempts: int = 10
     """Attempts before the agent reports that it is not registered."""
     device_manager_configs: Mapping[str, Section] = field(default_factory=dict)
-    """One section per device manager. A misspelt key is an error; another unknown one is reported and ignored."""
+    """One section for each device manager. A misspelt name is an error. Any other unknown section is only reported."""
     plugin_configs: Mapping[str, Section] = field(default_factory=dict)
     """One section for each other plugin."""
     required_plugins: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
@@ -243,12 +243,11 @@ class Settings:
     pools: tuple[PoolConfig, ...] = ()
     """Which devices are published, under which ``pool`` attribute. Without pools, every device is published."""
     interleave_devices: bool = False
-    """Publish the devices of different resources, entries and pools in turns instead of by name, which makes
-    pods with many VFs cheaper to schedule. A selector without ``has()`` can then fail on a device that it
-    never met before. A request for two devices from several pools or entries gets two cards where it got one, unless
-    the claim has a ``matchAttribute`` constraint."""
+    """Publish the devices of different resources, entries and pools in turns, which speeds up scheduling pods with
+    many VFs. First guard your selectors with ``has()``, and add ``matchAttribute`` to claims whose devices must be on
+    one card."""
     single_cdi_spec: bool = True
-    """Give new links one CDI spec instead of three, which saves the runtime work when many pods start."""
+    """Give new links one CDI spec instead of three, so that the runtime starts many pods faster."""
     paths: Paths = field(default_factory=Paths, metadata=HOST_ONLY)
     inventory: InventorySettings = field(default_factory=InventorySettings)
     limits: Limits = field(default_factory=Limits)

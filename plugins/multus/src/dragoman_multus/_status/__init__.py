@@ -15,7 +15,7 @@ class StatusSettings:
     """The annotation with a pod's networks."""
 
     required: bool = False
-    """Hold pods back while the agent may not write it. Otherwise they start without it then."""
+    """If true, pods wait while the agent lacks the right to write their `network-status` annotation."""
 
 
 class _NetworkStatus:
