@@ -18,6 +18,7 @@ from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.commands import manifests
 from dragoman_kit.commands.manifests import Unreadable
+from dragoman_kit.json_access import object_at
 from dragoman_pool_status.objects import Objects
 from dragoman_pool_status.reading import read as read_one
 
@@ -27,7 +28,7 @@ KINDS: Final = ("DeviceTaintRule", "ResourceClaim", "ResourceSlice")
 def read(files: Sequence[Path], *, holders: bool = False) -> Objects:
     """Read the files; Nodes show the release. Raises ``Unreadable``, also if they hold no relevant object."""
     objects, seen_kinds = Objects(), set()
-    documents = manifests.unique(manifests.read(files, KINDS))
+    documents = manifests.unique(manifests.read(files, KINDS, trim=None if holders else _trim))
     for document in documents:
         seen_kinds.add(str(document.body.get("kind", "documents without a kind")))
         try:
@@ -45,6 +46,17 @@ def read(files: Sequence[Path], *, holders: bool = False) -> Objects:
     objects.pod_namespaces = {namespace for namespace, _ in objects.pods}
     objects.features = Features.of_release(newest_release(kubelet_version(document.body) for document in documents))
     return objects
+
+
+def _trim(body: JsonObject) -> None:
+    """Remove the largest parts that counting does not need. They are most of a dump."""
+    object_at(body, "metadata").pop("managedFields", None)
+    if body.get("kind") == "ResourceClaim":
+        object_at(body, "status").pop("devices", None)
+        object_at(body, "status", "allocation", "devices").pop("config", None)
+    elif body.get("kind") == "Pod":
+        body.pop("spec", None)
+        body.pop("status", None)
 
 
 def _add(body: JsonObject, objects: Objects) -> None:

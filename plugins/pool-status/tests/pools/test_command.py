@@ -17,6 +17,18 @@ from .poolcommand import SHARED, connecting, manifest, pools, run
 from .poolobjects import DRIVER, claim, rule, slice_
 
 
+def test_a_large_dump_is_counted_like_a_small_one(tmp_path: Path) -> None:
+    held = claim("a", "d1", consumedCapacity={"bw": "4Gi"})
+    objects = [slice_() | {"spec": {**slice_()["spec"], "devices": [SHARED, {"name": "d2"}]}}, held]
+    expected = pools("-f", manifest(tmp_path, *objects))
+    assert expected[0]["allocatedDevices"] == 1
+
+    held["status"]["devices"] = [{"driver": DRIVER, "pool": "p", "device": "d1", "data": {"text": "x" * 2_000_000}}]
+    dump = tmp_path / "dump.json"
+    dump.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+    assert pools("-f", str(dump)) == expected
+
+
 class TestTable:
     def test_shows_counts_and_what_is_left_of_shares(self, tmp_path: Path) -> None:
         held = claim("a", "d1", consumedCapacity={"bw": "4Gi"})
