@@ -10,7 +10,7 @@ import re
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TypeVar
@@ -42,12 +42,14 @@ class Cost:
     output: Path | None = None
 
 
-def measure(command: Sequence[object], output: Path, *, code: int = 0, env: dict[str, str] | None = None) -> Cost:
-    """Run a command, which must exit with ``code``."""
+def measure(
+    command: Sequence[object], output: Path, *, codes: Collection[int] = (0,), env: dict[str, str] | None = None
+) -> Cost:
+    """Run a command, which must exit with one of the ``codes``."""
     launcher = [sys.executable, "-S", "-c", _LAUNCHER, output, *map(str, command)]
     done = subprocess.run(launcher, capture_output=True, text=True, check=True, env=env)
     seconds, megabytes, actual = done.stdout.split()
-    if int(actual) != code:
+    if int(actual) not in codes:
         raise RuntimeError(f"exit code {actual}: {(done.stderr or output.read_text())[-300:].strip()}")
     return Cost(seconds=float(seconds), megabytes=float(megabytes), output=output)
 
@@ -83,8 +85,9 @@ def with_cluster(objects: Iterable[dict], work: Callable[[ApiServer], _Result]) 
     return asyncio.run(serve())
 
 
-def controller(dragoman: Path, api: ApiServer, log: Path, env: dict[str, str]) -> Cost:
-    """Run the controller, and return what it has cost until it is idle and sends no more requests."""
+@contextlib.contextmanager
+def controller(dragoman: Path, api: ApiServer, log: Path, env: dict[str, str]) -> Iterator[Cost]:
+    """Run the controller, and yield what it has cost until it is idle and sends no more requests."""
     command = [dragoman, "controller", "--listen", "127.0.0.1:0"]
     with log.open("w") as out, subprocess.Popen(command, stdout=out, stderr=out, env=env) as child:
         try:
@@ -94,7 +97,8 @@ def controller(dragoman: Path, api: ApiServer, log: Path, env: dict[str, str]) -
                 cost = when_idle(child.pid)
                 answered, before = api.answered_bytes, answered
                 if before and answered - before < _LEASE_BYTES:
-                    return cost
+                    yield cost
+                    return
             raise RuntimeError(f"the controller has exited: {log.read_text()[-300:]}")
         finally:
             child.terminate()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -31,7 +31,7 @@ def command(line: str, code: int = 0) -> Program:
 
     def run(dragoman, file, output):
         return {
-            "": measure([dragoman, *(file if word == "FILE" else word for word in line.split())], output, code=code)
+            "": measure([dragoman, *(file if word == "FILE" else word for word in line.split())], output, codes=[code])
         }
 
     return run
@@ -85,16 +85,16 @@ def agent_with_networks(dragoman, file, output):
     return costs
 
 
-def in_cluster(commands: Mapping[str, int]) -> Program:
+def in_cluster(commands: Sequence[str]) -> Program:
     """Return a program that serves the input from an API server, runs the controller, and then runs these commands.
 
-    Each command has its exit code. ``CHANGE`` in its arguments stands for a file with ``inputs.change``.
+    ``CHANGE`` in the arguments stands for a file with ``inputs.change``.
     """
 
     def run(dragoman, file, output):
         change, kubeconfig, settings = (output.with_suffix(f".{name}.json") for name in ("change", "kube", "settings"))
         change.write_text("\n".join(map(json.dumps, inputs.change())))
-        sections = {"multus": {"namespaces": ["*"], "graceSeconds": 0}, "network": {"graceSeconds": 0}}
+        sections = {"multus": {"namespaces": ["*"], "graceSeconds": 0.1}, "network": {"graceSeconds": 0.1}}
         settings.write_text(json.dumps({"kubernetes": {"kubeconfig": str(kubeconfig)}, "pluginConfigs": sections}))
         env = os.environ | {"DRAGOMAN_CONFIG": str(settings), "KUBECONFIG": str(kubeconfig)}
 
@@ -102,11 +102,13 @@ def in_cluster(commands: Mapping[str, int]) -> Program:
             entries = {"context": {"cluster": "x"}, "cluster": {"server": api.url}}
             config = {f"{section}s": [{"name": "x", section: entry}] for section, entry in entries.items()}
             kubeconfig.write_text(json.dumps({"current-context": "x", **config}))
-            costs = {"controller": controller(dragoman, api, output.with_suffix(".log"), env)}
-            for line, code in commands.items():
-                words = [change if word == "CHANGE" else word for word in line.split()]
-                cost = measure([dragoman, *words], output, code=code, env=env)
-                costs[line] = Cost(seconds=cost.seconds, megabytes=cost.megabytes)  # The output has times.
+            with controller(dragoman, api, output.with_suffix(".log"), env) as started:
+                costs = {"controller": started}
+                for line in commands:
+                    words = [change if word == "CHANGE" else word for word in line.split()]
+                    # The code 3 reports a problem, such as a Network that none of these nodes offers.
+                    cost = measure([dragoman, *words], output, codes=(1,) if change in words else (0, 3), env=env)
+                    costs[line] = Cost(seconds=cost.seconds, megabytes=cost.megabytes)  # The output has times.
             return costs
 
         return with_cluster(json.loads(file.read_text())["items"], work)
@@ -144,11 +146,14 @@ def _plain(objects: Callable[..., Iterable[dict]], **options: object) -> Callabl
 
 
 _NODES = 5, 100
-_OF_THE_CLUSTER = {"status --cluster": 1, "config check --cluster": 0, "config diff CHANGE": 1, "addresses": 0}
-_OF_THE_NODES = {
-    **dict.fromkeys(("devices --cluster", "allocations --cluster", "plugins --cluster", "pools --holders"), 0),
-    "explain deployment backup": 0,
-}
+_OF_THE_CLUSTER = ["status --cluster", "config check --cluster", "config diff CHANGE", "addresses"]
+_OF_THE_NODES = [
+    "devices --cluster",
+    "allocations --cluster",
+    "plugins --cluster",
+    "pools --holders",
+    "explain deployment backup",
+]
 _STUCK = partial(inputs.waiting, count=5)
 _FITTING = partial(inputs.waiting, count=1)
 _CHECK = command("config check FILE")
@@ -184,7 +189,7 @@ ROWS = [
     Row("config check; entries and pools", _CHECK, _plain(inputs.settings), (3, 300), "yaml"),
     Row("config check; unknown keys", command("config check FILE", 1), _plain(inputs.unknown_keys), (3, 1000), "yaml"),
     Row("multus convert; definitions", command("multus convert -f FILE"), _plain(inputs.definitions), (3, 300), "yaml"),
-    Row("cluster; nodes", in_cluster(_OF_THE_CLUSTER | _OF_THE_NODES), inputs.running, (5, 50)),
+    Row("cluster; nodes", in_cluster(_OF_THE_CLUSTER + _OF_THE_NODES), inputs.running, (5, 50)),
     Row("cluster; Networks", in_cluster(_OF_THE_CLUSTER), inputs.cluster_with_networks, (3, 30)),
     Row("allocator, decode_list; nodes", library(_DECODE), inputs.slices, (5, 500)),
     Row("allocator, allocate; nodes", library(_ALLOCATE), inputs.slices, (5, 500)),
