@@ -162,7 +162,7 @@ ROWS = [
     Row("pools; nodes", command("pools -f FILE"), inputs.cluster, _NODES),
     Row("pools; nodes, YAML", command("pools -f FILE"), inputs.cluster, (1, 10), "yaml"),
     Row("addresses; nodes", command("addresses -f FILE"), inputs.cluster, _NODES),
-    Row("policy check; nodes", command("policy check backup-0 other-7 80 -f FILE", 3), inputs.running, (5, 50)),
+    Row("policy check; nodes", command("policy check backup-0 backup-5 80 -f FILE", 3), inputs.running, (5, 50)),
     Row("explain pod; nodes", command("explain pod backup-0 -f FILE"), inputs.cluster, _NODES),
     Row(
         "explain deployment; nodes and running replicas",
