@@ -53,7 +53,7 @@ class Plugin:
 
     @property
     def has_pods(self):
-        return self.row.kind != "NodeService" or self.row.point == "observe_pod"
+        return self.row.kind != "NodeService" or self.row.point in {"observe_pod", "container_variables"}
 
     def install(self, link_kind):
         arguments = f"__file__, {self.row.kind!r}, {self.row.point!r}, {link_kind!r}"

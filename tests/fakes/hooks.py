@@ -127,6 +127,9 @@ class FakeHooks(Hooks):
         self._on_change: list[Callable[[str], None]] = []
         self._on_health: list[Callable[[str, Sequence[HealthReport] | None], None]] = []
 
+    async def container_variables(self, record: Record) -> Mapping[str, str]:
+        return {}
+
     # --- the test's side ---------------------------------------------------------------------------------------
 
     def fail(

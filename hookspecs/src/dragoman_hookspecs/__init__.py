@@ -154,7 +154,7 @@ from dragoman_hookspecs.manager import (
     WatchHealth,
 )
 from dragoman_hookspecs.naming import json_key
-from dragoman_hookspecs.node_service import Observation, ObservePod, PodEvent
+from dragoman_hookspecs.node_service import ContainerVariables, Observation, ObservePod, PodEvent
 from dragoman_hookspecs.writer import (
     MetadataClaim,
     MetadataDevice,
@@ -207,6 +207,7 @@ __all__ = [
     "Connection",
     "Consequence",
     "ContainerEdits",
+    "ContainerVariables",
     "Context",
     "Controller",
     "CounterConsumption",

@@ -223,17 +223,20 @@ class Writer(Descriptor):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeService(Descriptor):
-    """Descriptor of a plugin that runs in the agent from ``start`` to ``stop``, and has no part in any claim.
+    """Descriptor of a plugin that runs in the agent from ``start`` to ``stop``, and on which no claim depends.
 
-    It needs both hooks unless it has ``observe_pod``, and is stopped while its section has ``enabled: false``.
+    It needs both hooks unless it has one of its own kind, and is stopped while its section has ``enabled: false``.
     """
 
     pod_label: str = ""
     """If set, ``observe_pod`` is called only for pods that have a label with this key."""
     device_attribute: str = ""
-    """If set, ``observe_pod`` is called only for pods that have a device with this attribute."""
+    """If set, ``container_variables`` is called only for devices with this attribute, and ``observe_pod`` only for
+    pods that have one."""
+    attribute_pattern: str = ""
+    """If set, a regular expression that the whole value of ``device_attribute`` must match too."""
     concurrent: int = 1
-    """How many calls of ``observe_pod`` for different pods may overlap."""
+    """How many calls of a hook for different pods may overlap."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,7 +1,7 @@
 """Hooks of every plugin.
 
 They start a plugin, stop it, and change its settings. All are optional, except that a ``NodeService`` needs ``start``
-and ``stop`` unless it has ``observe_pod``.
+and ``stop`` unless it has ``observe_pod`` or ``container_variables``.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Hooks of a node service.
 
-A ``NodeService`` runs in the agent, and has no part in any claim. It runs a server or loop from ``start`` to ``stop``,
-or looks at running pods with ``observe_pod``.
+A ``NodeService`` runs in the agent, and no claim depends on it. It runs a server or loop from ``start`` to ``stop``,
+looks at running pods with ``observe_pod``, or adds variables to their containers.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.allocations import Record
 from dragoman_hookspecs.descriptors import NodeService
+from dragoman_hookspecs.manager import DescribeDevice
 
 # --- Hooks ------------------------------------------------------------------------------------------------------------
 
@@ -26,6 +27,18 @@ def observe_pod(request: ObservePod) -> Observation:
     May already be true: an earlier run of the agent observed the pod, the pod has ended, or ``stop`` was called.
     Never: do what a pod depends on, because its containers start without this hook.
     Raises: any error is shown by ``dragoman status``, and the call is repeated with backoff.
+    """
+
+
+@hook_of(NodeService)
+def container_variables(request: DescribeDevice) -> ContainerVariables:
+    """Return environment variables for the containers that use a device. Optional; a service may have this hook alone.
+
+    When: for a device that the descriptor's ``device_attribute`` selects, once it is in the pod and before containers
+    start, and when its addresses change. Not for admin access. Managers and link plugins win a conflict of names.
+    How often: any number of times. A container keeps the values with which it has started.
+    Never: block, because the pod's start waits for the call.
+    Raises: after an error or a timeout, containers start without these variables.
     """
 
 
@@ -44,6 +57,8 @@ class ObservePod:
     """The pod's labels when its sandbox was created. Whoever creates the pod chooses them."""
     records: Sequence[Record] = ()
     """The pod's devices, of any manager. A link that is in the pod has ``attached`` and ``netns``."""
+    is_new: bool = True
+    """False if the sandbox already had containers when this run of the agent learned of it, as after an upgrade."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,3 +83,11 @@ class Observation:
     """Core writes them in the background."""
     repeat_after: float | None = None
     """Seconds until the next call for this pod, at least 0.1. With None, only a further device causes one."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ContainerVariables:
+    """Result of ``container_variables``."""
+
+    env: Mapping[str, str] = field(default_factory=dict)
+    """The values by name."""

@@ -17,7 +17,14 @@ from dragoman_kit.managers import NetdevManager
 
 TEXTS = {"huge": "x" * 5_000_000, "latin1": os.fsdecode(b"caf\xe9")}
 _NO_FAULT = object()
-_ONLY_AS_POINT = {"apply_settings", "check_addresses", "observe_pod", "report_pod", "watch_health"}
+_ONLY_AS_POINT = {
+    "apply_settings",
+    "check_addresses",
+    "container_variables",
+    "observe_pod",
+    "report_pod",
+    "watch_health",
+}
 """These would keep a reload from recreating the plugin, or would involve it in other plugins' pods."""
 
 
@@ -44,6 +51,7 @@ ANSWERS = {
     "container_edits": lambda _, text: api.ContainerEdits(env={"TEXT": text}),
     "amend_devices": lambda request, text: dict.fromkeys(request.devices, api.Amendment(attributes={"text": text})),
     "observe_pod": lambda _, text: api.Observation(events=(api.PodEvent(reason="Seen", message=text),)),
+    "container_variables": lambda _, text: api.ContainerVariables(env={"TEXT": text}),
     "check_link": lambda _, text: api.InvalidConfig([api.Fault("", text)]),
     "plan_link": lambda _, text: {"text": text},
     "describe_claim": lambda request, text: [api.DeviceDescription(env={"TEXT": text}) for _ in request.devices],
@@ -114,6 +122,7 @@ class Saboteur:
         return {
             "amend_devices": {},
             "observe_pod": api.Observation(),
+            "container_variables": api.ContainerVariables(),
             "plan_link": {},
             "check_standby": False,
             "attach_addresses": api.AssignedAddresses(),

@@ -102,6 +102,7 @@ POINTS = {
     "NodeService": {
         **{point: replace(expected, pods=Pods.WORK) for point, expected in LIFE_CYCLE.items()},
         "observe_pod": _ANSWER,
+        "container_variables": _ANSWER,
     },
     # A controller reads its settings only at its start, and the command line has no later.
     "Controller": {
@@ -148,7 +149,8 @@ class Row:
         if is_harmless or has_no_timeout:
             return replace(expected, pods=Pods.WORK, is_named=False)
         # These calls are not repeated, so an error that the plugin expects is only logged, and so is any in ``stop``.
-        is_expected = self.point in {"detach_addresses", "prune_metadata"} and self.fault.endswith("-error")
+        is_single = self.point in {"detach_addresses", "prune_metadata", "container_variables"}
+        is_expected = is_single and self.fault.endswith("-error")
         is_refusal = self.point in {"check_config", "check_link"} and self.fault.endswith("-answer")  # of the claim
         if is_expected or is_refusal or (self.point == "stop" and self.fault != "hang"):
             return replace(expected, is_named=False)

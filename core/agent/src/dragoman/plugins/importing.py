@@ -120,9 +120,15 @@ def _type_errors(descriptor: DeviceManager | AddressProvider | LinkPlugin) -> It
 
 
 def _service_errors(service: NodeService) -> Iterator[str]:
-    for name, value in (("pod_label", service.pod_label), ("device_attribute", service.device_attribute)):
-        if not isinstance(value, str):
+    for name in ("pod_label", "device_attribute", "attribute_pattern"):
+        if not isinstance(value := getattr(service, name), str):
             yield f"{name} is {value!r}: it must be a string"
+    try:
+        re.compile(str(service.attribute_pattern))
+    except re.error as error:
+        yield f"attribute_pattern is no regular expression: {error}"
+    if service.attribute_pattern and not service.device_attribute:
+        yield "attribute_pattern needs device_attribute"
 
 
 def _manager_errors(manager: DeviceManager) -> Iterator[str]:

@@ -71,7 +71,9 @@ async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Cont
             edits[row.key] = _NO_EDITS
         elif not row.failure:  # ``failure`` says why the device is lost.
             manager_edits = await context.hooks.container_edits(row.manager, record)
-            edits[row.key] = merged_edits(ContainerEdits(env=added.env), manager_edits)
+            # Services are asked no earlier than needed, because the guard lets no container start before the attach.
+            of_services = await context.hooks.container_variables(record) if is_available(row, attachment) else {}
+            edits[row.key] = merged_edits(ContainerEdits(env={**of_services, **added.env}), manager_edits)
 
         device = metadata_device(row, attachment, await _metadata(context, row, record))
         devices.append(with_attributes(device, added.attributes))

@@ -122,6 +122,7 @@ class Limits:
     prune_metadata: Seconds = 60
     report_pod: Seconds = 30
     observe_pod: Seconds = 60
+    container_variables: Seconds = 5
     register_commands: Seconds = 5
     """Has no effect: the command line registers commands before it reads any settings."""
 

@@ -18,6 +18,7 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.plugins.hooks import Hooks
+from dragoman.plugins.hooks.services import selects
 from dragoman.reconcile.engine import Engine
 from dragoman_hookspecs import DragomanError, NodeService, Observation, ObservePod
 from dragoman_kit.redaction import redact_text
@@ -76,16 +77,16 @@ class PodObservers:
         for sandbox in sandboxes:
             # Use the runtime's description, because the ledger does not store a sandbox's labels.
             if pod := running.get(sandbox.id):
+                rows = self._engine().sandboxes.rows(pod.sandbox) if services else ()
                 for service in services.values():
                     if not service.pod_label or service.pod_label in pod.sandbox.labels:
-                        self._start_if_due(service, pod.sandbox)
+                        self._start_if_due(service, pod.sandbox, rows)
 
-    def _start_if_due(self, service: NodeService, sandbox: Sandbox) -> None:
-        engine = self._engine()
-        rows = engine.sandboxes.rows(sandbox)
-        if not any(not service.device_attribute or service.device_attribute in row.device.attributes for row in rows):
+    def _start_if_due(self, service: NodeService, sandbox: Sandbox, rows: Sequence[AllocationRow]) -> None:
+        if not any(selects(service, row.device) for row in rows):
             return
 
+        engine = self._engine()
         key, devices = (sandbox.id, service.settings_key), frozenset(row.key for row in rows)
         old = self._observers.get(key)
         if old and devices <= old.devices:
@@ -123,6 +124,7 @@ class PodObservers:
             name=sandbox.pod_name,
             labels=dict(sandbox.labels),
             records=tuple(engine.context.record(row, self._attachment(row, sandbox)) for row in rows),
+            is_new=not sandbox.has_containers,
         )
 
     def _attachment(self, row: AllocationRow, sandbox: Sandbox) -> AttachmentRow | None:

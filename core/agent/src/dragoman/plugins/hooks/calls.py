@@ -50,12 +50,13 @@ _HARMLESS = frozenset(
         "admit_device",
         "plan_link",
         "describe_claim",
+        "container_variables",
     }
 )
 """Hooks that change no device or file. An abandoned call of one of these can do no harm."""
 _REPEATED = frozenset({"verify_devices", "check_standby", "amend_devices", "observe_pod"})
 """Hooks that are called until they succeed. An expected error that comes twice in a row counts like a crash."""
-_UNATTENDED = _REPEATED | {"recover_addresses", "detach_addresses", "prune_metadata"}
+_UNATTENDED = _REPEATED | {"recover_addresses", "detach_addresses", "prune_metadata", "container_variables"}
 """Hooks whose failure fails no claim, and so would only be in the log."""
 _UNNAMED = frozenset(name for name, hook in HOOKS.items() if hook.kind in {DeviceManager, AddressProvider, Writer}) - {
     "discover_devices",

@@ -26,6 +26,7 @@ from dragoman.plugins.hooks.addresses import AddressHooks
 from dragoman.plugins.hooks.calls import NOTHING, About, PluginCalls, PluginError, PluginMissing, PluginTimeout, about
 from dragoman.plugins.hooks.lifecycle import Applied, Lifecycle, RunRequest
 from dragoman.plugins.hooks.link_plugins import LinkHooks
+from dragoman.plugins.hooks.services import container_variables
 from dragoman.plugins.hooks.watches import WatchClock
 from dragoman.settings import Limits
 from dragoman_hookspecs import (
@@ -396,25 +397,29 @@ class Hooks:
             if calls.plugin.has("report_pod") and calls.plugin.enabled:
                 await calls.call("report_pod", request, about=About(key=request.uid), wait_for_abandoned=True)
 
+    async def container_variables(self, record: Record) -> Mapping[str, str]:
+        """Return the variables that the enabled node services add to a device's containers. Never raises."""
+        return await container_variables(self._services("container_variables"), record)
+
     def pod_observers(self) -> dict[str, NodeService]:
         """Return the descriptors of the enabled services that have the hook ``observe_pod``, by settings key."""
-        return {service.settings_key: service for service, _ in self._observers()}
+        return {service.settings_key: service for service, _ in self._services("observe_pod")}
 
     async def observe_pod(self, settings_key: str, sandbox_id: str, request: ObservePod) -> Observation:
         """Have one of the ``pod_observers`` look at a pod."""
-        for service, calls in self._observers():
+        for service, calls in self._services("observe_pod"):
             if service.settings_key == settings_key:
                 observed: Observation = await calls.call("observe_pod", request, about=About(key=sandbox_id))
                 return observed
         raise PluginMissing(f"the service {settings_key} no longer observes pods")
 
-    def _observers(self) -> list[tuple[NodeService, PluginCalls]]:
+    def _services(self, hook: str) -> list[tuple[NodeService, PluginCalls]]:
         return [
             (service, calls)
             for calls in self._lifecycle.served
             if isinstance(service := calls.plugin.descriptor, NodeService)
             and calls.plugin.enabled
-            and calls.plugin.has("observe_pod")
+            and calls.plugin.has(hook)
         ]
 
     def _writers(self) -> list[PluginCalls]:
