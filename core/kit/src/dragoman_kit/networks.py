@@ -15,9 +15,11 @@ from enum import StrEnum
 from typing import ClassVar, Final
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.json_access import text_at
 
 __all__ = [
     "NETWORK_ANNOTATION",
+    "NETWORK_ENTRY",
     "NUMA_TOKEN_PREFIX",
     "STATUS_ANNOTATION",
     "DefinitionEntry",
@@ -25,6 +27,7 @@ __all__ = [
     "NetworkStatus",
     "VfCount",
     "network_fragment_name",
+    "network_of",
     "numa_token",
 ]
 
@@ -35,12 +38,20 @@ _GENERATED: Final = "multus."
 """Begins the name of each DeviceClass and ConfigFragment that is generated from a definition."""
 NETWORK_ANNOTATION: Final = "network.dragoman.dev/network"
 """On a class, pool or fragment that is generated from a Network: that Network's name."""
+NETWORK_ENTRY: Final = re.compile("network-.+-[0-9a-f]{10}")
+"""Matches the whole attribute ``entry`` of Networks' devices. The chart's classes avoid them by the same pattern."""
 _NETWORK_FRAGMENT: Final = re.compile(r"network\.([-a-z0-9]+)\.[0-9a-f]{10}")
 
 
 def network_fragment_name(network: str, revision: str) -> str:
     """Return the name of a Network's ConfigFragment. ``revision`` has ten hexadecimal digits."""
     return f"network.{network}.{revision}"
+
+
+def network_of(device_class: str, status_data: JsonObject) -> str:
+    """Return the Network of a prepared device, or "". Its status data show that even after the Network's deletion."""
+    entry = text_at(status_data, "advertised", "attributes", "entry", "string")
+    return device_class if NETWORK_ENTRY.fullmatch(entry) else ""
 
 
 class NetworkState(StrEnum):

@@ -1260,6 +1260,19 @@ spec:
                         description: '`false` turns it off. Devices in use keep working.'
                         nullable: true
                     nullable: true
+                  networkPods:
+                    type: object
+                    description: Settings of a plugin that has none.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                    nullable: true
                   nodeAccess:
                     type: object
                     description: Settings of a plugin that has none.
@@ -1805,6 +1818,11 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     nullable: true
                   observePod:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  containerVariables:
                     pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                       ?){1,5})$
                     x-kubernetes-preserve-unknown-fields: true

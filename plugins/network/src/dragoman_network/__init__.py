@@ -2,7 +2,8 @@
 
 ``spec`` reads a Network, and ``translate`` returns its objects. ``_status`` says whether pods can use it. None of the
 three reads a cluster; ``_controller`` applies them to the caches in ``_watches``. ``_checks``, ``_preview`` and
-``_overview`` apply them for ``config check``, ``config diff`` and ``status``.
+``_overview`` apply them for ``config check``, ``config diff`` and ``status``, and ``_explain`` for ``explain``.
+Only ``_pods`` runs on the nodes.
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from dragoman_hookspecs import (
     Context,
     Controller,
     InvalidConfig,
+    NodeService,
     NoSettings,
     PreviewChange,
     RegisterChecks,
@@ -25,6 +27,9 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_hookspecs.values import Seconds
+from dragoman_kit import entries
+from dragoman_kit.networks import NETWORK_ENTRY
+from dragoman_network import _pods
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,7 +70,7 @@ class _Commands:
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
-        """Register the rows of ``dragoman status``."""
+        """Register the causes for ``dragoman explain``, and the rows of ``dragoman status``."""
         from dragoman_network import _overview  # noqa: PLC0415 - too slow for every command
 
         request.add_status(_overview.explain_status)
@@ -80,4 +85,10 @@ def _predict(request: PreviewChange) -> Iterable[Consequence]:
 plugin = (
     Commands(settings_key="networkCommands", create=_Commands),
     Controller(settings_key="network", settings=NetworkSettings, create=_Controller, preview=_predict),
+    NodeService(
+        settings_key="networkPods",
+        create=lambda *_: _pods.PodAddresses(),
+        device_attribute=entries.ATTRIBUTE,
+        attribute_pattern=NETWORK_ENTRY.pattern,
+    ),
 )

@@ -22,12 +22,13 @@ from dragoman_hookspecs import (
     RegisterChecks,
 )
 from dragoman_kit.commands import kinds
+from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.commands.workloads import pod_templates
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
-from dragoman_network.spec import KIND, NETWORKS, NetworkSpec
+from dragoman_network.spec import KIND, NetworkSpec
 from dragoman_network.translate import parameter_path, translate
 
 _OBJECT_KEYS: Final = ("apiVersion", "kind", "metadata", "spec", "status")

@@ -8,12 +8,12 @@ from collections.abc import Iterator
 from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, ObjectKind, Problem
 from dragoman_kit import entries
 from dragoman_kit.commands import kinds
+from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
 from dragoman_network._status import PROGRESSING, READY
-from dragoman_network.spec import NETWORKS
 from dragoman_network.translate import DRIVER_LABEL, KEPT_ANNOTATION
 
 

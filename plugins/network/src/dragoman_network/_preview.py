@@ -12,10 +12,11 @@ from functools import cached_property
 from dragoman_hookspecs import Consequence, JsonObject, ObjectKind, ObjectReader, PreviewChange
 from dragoman_kit.causes import NodeCauses, link_hint
 from dragoman_kit.commands import kinds
+from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
-from dragoman_network.spec import NETWORKS, NetworkSpec
+from dragoman_network.spec import NetworkSpec
 from dragoman_network.translate import translate
 
 

@@ -7,13 +7,12 @@ from dataclasses import dataclass, field, replace
 from ipaddress import ip_address, ip_network
 from typing import Annotated, Any, Final
 
-from dragoman_hookspecs import Fault, InvalidConfig, ObjectKind, Route, rules, values
+from dragoman_hookspecs import Fault, InvalidConfig, Route, rules, values
 from dragoman_kit import schema
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.wording import similar_names
 
 KIND: Final = "Network"
-NETWORKS: Final = ObjectKind("dragoman.dev/v1alpha1", KIND, "networks")
 ENTRY_LISTS: Final = {
     "macvlan": "ifaces",
     "ipvlan": "ifaces",

@@ -14,6 +14,7 @@ __all__ = [
     "DEVICE_CLASSES",
     "DRA_VERSIONS",
     "EVENTS",
+    "NETWORKS",
     "NETWORK_DEFINITIONS",
     "NETWORK_POLICIES",
     "NODES",
@@ -53,6 +54,7 @@ NETWORK_POLICIES: Final = ObjectKind(
 
 ADDRESS_POOLS: Final = ObjectKind(_OWN, "AddressPool", "addresspools")
 CONFIG_FRAGMENTS: Final = ObjectKind(_OWN, "ConfigFragment", "configfragments")
+NETWORKS: Final = ObjectKind(_OWN, "Network", "networks")
 NODE_REPORTS: Final = ObjectKind(_OWN, "NodeReport", "nodereports")
 """What each agent reports about its node."""
 

@@ -1,0 +1,64 @@
+"""Shows a pod's addresses on Networks: in one event, and in its containers' variables.
+
+This is a node service, and not a link plugin or a writer. So other pods never reach it, and an agent that lacks it can
+take the node over.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from ipaddress import ip_interface
+
+from dragoman_hookspecs import ContainerVariables, DescribeDevice, Observation, ObservePod, PodEvent, Record, hookimpl
+from dragoman_kit import entries
+from dragoman_kit.networks import NETWORK_ENTRY
+
+
+class PodAddresses:
+    """Sets the variables ``NETWORK_*``, and emits the event ``NetworkAttached``."""
+
+    @hookimpl
+    def container_variables(self, request: DescribeDevice) -> ContainerVariables:
+        """Return the link's first address of each IP family, as ``NETWORK_DATA_A_IPV4`` for the interface ``data-a``.
+
+        The interface names them, because a pod can have two links on one Network. The prefix is not ``DRAGOMAN_``,
+        since the command line reads such variables as settings.
+        """
+        name = re.sub("[^A-Za-z0-9]", "_", _interface(request.record)).upper()
+        env: dict[str, str] = {}
+        for address in map(ip_interface, _addresses(request.record)):
+            env.setdefault(f"NETWORK_{name}_IPV{address.version}", str(address.ip))
+        return ContainerVariables(env=env)
+
+    @hookimpl
+    def observe_pod(self, request: ObservePod) -> Observation:
+        """Return one event for all links of a new pod. Otherwise each upgrade would repeat it for all pods."""
+        links = sorted(_described(record) for record in request.records if _is_of_network(record))
+        if not (request.is_new and links):
+            return Observation()
+        return Observation(events=(PodEvent(reason="NetworkAttached", message="; ".join(links), warning=False),))
+
+
+def _is_of_network(record: Record) -> bool:
+    entry = record.allocation.device.attributes.get(entries.ATTRIBUTE)
+    return NETWORK_ENTRY.fullmatch(str(entry)) is not None
+
+
+def _described(record: Record) -> str:
+    interface, network = _interface(record), record.allocation.device_class
+    link = interface if network in (interface, "") else f"{interface} (network {network})"
+    return f"{link} has {' and '.join(_addresses(record)) or 'no address'}"
+
+
+def _interface(record: Record) -> str:
+    if record.attached:
+        return record.attached.interface
+    return record.allocation.parameters.pod_if_name or record.allocation.device_class
+
+
+def _addresses(record: Record) -> Sequence[str]:
+    """Return the link's addresses in CIDR form. A device for vfio has no link, and its program needs them most."""
+    if record.attached:
+        return record.attached.ips
+    return record.addresses.addresses if record.addresses else ()

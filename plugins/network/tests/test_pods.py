@@ -1,0 +1,45 @@
+"""The variables and the event for links that have no address from a pool, or no interface."""
+
+import pytest
+
+from dragoman_hookspecs import (
+    Allocation,
+    AssignedAddresses,
+    Attached,
+    DescribeDevice,
+    Device,
+    ObservePod,
+    Parameters,
+    Record,
+)
+from dragoman_network._pods import PodAddresses
+
+
+def record(entry="network-lan-0123456789", **fields):
+    device = Device(name="link", identity="link", attributes={"entry": entry})
+    claim = {"claim_uid": "1", "claim_namespace": "shop", "claim_name": "web", "request": "net", "pool": "node"}
+    allocation = Allocation(**claim, device=device, device_class="lan", parameters=Parameters(pod_if_name="lan"))
+    return Record(allocation=allocation, **fields)
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        (
+            {"attached": Attached(interface="lan", ips=("192.0.2.7/24", "10.0.0.1/8"))},
+            {"NETWORK_LAN_IPV4": "192.0.2.7"},
+        ),
+        ({"attached": Attached(interface="a.b-2", ips=("2001:db8::7/64",))}, {"NETWORK_A_B_2_IPV6": "2001:db8::7"}),
+        ({"attached": Attached(interface="lan", autoconfigured=("2001:db8::7/64",))}, {}),
+        ({"addresses": AssignedAddresses(addresses=("192.0.2.7/24",))}, {"NETWORK_LAN_IPV4": "192.0.2.7"}),
+    ],
+    ids=["first of a family", "other characters", "any host could advertise a prefix", "vfio"],
+)
+def test_the_variables_of_a_link(fields, expected):
+    assert PodAddresses().container_variables(DescribeDevice(record=record(**fields))).env == expected
+
+
+def test_the_event_has_only_the_links_of_networks():
+    records = [record(attached=Attached(interface="lan")), record("storage", attached=Attached(interface="net1"))]
+    (event,) = PodAddresses().observe_pod(ObservePod(namespace="shop", name="web", records=records)).events
+    assert (event.message, event.warning) == ("lan has no address", False)
