@@ -90,7 +90,8 @@ def command(connect: Connect) -> click.Command:
     def connectivity(ctx: click.Context, /, output: str, **arguments: Any) -> None:
         """Test a network between the nodes, and name what is wrong with it.
 
-        NETWORK is a NetworkAttachmentDefinition (NAME or NAMESPACE/NAME) or a DeviceClass (NAME or deviceclass/NAME).
+        NETWORK is a Network (NAME or network/NAME), a NetworkAttachmentDefinition (NAME or NAMESPACE/NAME) or a
+        DeviceClass (NAME or deviceclass/NAME).
         An unprivileged pod on each node that offers it tests the gateway, other nodes, packet loss and the full MTU.
 
         Exits with 0 if the network works and 3 if it has a fault. 4 means that no fault was found, but a node or

@@ -1,4 +1,4 @@
-"""Finds the DeviceClass or Multus definition that ``dragoman connectivity`` is to test, with its AddressPool.
+"""Finds the Network, DeviceClass or Multus definition that ``dragoman connectivity`` is to test, with its AddressPool.
 
 It refuses a network that the *probes*, the test pods, cannot test, such as one that gives every pod the same address.
 """
@@ -18,7 +18,10 @@ from dragoman_connectivity._api import MissingRight, Resource
 from dragoman_connectivity._reference import Kind, parse
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, merge_parameters
-from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NETWORK_DEFINITIONS
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NETWORK_DEFINITIONS, NETWORKS
+from dragoman_kit.generated import annotation
+from dragoman_kit.json_access import objects_at, text_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import similar_names
 
 _USE_A_RANGE: Final = "test a copy of it that takes addresses from a range"
@@ -53,7 +56,7 @@ class Network:
     """The network under test."""
 
     name: str
-    """The name of a class, or ``namespace/name`` of a definition."""
+    """The name of a Network or class, or ``namespace/name`` of a definition."""
     device_class: str
     """For a definition, the class that was generated from it."""
     selectors: Sequence[str] = ()
@@ -62,7 +65,7 @@ class Network:
     node_label: tuple[str, str] | None = None
     """The label that a definition requires of its nodes."""
     status: str = ""
-    """A definition's status, with its warnings."""
+    """A definition's status, with its warnings, or why a Network is not ready."""
     gateways: tuple[str, ...] = ()
     """The gateways of its pool's ranges, which are tested even if no route uses them."""
 
@@ -79,25 +82,63 @@ class Network:
 
 
 class NoStatus(DragomanError):
-    """The controller has not answered for a definition, which may be new."""
+    """The controller has not answered for a definition or a Network, which may be new."""
+
+
+def unambiguous(cluster: Cluster, text: str) -> str:
+    """Return the user's argument, with a kind in front if ``network/NAME`` is a definition in namespace ``network``."""
+    kind, _, name = parse(text)
+    if kind is Kind.NETWORK:
+        with contextlib.suppress(MissingRight):
+            if Resource(cluster, NETWORK_DEFINITIONS, text.partition("/")[0]).get(name):
+                return f"nad/{text}"
+    return text
 
 
 def find(cluster: Cluster, text: str, namespace: str, driver: str) -> Network:
-    """Look for a definition, then for a class. Raises ``DragomanError``, also if the network cannot be tested."""
+    """Look for a definition, a Network and a class. Raises ``DragomanError``, also if the network cannot be tested."""
     kind, prefix, name = parse(text)
     classes = Resource(cluster, DEVICE_CLASSES)
     definitions = Resource(cluster, NETWORK_DEFINITIONS, prefix or namespace)
+    networks = Resource(cluster, NETWORKS)
 
     searched = []
-    if kind is not Kind.CLASS:
+    if kind in (None, Kind.DEFINITION):
         if body := definitions.get(name):
             return _of_definition(cluster, _definition.read(body), driver)
         searched.append(definitions)
-    if kind is not Kind.DEFINITION:
-        if body := classes.get(name):
-            return _of_class(cluster, name, body, driver)
-        searched.append(classes)
-    raise _unknown(name, searched)
+    if kind is Kind.DEFINITION:
+        raise _unknown(name, searched)
+
+    device_class = classes.get(name)
+    is_written = device_class is not None and not annotation(device_class, NETWORK_ANNOTATION)
+    if kind is Kind.NETWORK or not is_written:
+        with contextlib.suppress(MissingRight):  # the class is enough for the test
+            body = networks.get(name)
+            if body:
+                return _of_network(cluster, body, None if is_written else device_class, namespace, driver)
+    if device_class and not (is_written and kind is Kind.NETWORK):
+        return _of_class(cluster, name, device_class, driver)
+    raise _unknown(name, [networks] if kind is Kind.NETWORK else [*searched, networks, classes])
+
+
+def _of_network(
+    cluster: Cluster, body: JsonObject, device_class: JsonObject | None, namespace: str, driver: str
+) -> Network:
+    name = body["metadata"]["name"]
+    ready = next((each for each in objects_at(body, "status", "conditions") if each.get("type") == "Ready"), {})
+    reason, message = text_at(ready, "reason"), text_at(ready, "message")
+    if not device_class and not reason:
+        raise NoStatus(f"no controller serves network {name}: check the chart value plugins.network.enabled")
+    if not device_class and reason == "Progressing":
+        raise NoStatus(f"network {name} is not ready: {message}")
+    if not device_class or reason in ("NotOffered", "AddressesRefused"):
+        raise DragomanError(f"network {name} is not ready: {message}")
+
+    network = _of_class(cluster, name, device_class, driver)
+    if (allowed := network.parameters.get("namespaces")) and namespace not in allowed:
+        raise DragomanError(f"network {name} is not for namespace {namespace}; test it with -n {allowed[0]}")
+    return replace(network, status=message)
 
 
 def _of_definition(cluster: Cluster, definition: _definition.Definition, driver: str) -> Network:
@@ -144,10 +185,7 @@ def _unknown(name: str, resources: Sequence[Resource]) -> DragomanError:
     for resource in resources:
         with contextlib.suppress(MissingRight):
             names += (body["metadata"]["name"] for body in resource.list())
-    kinds = (
-        f"NetworkAttachmentDefinition {resource.namespace}/{name}" if resource.namespace else f"DeviceClass {name}"
-        for resource in resources
-    )
+    kinds = (f"{resource.kind.kind} {'/'.join(filter(None, (resource.namespace, name)))}" for resource in resources)
 
     # Classes named "multus." are generated from definitions, so they are not suggested.
     similar = similar_names(name, [other for other in names if not other.startswith("multus.")], cutoff=0.6)

@@ -1,4 +1,4 @@
-"""Parses the argument of ``dragoman connectivity``, which names a DeviceClass or a Multus definition."""
+"""Parses the argument of ``dragoman connectivity``, which names a Network, a DeviceClass or a Multus definition."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from typing import NamedTuple
 class Kind(enum.Enum):
     """The kinds of network, with the names that kubectl accepts for them."""
 
+    NETWORK = ("network", "networks", "dnet")
     CLASS = ("deviceclass", "deviceclasses")
     DEFINITION = (
         "nad",

@@ -18,6 +18,7 @@ KINDS = [
     Resource(group="batch", version="v1", kind="Job", plural="jobs", namespaced=True),
     Resource(group="apps", version="v1", kind="DaemonSet", plural="daemonsets", namespaced=True),
     Resource(group="dragoman.dev", version="v1alpha1", kind="AddressPool", plural="addresspools"),
+    Resource(group="dragoman.dev", version="v1alpha1", kind="Network", plural="networks", namespaced=False),
     Resource(
         group="k8s.cni.cncf.io",
         version="v1",
@@ -93,7 +94,7 @@ async def test_a_dry_run_says_what_the_test_takes_and_creates_nothing(server):
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (["storge"], "no NetworkAttachmentDefinition default/storge and no DeviceClass storge; did you mean storage?"),
+        (["storge"], "default/storge and no Network storge and no DeviceClass storge; did you mean storage?"),
         (["other/storage"], "there is no NetworkAttachmentDefinition other/storage"),
         (["zoned", "-n", "other"], "no DeviceClass zoned; did you mean default/zoned?"),
         (["typo"], "no node offers default/typo: its status is 'Ready; no node has the link eht1"),
@@ -144,6 +145,41 @@ async def test_a_network_can_be_named_as_for_kubectl(server, words, tested):
     server.create(definition("storage"))
     server.create(device_class("multus.default.storage"))
     assert f"Testing {tested} on" in (await run(server, *words.split(), "--dry-run")).stderr
+
+
+def add_network(server, name, reason="Ready", message="", **parameters):
+    made = server.create(manifest("dragoman.dev/v1alpha1", "Network", name, spec={}))
+    server.update_status(made | {"status": {"conditions": [{"type": "Ready", "reason": reason, "message": message}]}})
+    if reason != "InvalidSpec":
+        generated = device_class(name, **parameters)
+        generated["metadata"]["annotations"] = {"network.dragoman.dev/network": name}
+        server.create(generated)
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("lan", "Testing lan on 2 nodes"),
+        ("network lan", "Testing lan on 2 nodes"),
+        ("network/old", "Testing network/old on 2 nodes"),
+        ("network/lna", "there is no Network lna; did you mean lan?"),
+        ("network/storage", "there is no Network storage"),
+        ("typo", "network typo is not ready: no node has eht1"),
+        ("invalid", "network invalid is not ready: spec.vlan: too large"),
+        ("team", "network team is not for namespace default; test it with -n shop"),
+    ],
+)
+async def test_a_network_is_known_by_its_name_and_a_namespace_may_be_called_network(server, words, expected):
+    add_network(server, "lan")
+    add_network(server, "typo", "NotOffered", "no node has eht1")
+    add_network(server, "invalid", "InvalidSpec", "spec.vlan: too large")
+    add_network(server, "team", namespaces=["shop"])
+    server.create(manifest("v1", "Namespace", "network"))
+    server.create(definition("old") | {"metadata": {"name": "old", "namespace": "network"}})
+    server.create(device_class("multus.network.old"))
+
+    result = await run(server, *words.split(), "--dry-run")
+    assert expected in f"{result.stderr}{result.exception}"
 
 
 async def test_two_networks_are_not_taken_for_a_namespace_and_a_name(server):
