@@ -29,7 +29,7 @@ SERVED = {"shop/lan", "class:multus.shop.lan", "default/storage", "class:fast"}
         (
             "fast",
             "PolicyNetworkUnknown",
-            "DeviceClass fast, which goes into the annotation dragoman.dev/policy-for-class",
+            "did you mean fast, which goes into the annotation dragoman.dev/policy-for-class",
         ),
         ("overlay", "PolicyNetworkNotServed", "does not serve NetworkAttachmentDefinition shop/overlay"),
         ("lan@net1", "PolicyInvalid", "'lan@net1' is not a definition's name"),

@@ -1,7 +1,7 @@
 """The API paths and annotations of network policy, and the names of networks.
 
 A policy's annotations say which networks it applies to. In this package, a *network* is a string: ``namespace/name``
-for a NetworkAttachmentDefinition, and ``class:name`` for a DeviceClass.
+for a NetworkAttachmentDefinition, and ``class:name`` for a DeviceClass. A Network's class has its name.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ PEER_SETS: Final = "/apis/dragoman.dev/v1alpha1/peersets"
 FOR_DEFINITIONS: Final = "k8s.v1.cni.cncf.io/policy-for"
 """The annotation that lists a policy's NetworkAttachmentDefinitions."""
 FOR_CLASSES: Final = "dragoman.dev/policy-for-class"
-"""The annotation that lists a policy's DeviceClasses. It is separate, so that other enforcers do not read it."""
+"""The annotation that lists a policy's Networks and DeviceClasses. Other enforcers do not read it."""
 
 _CLASS: Final = "class:"
 
@@ -48,5 +48,12 @@ def display_name(networks: frozenset[str]) -> str:
 
 def describe(network: str) -> str:
     """Return a network's name for a message."""
-    kind = "DeviceClass" if is_class(network) else "NetworkAttachmentDefinition"
-    return f"{kind} {network.removeprefix(_CLASS)}"
+    # A class may be a Network's, so the name stands alone.
+    return network.removeprefix(_CLASS) if is_class(network) else f"NetworkAttachmentDefinition {network}"
+
+
+def missing(network: str) -> str:
+    """Return the clause that nothing has this name. A Network that is invalid or very new has no class yet."""
+    if is_class(network):
+        return f"there is no ready Network and no DeviceClass {describe(network)}"
+    return f"{describe(network)} does not exist"
