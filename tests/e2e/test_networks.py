@@ -78,6 +78,7 @@ def test_the_pods_of_a_deployment_join_a_network_with_one_limit(node):
     assert len(assigned) == 3
     assert all(address.startswith("203.0.113.") for address in assigned)
     node.until(lambda: row(node)[:5] == ["lan", "macvlan", "1", str(254 - 3), "True"])
+    assert f"NETWORK_LAN_IPV4={addresses(node, 'web-0', 'lan')[0]}" in node.exec("web-0", "env").split()
 
 
 @pytest.mark.variation
@@ -123,7 +124,7 @@ def test_an_edit_applies_to_new_pods_and_a_deletion_takes_nothing_from_running_o
     node.apply(pod("new", "lan"))
     node.until(lambda: node.phases() == ["Running"] * 2)
     assert [ip(node, name, "link", "show", "lan")[0]["mtu"] for name in ("old", "new")] == [1500, 1300]
-    assert "this pod keeps parent eth2" in node.explain("pod/default/old")
+    assert "network lan has changed, and this pod keeps parent eth2" in node.explain("pod/default/old")
     assert "this pod keeps" not in node.explain("pod/default/new")
 
     node.run("delete", "network", "lan")
@@ -150,3 +151,53 @@ def test_a_stable_address_outlives_its_network(node):
     node.apply(network("lan", **LAN, stable=True), user)
     node.until(lambda: node.phases() == ["Running"])
     assert addresses(node, "db", "lan") == before
+
+
+def attached_events(node):
+    events = (event for event in node.items("events") if event["reason"] == "NetworkAttached")
+    return [(event["involvedObject"]["name"], event["message"], event.get("count", 1)) for event in events]
+
+
+@pytest.mark.variation
+def test_a_pod_gets_its_addresses_in_variables_and_in_one_event_that_no_restart_repeats(node):
+    dual = {"type": "macvlan", "parent": "uplink1", "ranges": ["10.9.0.0/24", "2001:db8:9::/64"], "podIfName": "data-a"}
+    other = [samples.template("other", "storage", {}), samples.pod("other", "other")]
+    node.apply(network("lan", **LAN), network("data", **dual), pod("shown", "lan", "data"), *other)
+    node.until(lambda: node.phases() == ["Running"] * 2 and "shown" in str(attached_events(node)))
+    (lan,), (v4, v6) = addresses(node, "shown", "lan"), addresses(node, "shown", "data-a")
+
+    variables = {line for line in node.exec("shown", "env").split() if line.startswith("NETWORK_")}
+    assert variables == {f"NETWORK_LAN_IPV4={lan}", f"NETWORK_DATA_A_IPV4={v4}", f"NETWORK_DATA_A_IPV6={v6}"}
+    assert "NETWORK_" not in node.exec("other", "env")
+
+    node.run("agent", "kill")
+    node.run("agent", "start")
+    node.apply(pod("later", "lan"))
+    node.until(lambda: "later" in str(attached_events(node)))
+    message = f"data-a (network data) has {v4}/24 and {v6}/64; lan has {lan}/24"
+    assert [event for event in attached_events(node) if event[0] in ("shown", "other")] == [("shown", message, 1)]
+
+
+@pytest.mark.variation
+def test_explain_speaks_of_the_network_for_which_a_pod_waits(node):
+    double, twice = pod("double", "lan"), pod("twice", "lan")
+    double["spec"]["containers"][0]["resources"]["limits"][LIMIT + "lan"] = 2
+    twice["spec"]["containers"].append(twice["spec"]["containers"][0] | {"name": "sidecar"})
+    node.apply(
+        network("lan", **LAN, namespaces=["default"]),
+        network("absent", type="macvlan", parent="uplnk0"),
+        network("invalid", **LAN, gateways=["192.0.2.1"]),
+        *(pod(name, name) for name in ("lna", "absent", "invalid")),
+        *(double, twice, pod("guest", "lan", namespace="team")),
+    )
+    expected = {
+        "default/lna": "there is no Network or DeviceClass lna; did you mean lan?",
+        "default/absent": "network absent is not ready: no node has uplnk0; did you mean uplink0",
+        "default/invalid": "network invalid is not ready: spec.gateways[0]: 192.0.2.1 is in none of the ranges",
+        "default/double": "a limit of 2 asks for 2 different devices, and network lan has one shared device",
+        "default/twice": "2 containers have the limit of network lan",
+        "team/guest": "network lan is only for the namespace default, not for team",
+    }
+    for name, cause in expected.items():
+        node.until(lambda name=name, cause=cause: f"stuck because {cause}" in node.explain(f"pod/{name}"))
+        assert "selector" not in node.explain(f"pod/{name}")

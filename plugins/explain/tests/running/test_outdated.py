@@ -289,3 +289,32 @@ def test_a_pod_makes_room_for_its_successor_in_a_full_pool():
     full = pool(SMALL | {"gateway": "192.0.2.6"}) | {"status": {"free": 0}}
     (problem,) = reported(running(POOL), nic(POOL), full)
     assert problem.advice.startswith("recreate pod default/old;")
+
+
+OF_NETWORK = {"entry": "network-lan-0123456789"}
+ROUTED = {"destination": "10.1.0.0/16", "gateway": "192.0.2.1"}
+SECOND = {"cidr": "198.51.100.0/24", "gateway": "198.51.100.1"}
+WAS = "routes 10.1.0.0/16 via 192.0.2.1"
+
+
+@pytest.mark.parametrize("was_in_pool", [False, True])
+@pytest.mark.parametrize(
+    ("of_class", "of_pool", "expected"),
+    [
+        ([ROUTED], [], ""),
+        ([], [{"destination": "10.1.0.0/16"}], ""),
+        ([], [ROUTED, {"destination": "default", "gateway": "198.51.100.1"}, {"destination": "2001:db8::/32"}], ""),
+        ([], [], f"{WAS} (new pods get none)"),
+        ([ROUTED | {"metric": 5}], [], f"{WAS} (new pods get 10.1.0.0/16 via 192.0.2.1 metric 5)"),
+        ([], [{"destination": "default"}], f"{WAS} (new pods get 0.0.0.0/0 via 192.0.2.1)"),
+    ],
+)
+def test_a_networks_routes_are_compared_whether_its_class_or_its_pool_has_them(
+    was_in_pool, of_class, of_pool, expected
+):
+    answer = assigned() | {"routes": [ROUTED] if was_in_pool else []}
+    claim = running(POOL | {"routes": [] if was_in_pool else [ROUTED]}, had=OF_NETWORK, addresses=answer)
+    objects = claim, nic(POOL | {"routes": of_class}), pool(SECOND, SMALL, routes=of_pool)
+
+    assert kept(*objects) == expected
+    assert all(problem.message.startswith("network nic has changed") for problem in reported(*objects))

@@ -71,8 +71,9 @@ class _Commands:
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
         """Register the causes for ``dragoman explain``, and the rows of ``dragoman status``."""
-        from dragoman_network import _overview  # noqa: PLC0415 - too slow for every command
+        from dragoman_network import _explain, _overview  # noqa: PLC0415 - too slow for every command
 
+        request.add(_explain.explain)
         request.add_status(_overview.explain_status)
 
 

@@ -20,6 +20,7 @@ from dragoman_explain._causes.changed_classes import with_changed_classes
 from dragoman_explain._causes.device_health import with_health
 from dragoman_explain._causes.misspellings import Misspellings
 from dragoman_explain._causes.node_facts import ClusterFacts
+from dragoman_explain._causes.shared_devices import with_shared_devices
 from dragoman_explain._input.kueue import with_queue
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.report import Report, State
@@ -133,6 +134,7 @@ class Explainers:
             facts=[record for record in records if isinstance(record, Fact)],
         )
 
+        report = with_shared_devices(cluster, report, self.driver)
         # Say why devices are tainted as unhealthy.
         report = with_health(report, self.objects, self.driver)
 

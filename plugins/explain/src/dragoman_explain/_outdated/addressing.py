@@ -16,11 +16,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_interface, ip_network
 
 from dragoman_explain._outdated.records import MALFORMED, Change, PodLink, compare
-from dragoman_hookspecs import JsonObject, values
+from dragoman_hookspecs import JsonObject, Route, values
 
 _Address = IPv4Address | IPv6Address
 _Subnet = IPv4Network | IPv6Network
 _PREFIX, _GATEWAY = "prefix", "gateway"
+_DEFAULT = {4: "0.0.0.0/0", 6: "::/0"}
 
 
 def pool_name(parameters: JsonObject) -> str:
@@ -28,12 +29,51 @@ def pool_name(parameters: JsonObject) -> str:
     return str((parameters.get("addressFrom") or {}).get("pool") or "")
 
 
-def of_parameters(old: JsonObject, new: JsonObject) -> Iterator[Change]:
-    """Yield the changes of static addresses, of routes, and of where addresses come from."""
+def of_parameters(link: PodLink, new: JsonObject) -> Iterator[Change]:
+    """Yield the changes of static addresses, of gateways, and of where addresses come from."""
+    old = link.parameters
     if not (pool_name(old) and pool_name(new)):  # two pools can be parts of one subnet
         yield from compare("address source", _sources(old), _sources(new))
     yield from compare(_PREFIX, _subnets(old.get("addresses")), _subnets(new.get("addresses")))
-    yield from compare(_GATEWAY, _next_hops(old.get("routes")), _next_hops(new.get("routes")))
+    if not link.is_of_network:  # whose routes are compared whole
+        yield from compare(_GATEWAY, _next_hops(old.get("routes")), _next_hops(new.get("routes")))
+
+
+def of_routes(link: PodLink, new: JsonObject, spec: JsonObject | None) -> Iterator[Change]:
+    """Yield the change of a link's routes. ``spec`` is that of the new link's pool.
+
+    A Network's routes are in its class or in its pool, and an edit can move them. So both places count together.
+    """
+    before, after = list(link.parameters.get("routes") or ()), list(new.get("routes") or ())
+    if link.assignment.pool:
+        before += link.assignment.routes
+    if spec:
+        after += _pool_routes(link, spec)
+    yield from compare("routes", map(_route_text, before), map(_route_text, after))
+
+
+def _pool_routes(link: PodLink, spec: JsonObject) -> Iterator[JsonObject]:
+    """Yield the pool's routes as a link gets them in the ranges of its addresses."""
+    for address in map(ip_interface, link.assignment.addresses):
+        ranges = [entry for entry in spec["ranges"] if _subnet(entry).version == address.version]
+        for own in _own_ranges(ranges, address.ip)[:1]:
+            for route in spec.get("routes") or ():
+                is_default = route["destination"] == "default"
+                destination = ip_network(_DEFAULT[address.version] if is_default else route["destination"])
+                if route.get("gateway"):
+                    applies = _is_on_link(ip_address(route["gateway"]), _subnet(own))
+                else:  # A range without a gateway gets a default route only if its whole IP family has none.
+                    applies = bool(destination.prefixlen or own.get("gateway") or not _next_hops(ranges))
+                if applies and destination.version == address.version:
+                    gateway = route.get("gateway") or own.get("gateway")
+                    yield route | {"destination": str(destination), "gateway": gateway}
+
+
+def _route_text(written: JsonObject) -> str:
+    fields = {key: written[key] for key in ("destination", "gateway", "metric", "table") if key in written}
+    route = Route(**fields).normalised()
+    details = {"via": route.gateway, "metric": route.metric, "table": route.table}
+    return " ".join([route.destination, *(f"{word} {value}" for word, value in details.items() if value)])
 
 
 def of_pool(link: PodLink, spec: JsonObject) -> Iterator[Change]:

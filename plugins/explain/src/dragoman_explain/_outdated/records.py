@@ -14,6 +14,7 @@ from typing import Final, NamedTuple
 from dragoman_hookspecs import JsonObject, values
 from dragoman_kit.claims import ReportedDevice, StatusData, reported_devices
 from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.networks import network_of
 
 MALFORMED: Final = (KeyError, TypeError, ValueError, AttributeError)
 """What reading an object can raise: nothing validates parameters, status data or files."""
@@ -74,6 +75,7 @@ class Assignment(NamedTuple):
     """That pool's ``spec.network`` at the time. Empty for the default network."""
     is_reserved: bool = False
     """Whether an AddressReservation keeps the addresses."""
+    routes: Sequence[JsonObject] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
@@ -85,6 +87,8 @@ class PodLink:
     node: str
     network: str
     """The network or class that the user has asked for."""
+    is_of_network: bool
+    """Whether its class is generated from a Network."""
     created: str
     """The claim's creation timestamp."""
     claim: str
@@ -140,11 +144,14 @@ def pod_links(claim: JsonObject, driver: str) -> Iterator[PodLink]:
 
 def _link(claim: JsonObject, device: ReportedDevice, status: StatusData, pod: str, node: str) -> PodLink:
     data = device.data
+    own_network = network_of(device.device_class, data)
+    # report_as is the network name that the class sets, such as a Multus definition's namespace/name.
+    network = own_network or device.report_as
     return PodLink(
         pod=pod,
         node=node,
-        # report_as is the network name that the class sets, such as a Multus definition's namespace/name.
-        network=f"network {device.report_as}" if device.report_as else f"class {device.device_class}",
+        network=f"network {network}" if network else f"class {device.device_class}",
+        is_of_network=bool(own_network),
         created=str(claim["metadata"].get("creationTimestamp") or ""),
         claim=claim_key(claim),
         has_named_claim=not _is_generated(claim),
@@ -180,6 +187,7 @@ def _assignment(status: StatusData, data: JsonObject) -> Assignment:
         pool=text_at(answer.state, "pool"),
         network=text_at(answer.state, "network"),
         is_reserved="reservation" in answer.state,
+        routes=answer.routes or (),
     )
 
 

@@ -223,7 +223,7 @@ class Survey:
             device_class = self._classes.get(link.device_class)
             old = link.parameters
             new = self._parameters(link, device_class) if device_class else old
-            yield from addressing.of_parameters(old, new)
+            yield from addressing.of_parameters(link, new)
             pool = addressing.pool_name(new)
             if pool and pool in self._pools:
                 edited_pool = pool if pool == addressing.pool_name(old) else ""
@@ -232,6 +232,8 @@ class Survey:
                 yield from newest.changes(link)
             if device_class:
                 yield from devices.changes(link, offers, new)
+            if device_class and link.is_of_network and (not pool or pool in self._pools):
+                yield from addressing.of_routes(link, new, self._pools[pool]["spec"] if pool else None)
 
     def _pool_changes(self, link: PodLink, name: str) -> list[Change]:
         """Return how the link's addresses differ from those that a new link would get from the pool ``name``."""

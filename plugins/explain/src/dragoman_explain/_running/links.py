@@ -24,6 +24,7 @@ from dragoman_explain._waiting.start_failures import is_failure
 from dragoman_hookspecs import JsonObject, values
 from dragoman_kit.claims import ReportedDevice, reported_devices
 from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.networks import network_of
 
 HEALTHY, UNHEALTHY, UNKNOWN = "healthy", "unhealthy", "unknown"
 
@@ -111,7 +112,7 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
 
     return replace(
         link,
-        network=device.report_as,
+        network=device.report_as or network_of(device.device_class, device.data),
         manager=data.manager,
         parent=data.parent or data.host_link or "",
         vlan=data.vlan(parameters),

@@ -86,6 +86,9 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
         return replace(report, causes=[*report.causes, *from_node.causes])
 
     generated = {origin.name: origin for origin in report.origins if origin.kind == "DeviceClass"}
+    # Unlike a Multus definition, whose class has another name, a Network has no warnings of its own about routes.
+    of_networks = {link.device_class for link in links if link.network == link.device_class}
+    of_definitions = {name: origin for name, origin in generated.items() if name not in of_networks}
     name = f"{report.key.namespace}/{report.key.name}"
     hold_back = cache(lambda: outdated.hold_back(survey, name))
     causes = [
@@ -95,7 +98,7 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
         *outdated.of_pod(survey, name, links),
         *_changed_classes(links, hold_back),
         *diverted_replies(objects, pod, links, generated),
-        *routing.routing_warnings(links, pod.ips, generated),
+        *routing.routing_warnings(links, pod.ips, of_definitions),
         *report.causes,
         *(() if pod.is_virtual_machine else _without_address(links, generated)),
     ]

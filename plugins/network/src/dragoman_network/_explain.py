@@ -1,0 +1,167 @@
+"""Lets ``dragoman explain`` speak of a pod's Networks, and not of the objects that they yield."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final
+
+from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, Origin
+from dragoman_kit.causes import NodeCauses
+from dragoman_kit.commands.kinds import DEVICE_CLASSES, NETWORKS, NODE_REPORTS, NODES
+from dragoman_kit.generated import annotation
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.wording import similar_names, some
+from dragoman_network._status import PROGRESSING, READY
+from dragoman_network.translate import DRIVER_LABEL, Translation, translate
+
+_LIMIT_PREFIX: Final = "deviceclass.resource.kubernetes.io/"
+_STOPS_ALLOCATION: Final = (PROGRESSING, "NotOffered", "Unhealthy", "MtuTooLarge", "FeatureGateOff")
+"""The reasons of a Network that has its class, and for which the scheduler may find no device."""
+
+
+def explain(request: ExplainSubject) -> Iterator[Cause | Origin | Fact]:
+    """Yield the origins of the subject's classes, and what its Networks have to do with its being stuck."""
+    limits = _limits(request.subject)
+    waiting = {name for claim in request.claims if not _is_allocated(claim) for name in _classes_of(claim)}
+    allocated = {name for claim in request.claims if _is_allocated(claim) for name in _classes_of(claim)}
+    waiting |= limits.keys() - allocated
+    if not (waiting or allocated) or (listed := request.objects.list(DEVICE_CLASSES)) is None:
+        return
+
+    classes = {body["metadata"]["name"]: body for body in listed}
+    for name in sorted(waiting | allocated):
+        if name in classes:
+            if not _is_generated(classes[name], request.driver):
+                continue
+            advice = {"keepClusterRoutes": f"set parameters.keepClusterRoutes: true in network {name}"}
+            yield Origin(kind="DeviceClass", name=name, text=f"network {name}", how_to_enable=advice)
+        if request.stuck and (networks := request.objects.list(NETWORKS)) is not None:
+            by_name = {body["metadata"]["name"]: body for body in networks}
+            if name in by_name:
+                yield from _of_network(request, by_name[name], has_class=name in classes, is_waiting=name in waiting)
+            elif name in waiting and name not in classes:
+                yield from _missing(name, by_name, classes, is_limit=name in limits)
+
+
+def _of_network(
+    request: ExplainSubject, body: JsonObject, *, has_class: bool, is_waiting: bool
+) -> Iterator[Cause | Fact]:
+    """Yield what a Network has to do with a stuck subject. ``is_waiting``: the subject has no device of it yet."""
+    name = body["metadata"]["name"]
+    ready = next((each for each in objects_at(body, "status", "conditions") if each.get("type") == READY), {})
+    reason = text_at(ready, "reason")
+    if not reason and not has_class and is_waiting:
+        yield Cause(
+            text=f"no controller has served network {name} yet",
+            advice="wait; if it stays so, check that the controller runs, and the chart value plugins.network.enabled",
+        )
+    elif reason not in ("", READY):
+        text = f"network {name} is not ready: {text_at(ready, 'message')}"
+        if not has_class:
+            is_cause = is_waiting
+        elif is_waiting:
+            is_cause = reason in _STOPS_ALLOCATION
+        else:
+            is_cause = reason == "AddressesRefused"
+        if is_cause:
+            first = "wait" if reason == PROGRESSING else "correct that"
+            yield Cause(text=text, advice=f"{first}; the pod then starts by itself")
+            return
+        yield Fact(text=text)
+
+    try:
+        network = translate(body, request.driver)
+    except InvalidConfig:
+        return  # its class is from an earlier version, which is unknown
+    yield from _of_subject(request.subject, network)
+    if nodes := request.unmatched.get(name):
+        yield from _not_offered(request, network, nodes)
+
+
+def _of_subject(subject: JsonObject, network: Translation) -> Iterator[Cause]:
+    """Yield the reasons for which a node refuses the subject."""
+    name, spec, namespace = network.name, network.spec, text_at(subject, "metadata", "namespace")
+    if spec.namespaces and namespace and namespace not in spec.namespaces:
+        yield Cause(
+            text=f"network {name} is only for the namespace {some(spec.namespaces)}, not for {namespace}",
+            advice=f"use another network, or add {namespace} to its namespaces and recreate the pod",
+        )
+
+    # A device for vfio has no interface whose name could collide.
+    is_vfio = "vfio-pci" in (spec.parameters.get("driver"), spec.entry.get("driver"))
+    if not is_vfio and "{n}" not in spec.pod_if_name and (containers := _limits(subject)[name]) > 1:
+        interface = spec.pod_if_name or name
+        yield Cause(
+            text=f"{containers} containers have the limit of network {name}, so {containers} links would be "
+            f"named {interface}",
+            advice="keep the limit on one container, because all containers of a pod see its links",
+        )
+
+
+def _not_offered(request: ExplainSubject, network: Translation, nodes: Sequence[str]) -> Iterator[Cause]:
+    """Yield why these nodes have no device of a Network that others offer."""
+    spec = network.spec
+    reports = (NodeCauses.of(body, request.driver) for body in request.nearby.list(NODE_REPORTS) or ())
+    by_node = {report.name: report for report in reports if report}
+    bodies = request.nearby.list(NODES) if spec.node_selector else ()
+    labels = {body["metadata"]["name"]: object_at(body, "metadata", "labels") for body in bodies or ()}
+
+    nodes_by_cause = defaultdict(list)
+    for node in nodes:
+        report = by_node.get(node)
+        if spec.node_selector and node in labels and not spec.node_selector.matches(labels[node]):
+            nodes_by_cause["its nodeSelector does not match"].append(node)
+        elif report and (cause := report.withheld.get(network.entry)):
+            nodes_by_cause[cause.evidence or cause.message].append(node)
+        elif report and spec.parent and report.links is not None and spec.parent not in report.links:
+            nodes_by_cause[f"there is no link {spec.parent}"].append(node)
+
+    for why, names in nodes_by_cause.items():
+        yield Cause(
+            text=f"network {network.name} is not offered on node {some(names)}: {why}",
+            advice="correct that, or let the pod run on a node that offers it",
+            nodes=names,
+        )
+
+
+def _missing(
+    name: str, networks: Mapping[str, JsonObject], classes: Mapping[str, JsonObject], *, is_limit: bool
+) -> Iterator[Cause]:
+    """Yield that nothing has this name. A claim may well mean a class, so it needs a Network with a similar name."""
+    similar = similar_names(name, sorted({*networks, *classes}), cutoff=0.6)
+    if (is_limit and networks) or (similar and similar[0] in networks):
+        hint = f"; did you mean {similar[0]}?" if similar else ""
+        yield Cause(text=f"there is no Network or DeviceClass {name}{hint}", advice="correct the name, or create it")
+
+
+def _limits(subject: JsonObject) -> Counter[str]:
+    """Count the containers that ask for devices of each class at the same time. Others reuse those devices."""
+    starters = objects_at(subject, "spec", "initContainers")
+    sidecars = [container for container in starters if container.get("restartPolicy") == "Always"]
+    lasting = (*sidecars, *objects_at(subject, "spec", "containers"))
+    counts = Counter(name for container in lasting for name in _limits_of(container))
+    return counts | Counter({name for container in starters for name in _limits_of(container)})
+
+
+def _limits_of(container: JsonObject) -> Iterator[str]:
+    for resource, amount in object_at(container, "resources", "limits").items():
+        if resource.startswith(_LIMIT_PREFIX) and str(amount) != "0":
+            yield resource.removeprefix(_LIMIT_PREFIX)
+
+
+def _classes_of(claim: JsonObject) -> Iterator[str]:
+    for request in objects_at(claim, "spec", "devices", "requests"):
+        for choice in (object_at(request, "exactly"), *objects_at(request, "firstAvailable")):
+            if name := text_at(choice, "deviceClassName"):
+                yield name
+
+
+def _is_allocated(claim: JsonObject) -> bool:
+    return bool(object_at(claim, "status", "allocation"))
+
+
+def _is_generated(device_class: JsonObject, driver: str) -> bool:
+    is_ours = text_at(device_class, "metadata", "labels", DRIVER_LABEL) == driver
+    return is_ours and bool(annotation(device_class, NETWORK_ANNOTATION))
