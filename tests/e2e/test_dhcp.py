@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from dragoman_network.translate import translate
 from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import serving
 from dragoman_testkit.waiting import eventually
@@ -84,3 +85,28 @@ async def test_a_nic_waits_for_its_lease_without_a_flap_and_every_view_follows_t
         await trial.agent.start()
         await shows("192.0.2.70/24")
         assert flaps() == before + 1
+
+
+async def test_the_variable_of_a_network_follows_its_lease_across_restarts_of_the_agent(make_trial):
+    trial = await make_trial(defaults=True)
+    with switch() as (server, _):
+        network = {"metadata": {"name": "lan"}, "spec": {"type": "netdev", "parent": "data0", "dhcp": True}}
+        trial.apply(*translate(network, objects.DRIVER).objects)
+        await trial.start()
+        trial.start_pod("app", None, objects.request("net", "lan"))
+        await trial.until(lambda: "no DHCP server answered" in str(trial.events("app")), "the link is in the pod")
+        await trial.agent.kill()
+        await trial.agent.start()
+
+        server.change(address="192.0.2.50/24")
+        await trial.running("app")
+        assert "NETWORK_LAN_IPV4=192.0.2.50" in (await trial.node.pods.container("app", "app").exec("env")).split()
+        await trial.until(lambda: "lan has 192.0.2.50/24" in str(trial.events("app")), "the event has the address")
+
+        def next_container_gets(variable):
+            return any(variable in guard.read_text() for guard in trial.guards_of("app"))
+
+        await trial.agent.kill()
+        await trial.agent.start()
+        server.change(address="192.0.2.60/24", refuses_others=False)
+        await trial.until(lambda: next_container_gets("NETWORK_LAN_IPV4=192.0.2.60"), "the CDI spec has the address")

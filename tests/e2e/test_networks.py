@@ -162,13 +162,15 @@ def attached_events(node):
 def test_a_pod_gets_its_addresses_in_variables_and_in_one_event_that_no_restart_repeats(node):
     dual = {"type": "macvlan", "parent": "uplink1", "ranges": ["10.9.0.0/24", "2001:db8:9::/64"], "podIfName": "data-a"}
     other = [samples.template("other", "storage", {}), samples.pod("other", "other")]
-    node.apply(network("lan", **LAN), network("data", **dual), pod("shown", "lan", "data"), *other)
+    shown = pod("shown", "lan", "data")
+    shown["spec"]["containers"].append({"name": "sidecar", "image": "busybox"})
+    node.apply(network("lan", **LAN), network("data", **dual), shown, *other)
     node.until(lambda: node.phases() == ["Running"] * 2 and "shown" in str(attached_events(node)))
     (lan,), (v4, v6) = addresses(node, "shown", "lan"), addresses(node, "shown", "data-a")
 
     variables = {line for line in node.exec("shown", "env").split() if line.startswith("NETWORK_")}
     assert variables == {f"NETWORK_LAN_IPV4={lan}", f"NETWORK_DATA_A_IPV4={v4}", f"NETWORK_DATA_A_IPV6={v6}"}
-    assert "NETWORK_" not in node.exec("other", "env")
+    assert "NETWORK_" not in node.exec("other", "env") + node.exec("shown", "env", container="sidecar")
 
     node.run("agent", "kill")
     node.run("agent", "start")
@@ -201,3 +203,22 @@ def test_explain_speaks_of_the_network_for_which_a_pod_waits(node):
     for name, cause in expected.items():
         node.until(lambda name=name, cause=cause: f"stuck because {cause}" in node.explain(f"pod/{name}"))
         assert "selector" not in node.explain(f"pod/{name}")
+
+
+@pytest.mark.variation
+def test_admin_access_through_any_class_gets_no_link_address_or_variable(node):
+    node.apply(network("lan", **LAN), pod("user", "lan"))
+    node.until(lambda: node.phases() == ["Running"])
+    selector = f'device.attributes["{DRIVER}"].?entry.orValue("").startsWith("network-")'
+    for name in ("lan", "any"):
+        template = samples.template(name, name, {})
+        request = template["spec"]["spec"]["devices"]["requests"][0]["exactly"]
+        request |= {"adminAccess": True, "selectors": [{"cel": {"expression": selector}}]}
+        node.apply(template, samples.pod(f"admin-{name}", name))
+    node.until(lambda: node.phases() == ["Running"] * 3)
+
+    for name in ("admin-lan", "admin-any"):
+        assert {link["ifname"] for link in ip(node, name, "link")} <= {"lo", "eth0"}
+        assert "NETWORK_" not in node.exec(name, "env")
+    node.until(lambda: row(node)[3] == str(254 - 1))
+    assert "admin" not in str(attached_events(node))

@@ -51,9 +51,10 @@ class Node:
     def apply(self, *objects):
         self.run("apply", "-f", "-", given="\n".join(map(json.dumps, objects)).encode("utf-16"))
 
-    def exec(self, pod, *command):
+    def exec(self, pod, *command, container=""):
         """Return what a command prints in a pod."""
-        sandbox_exec = [sys.executable, "-m", "dragoman", "sandbox", "exec", pod, "--", *command]
+        options = ["--container", container] if container else []
+        sandbox_exec = [sys.executable, "-m", "dragoman", "sandbox", "exec", *options, pod, "--", *command]
         environ = os.environ | {"DRAGOMAN_CONFIG": str(self.options.config)}
         return subprocess.run(sandbox_exec, env=environ, check=True, capture_output=True, text=True).stdout
 
