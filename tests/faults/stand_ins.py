@@ -58,6 +58,10 @@ async def _network_conditions(trial):
 CLUSTER_WIDE = {"node": StandIn("it is no node's fault, and nodes go on working", _node_has_no_problem, ["no problem"])}
 NO_CLAIM_YET = dict.fromkeys(("metric", "node", "cluster"), CLUSTER_WIDE["node"])
 NETWORK_CONDITION = {**CLUSTER_WIDE, "event": StandIn("a Network has a condition instead", _network_conditions)}
+ONLY_IN_CLUSTER_STATUS = dict.fromkeys(
+    ("metric", "event", "node"),
+    StandIn("a node cannot know that all others lack the link too", _node_has_no_problem, ["no problem"]),
+)
 CONTROLLER_DEAD = {**CLUSTER_WIDE, "event": AGENT_DEAD["event"]}
 NOBODY_OBSERVES = {
     **CLUSTER_WIDE,

@@ -7,7 +7,14 @@ from tests.e2e.trial import UPLINK
 from tests.faults.fault import fault
 from tests.faults.own_pods import run_in_pod
 from tests.faults.signals import AGENT_PORT
-from tests.faults.stand_ins import CLUSTER_WIDE, CONTROLLER_DEAD, NETWORK_CONDITION, NOBODY_OBSERVES, PORT_TAKEN
+from tests.faults.stand_ins import (
+    CLUSTER_WIDE,
+    CONTROLLER_DEAD,
+    NETWORK_CONDITION,
+    NOBODY_OBSERVES,
+    ONLY_IN_CLUSTER_STATUS,
+    PORT_TAKEN,
+)
 
 REJECTED = ["dragoman_config_valid"]
 
@@ -302,6 +309,16 @@ async def no_node_has_the_parent_of_a_network(node):
     node.api.create(config("Network", "lan", {"type": "macvlan", "parent": "eht1"}))
     yield
     node.api.delete("networks", "lan")
+
+
+@fault("FragmentNotOffered", naming=["ConfigFragment lan needs link eht1"], instead=ONLY_IN_CLUSTER_STATUS)
+async def no_node_has_the_parent_of_a_fragment(node):
+    def settings(parent):
+        return {"deviceManagerConfigs": {"macvlan": {"ifaces": [{"name": "lan", "parentIfName": parent, "count": 1}]}}}
+
+    node.api.create(config("ConfigFragment", "lan", {"spec": settings("eht1")}))
+    yield
+    edit(node, "configfragments", "lan", spec=settings(UPLINK))
 
 
 @fault(
