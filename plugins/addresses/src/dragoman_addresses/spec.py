@@ -289,6 +289,13 @@ class StoredPool:
     age: tuple[str, bool]
     """A sort key that puts older pools first."""
     pool: Pool | RefusedPool
+    of_network: bool = False
+    """Whether it is generated from the Network of its name."""
+
+    @property
+    def title(self) -> str:
+        """What a refusal calls it."""
+        return f"the address range of network {self.name}" if self.of_network else f"AddressPool {self.name}"
 
     @classmethod
     def of(cls, body: JsonObject) -> StoredPool:
@@ -301,7 +308,9 @@ class StoredPool:
         # Timestamps count whole seconds. Within one second, a pool that was already accepted is the older one.
         accepted = bool((body.get("status") or {}).get("size"))
         age = (body["metadata"].get("creationTimestamp", ""), not accepted)
-        return cls(body["metadata"]["name"], age, pool)
+        return cls(
+            body["metadata"]["name"], age, pool, NETWORK_ANNOTATION in object_at(body, "metadata", "annotations")
+        )
 
 
 def read_pools(objects: Iterable[JsonObject]) -> dict[str, Pool | RefusedPool]:

@@ -22,7 +22,7 @@ from dragoman_addresses.controller._tallies import Tallies, Tally
 from dragoman_addresses.controller._watches import BATCH_SECONDS, PoolRecord, Watches
 from dragoman_addresses.controller._whereabouts import IpPoolCache
 from dragoman_addresses.controller.status import Counts, is_low, links_status, pool_status, unlisted
-from dragoman_addresses.spec import API_VERSION, POOLS, Pool, RefusedPool, compare_pools
+from dragoman_addresses.spec import API_VERSION, POOLS, Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, api_path
 from dragoman_kit.controllers import RepairLimiter, WorkQueue
 from dragoman_kit.timestamps import format_time
@@ -104,7 +104,7 @@ class Accounting:
         for name, pool in pools.items():
             body = records[name].body
             if isinstance(pool, RefusedPool):
-                self._problems[name] = _refusal(name, pool)
+                self._problems[name] = _refusal(records[name].stored, pool)
                 status = pool_status(body, pool, reserved=(), now=now)
             elif name in recounted or self._has_new_object(name, body):
                 status = self._sum_up(records[name], self._tallies.by_pool[name], now)
@@ -140,7 +140,7 @@ class Accounting:
         # The tally may have an earlier version of the pool, which has the same addresses.
         refusal = record.stored.pool.refusal if isinstance(record.stored.pool, Pool) else None
         if refusal:
-            self._problems[name] = _refusal(name, refusal)
+            self._problems[name] = _refusal(record.stored, refusal)
         status = pool_status(record.body, counts.values(), reserved, now, _other_gateways(tally.pool), refusal)
         return status | links_status(record.body, tally.links())
 
@@ -172,6 +172,6 @@ def _other_gateways(pool: Pool) -> Iterator[int]:
             yield from interval
 
 
-def _refusal(name: str, pool: RefusedPool) -> Problem:
-    message = f"AddressPool {name} is refused: {pool.message}"
-    return Problem(reason="AddressPoolRefused", message=message, advice="correct or delete it")
+def _refusal(stored: StoredPool, refused: RefusedPool) -> Problem:
+    advice = "correct or delete the Network" if stored.of_network else "correct or delete it"
+    return Problem(reason="AddressPoolRefused", message=f"{stored.title} is refused: {refused.message}", advice=advice)

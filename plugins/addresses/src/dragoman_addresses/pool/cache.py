@@ -110,7 +110,7 @@ class PoolCache:
                 pool = compare_pools([stored, *others])[name]
 
         if isinstance(pool, RefusedPool):
-            raise DeviceError(f"AddressPool {name} cannot be used: {pool.message}")
+            raise DeviceError(f"{stored.title} cannot be used: {pool.message}")
         pool.check_namespace(namespace)
         return pool
 

@@ -13,7 +13,9 @@ from dragoman_explain._outdated import addressing
 from dragoman_explain._outdated.devices import Candidate
 from dragoman_explain._outdated.records import PodLink
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
 
 
@@ -74,14 +76,15 @@ class Supply:
 
 def of_pool(name: str, pool: JsonObject | None, links: Sequence[PodLink]) -> Iterator[tuple[PodLink, Obstacle]]:
     """Yield the links that could get no address from a pool, if all of them were recreated."""
-    title = f"AddressPool {name}"
+    is_of_network = pool is not None and bool(annotation(pool, NETWORK_ANNOTATION))
+    title = f"network {name}" if is_of_network else f"AddressPool {name}"
     if pool is None:
         yield from ((link, Obstacle(f"{title} does not exist", "create it, or correct addressFrom")) for link in links)
         return
 
     for condition in objects_at(pool, "status", "conditions"):
         if (condition.get("type"), condition.get("status")) == ("Ready", "False"):
-            refusal = Obstacle(f"{title} is refused ({condition.get('message')})", "correct the pool")
+            refusal = Obstacle(f"{title} is refused ({condition.get('message')})", "correct it")
             yield from ((link, refusal) for link in links)
             return
 
