@@ -23,7 +23,6 @@ SHOWN_INSIDE_ANOTHER = {
     "dragoman/status/node_report/causes.py": "facts for explain",
     "dragoman/upgrade/succession.py": "the new agent's problem, whose text ends with its advice",
     "dragoman_kit/causes.py": "the causes of DevicesNotOffered",
-    "dragoman_network/_overview.py": "a copy of the controller's problem",
     "dragoman_sriov/inventory.py": "the causes of DeviceUnhealthy",
     "dragoman_sriov/provisioning.py": "the cause of DevicesNotOffered",
 }

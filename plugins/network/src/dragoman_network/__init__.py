@@ -21,6 +21,7 @@ from dragoman_hookspecs import (
     NodeService,
     NoSettings,
     PreviewChange,
+    RegisterBundle,
     RegisterChecks,
     RegisterExplainers,
     RunController,
@@ -67,6 +68,13 @@ class _Commands:
         from dragoman_network import _checks  # noqa: PLC0415 - too slow for every command
 
         _checks.register(request)
+
+    @hookimpl
+    def register_bundle(self, request: RegisterBundle) -> None:
+        """Add the Networks to the support bundle."""
+        from dragoman_network import _bundle  # noqa: PLC0415 - too slow for every command
+
+        request.add("networks", _bundle.networks)
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:

@@ -5,16 +5,14 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 
-from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, ObjectKind, Problem
+from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, Problem
 from dragoman_kit import entries
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.kinds import NETWORKS
-from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
-from dragoman_network._status import PROGRESSING, READY
-from dragoman_network.translate import DRIVER_LABEL, KEPT_ANNOTATION
+from dragoman_network._in_force import entries_in_force, objects_in_force
+from dragoman_network._status import ADVICE, PROGRESSING, READY
 
 
 def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem | Cause]:
@@ -22,14 +20,9 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem 
     if request.is_local or not (networks := request.objects.list(NETWORKS)):
         return
     devices = _devices_by_entry(request)
-    pools = {name: object_at(body, "status") for name, body in _in_force(request, kinds.ADDRESS_POOLS)}
-    # The fragments count, not the specs: after an invalid edit, the last valid version is in force.
-    entries_by_network: defaultdict[str, set[str]] = defaultdict(set)
-    for name, fragment in _in_force(request, kinds.CONFIG_FRAGMENTS):
-        for section in object_at(fragment, "spec", "spec", "deviceManagerConfigs").values():
-            entries_by_network[name].update(
-                text_at(item, "name") for key in section for item in objects_at(section, key)
-            )
+    in_force = objects_in_force(request.objects, kinds.ADDRESS_POOLS, request.driver)
+    pools = {name: object_at(body, "status") for name, body in in_force}
+    entries_by_network = entries_in_force(request.objects, request.driver)
 
     for network in networks:
         name, mtu = network["metadata"]["name"], object_at(network, "spec").get("mtu") or 0
@@ -44,14 +37,6 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem 
     if not request.node and (unseen := sorted(body["metadata"]["name"] for body in networks if not _is_observed(body))):
         advice = "if this lasts, check that dragoman controller runs, with the plugin dragoman-network"
         yield Cause(text=f"network {some(unseen)} has not been processed", advice=advice)
-
-
-def _in_force(request: ExplainStatus, kind: ObjectKind) -> Iterator[tuple[str, JsonObject]]:
-    """Yield the generated objects that new pods get, each with the name of its Network."""
-    for body in request.objects.list(kind) or ():
-        is_ours = text_at(body, "metadata", "labels", DRIVER_LABEL) == request.driver
-        if is_ours and not annotation(body, KEPT_ANNOTATION):
-            yield annotation(body, NETWORK_ANNOTATION), body
 
 
 def _devices_by_entry(request: ExplainStatus) -> defaultdict[str, list[tuple[str, str, int]]]:
@@ -75,4 +60,4 @@ def _not_ready(network: JsonObject) -> Iterator[Problem]:
     for condition in objects_at(network, "status", "conditions") if _is_observed(network) else ():
         if condition["type"] == READY and condition["reason"] not in (READY, PROGRESSING):
             message = f"network {network['metadata']['name']}: {condition['message']}"
-            yield Problem(reason="NetworkNotReady", message=message)
+            yield Problem(reason="NetworkNotReady", message=message, advice=ADVICE)

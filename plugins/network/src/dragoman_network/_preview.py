@@ -6,18 +6,20 @@ The preview of the address provider adds what concerns its ranges.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from functools import cached_property
 
 from dragoman_hookspecs import Consequence, JsonObject, ObjectKind, ObjectReader, PreviewChange
+from dragoman_kit import entries
 from dragoman_kit.causes import NodeCauses, link_hint
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
+from dragoman_network._in_force import entries_in_force
 from dragoman_network.spec import NetworkSpec
-from dragoman_network.translate import translate
+from dragoman_network.translate import Translation, translate
 
 
 def preview(request: PreviewChange) -> Iterator[Consequence]:
@@ -37,15 +39,17 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
             kept = "its devices and ranges" if object_at(before[name], "spec").get("ranges") else "its devices"
             text = f"new pods of network {name} could not start; running pods hold {kept} until they end"
             yield Consequence(text=text, device_class=name)
+            yield from (Consequence(text=text) for text in cluster.withdrawals(name))
         elif kind := cluster.taken_by(after[name]):
             advice = f"give the Network another name, or delete the {kind}"
             yield Consequence(text=f"network {name} would not be served: the {kind} {name} is hand-written; {advice}")
         else:
             # The command has refused an invalid Network.
-            spec = translate(after[name], request.driver).spec
+            network = translate(after[name], request.driver)
             if name in before:
-                yield from _edit(name, before[name], spec)
-            yield from (Consequence(text=text) for text in cluster.obstacles(name, spec))
+                yield from _edit(name, before[name], network.spec)
+            texts = (*cluster.withdrawals(name), *cluster.offers(network), *cluster.obstacles(name, network.spec))
+            yield from (Consequence(text=text) for text in texts)
 
 
 def _edit(name: str, old: JsonObject, spec: NetworkSpec) -> Iterator[Consequence]:
@@ -62,6 +66,8 @@ class _Cluster:
     def __init__(self, request: PreviewChange) -> None:
         self._objects = request.objects_after
         self._driver = request.driver
+        self._entries_before = entries_in_force(request.objects_before, request.driver)
+        self._entries_after = entries_in_force(request.objects_after, request.driver)
 
     def taken_by(self, network: JsonObject) -> str:
         """Return the kind of the hand-written object that has the Network's name, or ""."""
@@ -73,15 +79,39 @@ class _Cluster:
                 return kind.kind
         return ""
 
+    def withdrawals(self, name: str) -> Iterator[str]:
+        """Yield the devices that a Network has now, and would lose."""
+        for entry in sorted(self._entries_before[name] - self._entries_after[name]):
+            if devices := self._devices[entry]:
+                nodes, names = _nodes({node for node, _ in devices}), some(sorted({name for _, name in devices}), 6)
+                yield f"devices that network {name} no longer offers on {nodes}: {names}"
+
+    def offers(self, network: Translation) -> Iterator[str]:
+        """Yield where a Network would get new devices, and which nodes would stop offering it."""
+        name, spec = network.name, network.spec
+        if network.entry in self._entries_before[name]:
+            return
+        nodes = self._selected(spec)
+        if self._reports:  # A node without one has no agent.
+            link_needed = "" if spec.entry.get("create") else spec.parent
+            nodes &= {report.name for report in self._reports if _may_have(report, link_needed)}
+        if not nodes:
+            return  # an obstacle
+
+        link = spec.parent or "the links that it selects"
+        yield f"network {name} asks for {spec.type} devices of {link} on {_nodes(nodes)}, which may still refuse them"
+        present = {node for entry in self._entries_before[name] for node, _ in self._devices[entry]}
+        if lost := present - nodes:
+            yield f"network {name} is left without devices on {_nodes(lost)}"
+
     def obstacles(self, name: str, spec: NetworkSpec) -> Iterator[str]:
         """Yield why the nodes would not offer the Network."""
         stuck = f"new pods of network {name} could not start"
-        selector = spec.node_selector
-        nodes = {node for node, labels in self._labels.items() if not selector or selector.matches(labels)}
+        selector, nodes = spec.node_selector, self._selected(spec)
         if selector and not nodes:
             yield f"{stuck}: nodeSelector matches no node"
         reports = [report for report in self._reports if report.name in nodes]
-        has_parent = any(report.links is None or spec.parent in report.links for report in reports)
+        has_parent = any(_may_have(report, spec.parent) for report in reports)
         if spec.parent and reports and not has_parent and not spec.entry.get("create"):
             lacking = "no node that nodeSelector matches" if selector else "no node"
             yield "; ".join(filter(None, (f"{stuck}: {lacking} has {spec.parent}", link_hint(spec.parent, reports))))
@@ -92,6 +122,10 @@ class _Cluster:
                 if mtu < spec.mtu and (short := sorted(owners & nodes)):
                     why = f"mtu {spec.mtu} is above the {mtu} of parent {spec.parent}"
                     yield f"{stuck} on node {some(short)}: {why}; raise the MTU of {spec.parent} first"
+
+    def _selected(self, spec: NetworkSpec) -> set[str]:
+        selector = spec.node_selector
+        return {node for node, labels in self._labels.items() if not selector or selector.matches(labels)}
 
     @cached_property
     def _labels(self) -> dict[str, JsonObject]:
@@ -107,12 +141,32 @@ class _Cluster:
     def _parent_mtus(self) -> defaultdict[str, defaultdict[int, set[str]]]:
         """The nodes by a parent's name and MTU, as far as some device publishes them."""
         nodes: defaultdict[str, defaultdict[int, set[str]]] = defaultdict(lambda: defaultdict(set))
-        for body in self._objects.list(kinds.RESOURCE_SLICES) or ():
-            for device in objects_at(body, "spec", "devices") if body["spec"]["driver"] == self._driver else ():
-                parent = text_at(device, "attributes", "parentIfName", "string")
-                if parent and (mtu := object_at(device, "attributes", "parentMtu").get("int")):
-                    nodes[parent][mtu].add(body["spec"]["pool"]["name"])
+        for node, device in self._published():
+            parent = text_at(device, "attributes", "parentIfName", "string")
+            if parent and (mtu := object_at(device, "attributes", "parentMtu").get("int")):
+                nodes[parent][mtu].add(node)
         return nodes
+
+    @cached_property
+    def _devices(self) -> defaultdict[str, list[tuple[str, str]]]:
+        """The node and the name of each published device, by its entry."""
+        devices = defaultdict(list)
+        for node, device in self._published():
+            devices[text_at(device, "attributes", entries.ATTRIBUTE, "string")].append((node, device["name"]))
+        return devices
+
+    def _published(self) -> Iterator[tuple[str, JsonObject]]:
+        for body in self._objects.list(kinds.RESOURCE_SLICES) or ():
+            if body["spec"]["driver"] == self._driver:
+                yield from ((body["spec"]["pool"]["name"], device) for device in objects_at(body, "spec", "devices"))
+
+
+def _may_have(report: NodeCauses, link: str) -> bool:
+    return not link or report.links is None or link in report.links
+
+
+def _nodes(names: Collection[str]) -> str:
+    return f"node {some(sorted(names))}" if len(names) == 1 else f"{len(names)} nodes ({some(sorted(names))})"
 
 
 def _by_name(objects: ObjectReader, kind: ObjectKind) -> dict[str, JsonObject]:

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import tarfile
 
 import pytest
 import yaml
@@ -148,6 +149,8 @@ CHANGES = {
     "+ spec.mtu: 1400\n  pods that use it: default/web\n": network(mtu=1400),
     "could not get them again: default/web": network(namespaces=["team"]),
     "the address range of network lan becomes stable": network(stable=True),
+    "network two asks for macvlan devices of uplink0 on node a": network("two", ranges=[], parent="uplink0"),
+    "devices that network lan no longer offers on node a: mv": network(parent="uplink0"),
     "network own would not be served: the DeviceClass own is hand-written": network("own"),
 }
 
@@ -161,6 +164,24 @@ async def test_a_change_is_previewed(cluster, expected):
     assert not [word for word in ("ConfigFragment", "AddressPool", "class lan", "network-") if word in output]
 
 
+async def test_a_preview_names_the_nodes_that_would_lose_a_network(cluster):
+    report = {"spec": {"nodeName": "b", "driver": DRIVER}, "status": {"links": ["eth9"]}}
+    other = named("v1", "Node", "b"), named("dragoman.dev/v1alpha1", "NodeReport", "b", **report)
+    run = cluster(*served(network()), *other)
+
+    _, output = await run("config diff -", network(parent="eth9"))
+    assert "devices of eth9 on node b," in output
+    assert "network lan is left without devices on node a" in output
+    assert "No node's settings change" not in output
+
+    _, output = await run("config diff -", network(mtu=1400))
+    assert ("No node's settings change" in output, "devices" in output) == (True, False), output
+
+    settings = {"deviceManagerConfigs": {"macvlan": {"enabled": False}}}
+    _, output = await run("config diff -", named("dragoman.dev/v1alpha1", "NodeConfig", "a", spec=settings))
+    assert "network lan is left without devices on node a" in output
+
+
 async def test_a_deletion_is_previewed_and_frees_a_name(cluster):
     run = cluster(*served(network(stable=True)), objects.device_class("own"))
     assert (await run("config diff -", network(stable=True)))[0] == 0
@@ -169,6 +190,7 @@ async def test_a_deletion_is_previewed_and_frees_a_name(cluster):
     assert (code, "Network lan: deleted\n  pods that use it: default/web\n" in output) == (1, True), output
     assert "stable addresses are lost unless a network of this name returns" in output
     assert "could not get them again: default/web" in output
+    assert "devices that network lan no longer offers on node a: mv" in output
 
     _, output = await run("config diff - --delete deviceclass/own", network("own", ranges=[]))
     assert "would not be served" not in output
@@ -186,3 +208,19 @@ async def test_status_has_a_row_for_each_network_and_says_why_one_is_not_ready(c
     assert rows == {"lan": (1, 253), "broken": (0, None), "new": (0, None)}
     assert "network broken: no node has eht1" in [problem["message"] for problem in view["problems"]]
     assert "network new has not been processed" in str(view["notes"])
+
+
+async def test_a_bundle_has_the_networks_without_what_may_be_secret(cluster, tmp_path):
+    foreign = network("other", type="wave", entryList="ports", entry={"login": "hunter2"})
+    foreign["metadata"]["annotations"] = {"kubectl.kubernetes.io/last-applied-configuration": json.dumps(foreign)}
+    await cluster(*served(network(entry={"mode": "vepa"})), foreign)(f"gather --cluster {tmp_path / 'all.tar.gz'}")
+
+    with tarfile.open(tmp_path / "all.tar.gz") as archive:
+        (text,) = (archive.extractfile(each).read() for each in archive if each.name.endswith("/networks.json"))
+    lan, other = json.loads(text)
+    assert (lan["kind"], lan["spec"]["entry"], lan["status"]) == (
+        "Network",
+        {"mode": "vepa"},
+        {"observedGeneration": 1},
+    )
+    assert (other["spec"]["type"], b"hunter2" in text) == ("wave", False)

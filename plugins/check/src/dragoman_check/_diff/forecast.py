@@ -28,10 +28,11 @@ from dragoman_check._diff.proposal import CONFIG_KINDS, Inputs, Proposed, by_nam
 from dragoman_check._diff.release import AGENT, CONTROLLER, SETTINGS, Parts, Release, installed_parts, prunes
 from dragoman_check._diff.report import EmptiedClass, Group, Report
 from dragoman_check._diff.usage import Classes, Impact
-from dragoman_hookspecs import DragomanError, ObjectGenerator, ObjectKind
+from dragoman_hookspecs import DragomanError, JsonObject, ObjectGenerator, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader
-from dragoman_kit.json_access import object_at
+from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.redaction import redact_text
 from dragoman_kit.wording import some
 
@@ -94,7 +95,8 @@ class Forecast:
             report.objects[change.title] = change.action
             if change.fields:
                 report.fields[change.title] = list(change.fields)
-        report.classes = list(_emptied_classes(self._impacts))
+        report.classes = list(_emptied_classes(self._impacts, classes_before))
+        report.changes_generated_settings = regenerated.changes_settings
         if report.differs:
             claims = decode_claims(reader.list(kinds.RESOURCE_CLAIMS) or ())
             changed = {title: title for title in report.objects} | regenerated.sources
@@ -238,7 +240,7 @@ def _add_nodes(group: Group, impacts: Mapping[str, Impact]) -> None:
         group.moved_devices |= impact.moved
 
 
-def _emptied_classes(impacts: Mapping[str, Impact]) -> Iterator[EmptiedClass]:
+def _emptied_classes(impacts: Mapping[str, Impact], classes: Mapping[str, JsonObject]) -> Iterator[EmptiedClass]:
     """Yield each class that keeps no device on some nodes, with the number of nodes on which it may keep one."""
     for name in sorted({name for impact in set(impacts.values()) for name in impact.emptied}):
         nodes = sorted(node for node, impact in impacts.items() if name in impact.emptied)
@@ -248,4 +250,5 @@ def _emptied_classes(impacts: Mapping[str, Impact]) -> Iterator[EmptiedClass]:
             nodes=nodes,
             other_nodes=len(serving_nodes) - len(nodes),
             may_get_others=any(impacts[node].emptied[name] for node in nodes),
+            is_network=bool(text_at(classes, name, "metadata", "annotations", NETWORK_ANNOTATION)),
         )

@@ -24,6 +24,8 @@ class Regenerated:
     ) -> None:
         self.sources: dict[str, str] = {}
         """The title of each changed source, by the titles of the objects that it has now."""
+        self.changes_settings = False
+        """Whether a fragment comes or goes."""
         self._proposed = proposed
         self._objects: dict[ObjectKind, dict[str, JsonObject]] = {}
         """All objects of the generated kinds by name, if a source changes."""
@@ -59,6 +61,7 @@ class Regenerated:
         if any(name in by_kind[kind] for kind, name in wanted.keys() - own.keys()):
             return
 
+        self.changes_settings |= any(kind == kinds.CONFIG_FRAGMENTS.kind for kind, _ in own.keys() ^ wanted.keys())
         for kind, name in own:
             self.sources[f"{kind} {name}"] = f"{generator.kind.kind} {source}"
             del by_kind[kind][name]

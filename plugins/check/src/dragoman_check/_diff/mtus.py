@@ -14,7 +14,9 @@ from typing import NamedTuple
 from dragoman_check._diff.devices import attribute
 from dragoman_check._diff.usage import Classes, Shapes
 from dragoman_hookspecs import JsonObject, merge_parameters, values
+from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
 
 
@@ -30,7 +32,7 @@ def demands(classes: Mapping[str, JsonObject], templates: Sequence[JsonObject], 
     found = {}
     for name, body in classes.items():
         parameters = _parameters(objects_at(body, "spec", "config"), driver)
-        network = text_at(parameters, "reportAs", "name")
+        network = text_at(parameters, "reportAs", "name") or annotation(body, NETWORK_ANNOTATION)
         found[f"network {network}" if network else f"class {name}"] = Demand(_mtu(parameters), _selectors(body))
 
     for body in templates:

@@ -75,6 +75,8 @@ class EmptiedClass(_Record):
     """The number of other nodes on which it has devices."""
     may_get_others: bool
     """Whether the new settings may give it other devices on these nodes."""
+    is_network: bool = False
+    """Whether it is generated from the Network of its name."""
 
 
 class Report(_Record):
@@ -89,6 +91,8 @@ class Report(_Record):
     unknown: list[str] = field(default_factory=list)
     """Changes whose effect is not worked out."""
     groups: list[Group] = field(default_factory=list)
+    changes_generated_settings: bool = False
+    """Whether controllers would change fragments, which ``groups`` leaves out."""
     classes: list[EmptiedClass] = field(default_factory=list)
     consequences: list[str] = field(default_factory=list)
     """Further effects of the change, as sentences."""
@@ -115,7 +119,7 @@ def lines(report: Report) -> Iterator[str]:
     sections = [(_nodes(group.nodes), list(_settings(group))) for group in report.groups]
     sections += [("Consequences", list(_consequences(report))), ("Only the nodes can know", list(_unknowns(report)))]
     sections.append(("Changes whose effect is unknown", report.unknown))
-    if report.differs and not report.groups:
+    if report.differs and not (report.groups or report.changes_generated_settings):
         yield "No node's settings change."
     for heading, content in sections:
         if content:
@@ -161,7 +165,8 @@ def _consequences(report: Report) -> Iterator[str]:
     for emptied in report.classes:
         effect = "loses all its present devices" if emptied.may_get_others else "is left without devices"
         rest = f"other nodes that have some: {emptied.other_nodes}" if emptied.other_nodes else "no other node has any"
-        yield f"class {emptied.name} {effect} on {_nodes(emptied.nodes)}; {rest}"
+        kind = "network" if emptied.is_network else "class"
+        yield f"{kind} {emptied.name} {effect} on {_nodes(emptied.nodes)}; {rest}"
 
     yield from report.consequences
     if report.pods:
