@@ -153,6 +153,10 @@ def test_a_stable_address_outlives_its_network(node):
     assert addresses(node, "db", "lan") == before
 
 
+def variables(node, name, container=""):
+    return {line for line in node.exec(name, "env", container=container).split() if line.startswith("NETWORK_")}
+
+
 def attached_events(node):
     events = (event for event in node.items("events") if event["reason"] == "NetworkAttached")
     return [(event["involvedObject"]["name"], event["message"], event.get("count", 1)) for event in events]
@@ -168,9 +172,9 @@ def test_a_pod_gets_its_addresses_in_variables_and_in_one_event_that_no_restart_
     node.until(lambda: node.phases() == ["Running"] * 2 and "shown" in str(attached_events(node)))
     (lan,), (v4, v6) = addresses(node, "shown", "lan"), addresses(node, "shown", "data-a")
 
-    variables = {line for line in node.exec("shown", "env").split() if line.startswith("NETWORK_")}
-    assert variables == {f"NETWORK_LAN_IPV4={lan}", f"NETWORK_DATA_A_IPV4={v4}", f"NETWORK_DATA_A_IPV6={v6}"}
-    assert "NETWORK_" not in node.exec("other", "env") + node.exec("shown", "env", container="sidecar")
+    expected = {f"NETWORK_LAN_IPV4={lan}", f"NETWORK_DATA_A_IPV4={v4}", f"NETWORK_DATA_A_IPV6={v6}"}
+    assert variables(node, "shown") == expected
+    assert variables(node, "other") == variables(node, "shown", container="sidecar") == set()
 
     node.run("agent", "kill")
     node.run("agent", "start")
@@ -219,6 +223,6 @@ def test_admin_access_through_any_class_gets_no_link_address_or_variable(node):
 
     for name in ("admin-lan", "admin-any"):
         assert {link["ifname"] for link in ip(node, name, "link")} <= {"lo", "eth0"}
-        assert "NETWORK_" not in node.exec(name, "env")
+        assert not variables(node, name)
     node.until(lambda: row(node)[3] == str(254 - 1))
     assert "admin" not in str(attached_events(node))
