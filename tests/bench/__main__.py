@@ -8,6 +8,7 @@ from __future__ import annotations
 import argparse
 import asyncio
 import json
+import subprocess
 import sys
 import time
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
@@ -21,7 +22,7 @@ from tests.bench.figures import Figure, write_table
 
 Part = Callable[..., Awaitable[list[Figure]]]
 
-PARTS = ("start", "idle", "prepare", "attach", "requests", "recovery", "busy", "unused")
+PARTS = ("start", "idle", "prepare", "attach", "requests", "recovery", "busy", "unused", "work")
 
 
 def main() -> int:
@@ -32,6 +33,7 @@ def main() -> int:
     except DragomanError as error:
         sys.stderr.write(f"The benchmark cannot run: {error}\n")
         return 2
+    _hide_other_namespaces()
     prepare_environment()
     logs.configure("error")
     began = time.monotonic()
@@ -46,6 +48,14 @@ def main() -> int:
     return 1 if failures else 0
 
 
+def _hide_other_namespaces() -> None:
+    """Unmount this process's private copies of the machine's network namespaces, which the agent would search."""
+    mounts = [line.split() for line in Path("/proc/self/mountinfo").read_text().splitlines()]
+    if paths := [point for _, _, _, root, point, *_ in mounts if root.startswith("net:[")]:
+        # That fails in a user namespace.
+        subprocess.run(["umount", "--no-mtab", *paths], check=False, capture_output=True)
+
+
 def _options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.bench", description=__doc__)
     parser.add_argument("--part", dest="parts", action="append", choices=PARTS, help="only this one; may be repeated")
@@ -54,9 +64,9 @@ def _options() -> argparse.Namespace:
 
 
 async def _measure(names: Collection[str]) -> tuple[Sequence[Figure], Sequence[str]]:
-    from tests.bench import busy, unused  # noqa: PLC0415 - gRPC reads the environment when it is imported
+    from tests.bench import busy, unused, work  # noqa: PLC0415 - gRPC reads the environment when it is imported
 
-    with_own_node = {"unused": unused.unused_plugins, "busy": busy.busy}
+    with_own_node = {"unused": unused.unused_plugins, "busy": busy.busy, "work": work.work_of_a_claim}
     figures, failures = await _on_one_node(names) if set(names) - with_own_node.keys() else ([], [])
     for name, part in with_own_node.items():
         if name in names:
