@@ -46,9 +46,9 @@ def is_route_of(*protocols: int) -> Prefilter:
     return lambda message: message[_ROUTE_PROTO] in protocols
 
 
-def is_rule_of(protocol: int) -> Prefilter:
-    """Return a test that passes every rule with this protocol, and few others."""
-    return mentioning(nlattr.pack(_FRA_PROTOCOL, bytes([protocol])))
+def is_rule_of(*protocols: int) -> Prefilter:
+    """Return a test that passes every rule with one of these protocols, and few others."""
+    return mentioning(*(nlattr.pack(_FRA_PROTOCOL, bytes([protocol])) for protocol in protocols))
 
 
 def is_rule_from_one_address(message: bytes) -> bool:

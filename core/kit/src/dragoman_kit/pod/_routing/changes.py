@@ -17,8 +17,11 @@ import socket
 from collections.abc import Iterable, Sequence
 
 from dragoman_hookspecs import Parameters
-from dragoman_kit.netlink import Entry, Netlink
+from dragoman_kit.netlink import Entry, Netlink, _prefilters
 from dragoman_kit.pod._routing import cluster, confinement, entries, link_tables, numbers, pins, subnets, written
+
+_RULE_PROTOCOLS = (numbers.DERIVED, numbers.CONFINED_MARK, numbers.PIN, numbers.CONFINEMENT)
+_MAY_BE_DERIVED = _prefilters.is_rule_of(*_RULE_PROTOCOLS)
 
 
 def update(inside: Netlink, index: int, *, gateways: Sequence[str] = (), routes: Iterable[Entry] = ()) -> None:
@@ -28,10 +31,13 @@ def update(inside: Netlink, index: int, *, gateways: Sequence[str] = (), routes:
     subnet. ``gateways`` serve as default routes there. ``routes`` are the written routes. If one of them names another
     table, that table gets the link's subnet routes too.
     """
+    written_routes = list(routes)
     with entries.LOCK:
+        if not (_has_derived(inside) or _named_tables(written_routes, index) or subnets.peers(inside, index)):
+            return
         if gateways and _wants_default(link_tables.rules(inside, index)):
             link_tables.add_defaults(inside, index, gateways)
-        _update_link(inside, index, list(routes), lease_ip=None)
+        _update_link(inside, index, written_routes, lease_ip=None)
         refresh(inside)
 
 
@@ -52,8 +58,9 @@ def refresh(inside: Netlink) -> None:
 def prune(inside: Netlink) -> None:
     """Remove the derived rules of links that have left the pod. Raises ``OSError``."""
     with entries.LOCK:
-        link_tables.prune(inside)
-        refresh(inside)
+        if _has_derived(inside):
+            link_tables.prune(inside)
+            refresh(inside)
 
 
 def undo(inside: Netlink, parameters: Parameters, inherited_rules: Iterable[Entry]) -> None:
@@ -64,6 +71,17 @@ def undo(inside: Netlink, parameters: Parameters, inherited_rules: Iterable[Entr
         if parameters.keep_cluster_routes or parameters.confine_routes:
             cluster.prune(inside)
         prune(inside)
+
+
+def _has_derived(inside: Netlink) -> bool:
+    """Return whether the pod has rules or copies that must follow its links. Most pods have none."""
+    has_rules = any(rule.get("protocol") in _RULE_PROTOCOLS for rule in inside.rules(where=_MAY_BE_DERIVED))
+    return has_rules or bool(link_tables.with_copies(inside))
+
+
+def _named_tables(routes: Iterable[Entry], index: int) -> set[int]:
+    """Return the tables of these routes, except the main table and the link's own."""
+    return {route["table"] for route in routes} - {numbers.MAIN_TABLE, numbers.table_of(index)}
 
 
 def _wants_default(rules: Iterable[Entry]) -> bool:
@@ -77,7 +95,7 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
     ``lease_ip`` is set for a call from the DHCP client. The pod is running then, so what the workload has added to the
     link is left out.
     """
-    named_tables = {route["table"] for route in routes} - {numbers.MAIN_TABLE, numbers.table_of(index)}
+    named_tables = _named_tables(routes, index)
     rules = link_tables.rules(inside, index)
     peers = subnets.peers(inside, index)
     has_table = bool(rules or peers) or index in link_tables.with_copies(inside)
