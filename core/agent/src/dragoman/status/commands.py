@@ -44,7 +44,7 @@ class Commands:
             "status": _query(self._status),
             "overview": _query(self._overview),
             "plugins": _query(lambda: [*inspector.plugins(), *blocked]),
-            "devices": _query(inspector.devices),
+            "devices": _query(lambda: inspector.devices(inspector.decisions())),
             "allocations": _query(inspector.allocations),
             "settings": self._settings,
             "metrics": lambda _: self.monitoring.text(),

@@ -108,11 +108,14 @@ class Inspector:
         """The open ledger. If the agent is not active, this raises ``Unavailable``, as do the methods that use it."""
         return self.engine().context.ledger
 
-    def devices(self) -> list[DeviceView]:
+    def decisions(self) -> Sequence[Decision]:
+        """Return whether and how each device is published. Raises ``Unavailable`` if the agent is not active."""
+        self.engine()
+        return self.advertised.publication().decisions
+
+    def devices(self, decisions: Sequence[Decision]) -> list[DeviceView]:
         """Return the rows of ``dragoman devices``."""
-        ledger = self.ledger
-        decisions = self.advertised.publication().decisions
-        return device_views(decisions, self.inventory.degraded(), self.health.reports(), ledger.of_device)
+        return device_views(decisions, self.inventory.degraded(), self.health.reports(), self.ledger.of_device)
 
     def allocations(self) -> list[AllocationView]:
         """Return the rows of ``dragoman allocations``."""
@@ -139,11 +142,12 @@ class Inspector:
         """Return what ``dragoman status`` shows."""
         problems = self.agent_problems()
         try:
-            devices = self.devices()
+            decisions = self.decisions()
+            devices = self.devices(decisions)
         except Unavailable:
             return NodeState(problems=problems)
 
-        chain = self.chain()
+        chain = self.chain(decisions)
         return NodeState(
             problems=[*problems, *self.device_problems(devices), *chain.pool_problems, *self.claim_problems()],
             notes=chain.notes,
@@ -169,14 +173,14 @@ class Inspector:
                 origins[known.device.name] = origin
         return list(diagnosis.device_problems(devices, origins))
 
-    def chain(self) -> Diagnosis:
+    def chain(self, decisions: Sequence[Decision]) -> Diagnosis:
         """Return how far each manager and pool gets on the way to a published device, and what stops them."""
         live, inventory = self.live, self.inventory
         facts = ManagerFacts(
             plugins=self.serving_plugins(),
             sections=live.now.device_manager_configs,
             descriptors=self.plugin_set.descriptors,
-            decisions=self.advertised.publication().decisions,
+            decisions=decisions,
             warnings=inventory.warnings_by_manager(),
             links=inventory.link_names(),
             losses=list(self._losses()),

@@ -178,11 +178,11 @@ class NodeStatusWriter:
         self._devices_due = self._clock.monotonic() + _REFRESH
         self._published = self._inspector.publisher.state
 
-        devices = self._inspector.devices()
-        self._diagnosis = self._inspector.chain()
+        decisions = self._inspector.decisions()
+        devices = self._inspector.devices(decisions)
+        self._diagnosis = self._inspector.chain(decisions)
         self._of_devices = [*self._inspector.device_problems(devices), *self._diagnosis.pool_problems]
 
-        decisions = self._inspector.advertised.publication().decisions
         withheld = self._inspector.isolation.call(self._inspector.fragments.withheld_entries) or {}
         self._causes = device_causes(links, decisions, devices, self._inspector.inventory.warnings(), withheld)
 
