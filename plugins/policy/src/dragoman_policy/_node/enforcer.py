@@ -140,7 +140,8 @@ class Enforcer:
         with self._lock:
             link = self._links.pop(attachment.id, None) or self._new_link(attachment)
             self._detached[attachment.id] = link.note.pod
-        self._chores.add(self._follow_peers)
+        if link.queries:
+            self._chores.add(self._follow_peers)
 
         with link.filter.lock, contextlib.suppress(FileNotFoundError):
             self._notes.write(attachment.id, Note())
