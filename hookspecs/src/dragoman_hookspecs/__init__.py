@@ -154,7 +154,7 @@ from dragoman_hookspecs.manager import (
     WatchHealth,
 )
 from dragoman_hookspecs.naming import json_key
-from dragoman_hookspecs.node_service import ContainerVariables, Observation, ObservePod, PodEvent
+from dragoman_hookspecs.node_service import ContainerVariables, Observation, ObservePod, PodEvent, Variables
 from dragoman_hookspecs.writer import (
     MetadataClaim,
     MetadataDevice,
@@ -308,6 +308,7 @@ __all__ = [
     "Taint",
     "Target",
     "UnreachableGateway",
+    "Variables",
     "Verified",
     "VerifyDevices",
     "VerifyLinks",

@@ -12,7 +12,6 @@ from dataclasses import dataclass, field
 from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.allocations import Record
 from dragoman_hookspecs.descriptors import NodeService
-from dragoman_hookspecs.manager import DescribeDevice
 
 # --- Hooks ------------------------------------------------------------------------------------------------------------
 
@@ -31,12 +30,13 @@ def observe_pod(request: ObservePod) -> Observation:
 
 
 @hook_of(NodeService)
-def container_variables(request: DescribeDevice) -> ContainerVariables:
+def container_variables(request: ContainerVariables) -> Variables:
     """Return environment variables for the containers that use a device. Optional; a service may have this hook alone.
 
     When: for a device that the descriptor's ``device_attribute`` selects, once it is in the pod and before containers
     start, and when its addresses change. Not for admin access. Managers and link plugins win a conflict of names.
     How often: any number of times. A container keeps the values with which it has started.
+    May already be true: containers run with the variables of an earlier call, or ``stop`` was called.
     Never: block, because the pod's start waits for the call.
     Raises: after an error or a timeout, containers start without these variables.
     """
@@ -87,6 +87,13 @@ class Observation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ContainerVariables:
+    """A device that is ready for its pod's containers."""
+
+    record: Record
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Variables:
     """Result of ``container_variables``."""
 
     env: Mapping[str, str] = field(default_factory=dict)

@@ -6,7 +6,7 @@ from dragoman_hookspecs import (
     Allocation,
     AssignedAddresses,
     Attached,
-    DescribeDevice,
+    ContainerVariables,
     Device,
     ObservePod,
     Parameters,
@@ -36,7 +36,7 @@ def record(entry="network-lan-0123456789", **fields):
     ids=["first of a family", "other characters", "any host could advertise a prefix", "vfio"],
 )
 def test_the_variables_of_a_link(fields, expected):
-    assert PodAddresses().container_variables(DescribeDevice(record=record(**fields))).env == expected
+    assert PodAddresses().container_variables(ContainerVariables(record=record(**fields))).env == expected
 
 
 def test_the_event_has_only_the_links_of_networks():

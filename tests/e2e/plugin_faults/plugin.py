@@ -51,7 +51,7 @@ ANSWERS = {
     "container_edits": lambda _, text: api.ContainerEdits(env={"TEXT": text}),
     "amend_devices": lambda request, text: dict.fromkeys(request.devices, api.Amendment(attributes={"text": text})),
     "observe_pod": lambda _, text: api.Observation(events=(api.PodEvent(reason="Seen", message=text),)),
-    "container_variables": lambda _, text: api.ContainerVariables(env={"TEXT": text}),
+    "container_variables": lambda _, text: api.Variables(env={"TEXT": text}),
     "check_link": lambda _, text: api.InvalidConfig([api.Fault("", text)]),
     "plan_link": lambda _, text: {"text": text},
     "describe_claim": lambda request, text: [api.DeviceDescription(env={"TEXT": text}) for _ in request.devices],
@@ -122,7 +122,7 @@ class Saboteur:
         return {
             "amend_devices": {},
             "observe_pod": api.Observation(),
-            "container_variables": api.ContainerVariables(),
+            "container_variables": api.Variables(),
             "plan_link": {},
             "check_standby": False,
             "attach_addresses": api.AssignedAddresses(),

@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 from ipaddress import ip_interface
 
-from dragoman_hookspecs import ContainerVariables, DescribeDevice, Observation, ObservePod, PodEvent, Record, hookimpl
+from dragoman_hookspecs import ContainerVariables, Observation, ObservePod, PodEvent, Record, Variables, hookimpl
 from dragoman_kit import entries
 from dragoman_kit.networks import NETWORK_ENTRY
 
@@ -19,7 +19,7 @@ class PodAddresses:
     """Sets the variables ``NETWORK_*``, and emits the event ``NetworkAttached``."""
 
     @hookimpl
-    def container_variables(self, request: DescribeDevice) -> ContainerVariables:
+    def container_variables(self, request: ContainerVariables) -> Variables:
         """Return the link's first address of each IP family, as ``NETWORK_DATA_A_IPV4`` for the interface ``data-a``.
 
         The interface names them, because a pod can have two links on one Network. The prefix is not ``DRAGOMAN_``,
@@ -29,7 +29,7 @@ class PodAddresses:
         env: dict[str, str] = {}
         for address in map(ip_interface, _addresses(request.record)):
             env.setdefault(f"NETWORK_{name}_IPV{address.version}", str(address.ip))
-        return ContainerVariables(env=env)
+        return Variables(env=env)
 
     @hookimpl
     def observe_pod(self, request: ObservePod) -> Observation:

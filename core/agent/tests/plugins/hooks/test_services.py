@@ -8,9 +8,9 @@ from dragoman.plugins import load_descriptors
 from dragoman.plugins.hooks import Hooks
 from dragoman.plugins.importing import Rejected, check_descriptor
 from dragoman.settings import Limits
-from dragoman_hookspecs import ContainerVariables, Context, NodeService, Record, hookimpl
+from dragoman_hookspecs import Context, NodeService, Record, Variables, hookimpl
 
-GOOD = ContainerVariables(env={"A": "b"})
+GOOD = Variables(env={"A": "b"})
 
 
 class Service:
@@ -49,7 +49,7 @@ async def test_only_a_device_whose_whole_attribute_matches_gets_them(start, allo
     assert await hooks.container_variables(Record(allocation=allocation)) == expected
 
 
-@pytest.mark.parametrize("answer", [lambda _: 1 / 0, lambda _: ContainerVariables(env={"A=": "b"})])
+@pytest.mark.parametrize("answer", [lambda _: 1 / 0, lambda _: Variables(env={"A=": "b"})])
 async def test_a_broken_service_adds_none_and_leaves_those_of_others(start, record, answer):
     hooks = await start(service("broken", answer), service("good"))
     assert await hooks.container_variables(record()) == GOOD.env

@@ -17,7 +17,6 @@ from dragoman_hookspecs import (
     AssignedAddresses,
     Attached,
     ContainerEdits,
-    ContainerVariables,
     DeviceDescription,
     Fault,
     HealthReport,
@@ -30,6 +29,7 @@ from dragoman_hookspecs import (
     Record,
     Recovered,
     Recovery,
+    Variables,
     Verified,
     WrittenMetadata,
 )
@@ -51,7 +51,7 @@ _TYPES: dict[str, Any] = {
     "check_standby": bool,
     "write_metadata": WrittenMetadata,
     "observe_pod": Observation,
-    "container_variables": ContainerVariables,
+    "container_variables": Variables,
 }
 """Required result types. The other hooks return nothing or are checked separately."""
 _ONE_FOR_EACH = {"verify_links": ("links", str), "describe_claim": ("devices", DeviceDescription)}

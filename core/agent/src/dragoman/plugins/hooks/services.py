@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from dragoman.plugins.hooks.calls import PluginCalls, about
-from dragoman_hookspecs import DescribeDevice, Device, DragomanError, NodeService, Record
+from dragoman_hookspecs import ContainerVariables, Device, DragomanError, NodeService, Record
 
 
 def selects(service: NodeService, device: Device) -> bool:
@@ -28,5 +28,5 @@ async def container_variables(services: Iterable[tuple[NodeService, PluginCalls]
         if selects(service, record.allocation.device):
             subject = replace(about(record.allocation), is_optional=True)
             with suppress(DragomanError):  # logged by the call
-                env |= (await calls.call("container_variables", DescribeDevice(record=record), about=subject)).env
+                env |= (await calls.call("container_variables", ContainerVariables(record=record), about=subject)).env
     return env

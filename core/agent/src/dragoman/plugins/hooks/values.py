@@ -17,11 +17,11 @@ from dragoman_hookspecs import (
     AssignedAddresses,
     Attached,
     ContainerEdits,
-    ContainerVariables,
     DeviceDescription,
     Fault,
     Inventory,
     Record,
+    Variables,
     Verified,
     WrittenMetadata,
 )
@@ -66,7 +66,7 @@ def value_errors(answer: object) -> Iterator[Fault]:
     match answer:
         case ContainerEdits():
             yield from _edit_errors("", answer)
-        case DeviceDescription() | ContainerVariables():
+        case DeviceDescription() | Variables():
             yield from _variable_errors("env", answer.env)
         case WrittenMetadata():
             for request, edits in answer.edits.items():
