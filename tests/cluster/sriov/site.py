@@ -8,6 +8,7 @@ from typing import Any, TypeVar
 
 import yaml
 
+from dragoman_network.translate import DRIVER_LABEL
 from tests.cluster.daemonset.release import is_ready
 from tests.cluster.harness import objects
 from tests.cluster.harness.api import Object
@@ -129,8 +130,20 @@ class Site:
         names = {pod["metadata"]["name"] for pod in self.api.list("Pod")} - {_HOST}
         self.case.delete(*names, grace=1, limit=TIMEOUT)
 
+    def apply_networks(self, *networks: Object) -> None:
+        """Apply Networks, and wait until each is ready."""
+        self.apply(*networks)
+        for name in (each["metadata"]["name"] for each in networks):
+            self.until(lambda name=name: is_ready({"status": {}} | self.api.get("Network", name)), f"{name} is ready")
+
     def clean(self) -> None:
         self.delete_pods()
+        self.cluster.kubectl("delete", "networks", "--all")
+        kinds = ("DeviceClass", "ConfigFragment", "AddressPool")
+        self.until(
+            lambda: not any(self.api.list(kind, labelSelector=DRIVER_LABEL) for kind in kinds),
+            "the Networks' generated objects are gone",
+        )
         self.cluster.kubectl("delete", "resourceclaimtemplates,configfragments", "--all")
 
 

@@ -98,15 +98,14 @@ def test_the_example_runs_on_the_vfs_of_the_readmes_fragment(site):
 def test_dpdk_runs_on_a_vf_in_a_container_that_is_not_root(site):
     site.configure()
     add_peer(site, 100, "192.0.2.1")
-    fragment, device_class, claim, _ = example("dpdk")
-    fragment["spec"]["spec"]["deviceManagerConfigs"]["sriov"]["groups"][0] |= {
-        "pfs": [{"ifNames": ["pf0"]}],
-        "vfCount": 4,
-    }
+    network, documented = example("dpdk")
+    network["spec"] |= {"parent": "pf0", "vfCount": 4}
     context = NOT_ROOT | {"capabilities": {"drop": ["ALL"], "add": ["IPC_LOCK"]}}
-    pod = tools_pod("dpdk", "dpdk", script=TESTPMD, context=context)
-    pod["spec"]["containers"][0]["resources"]["limits"] = {"memory": "512Mi", "hugepages-2Mi": "256Mi"}
-    site.apply(fragment, device_class, claim, pod)
+    pod = tools_pod("dpdk", script=TESTPMD, context=context)
+    limits = documented["spec"]["containers"][0]["resources"]["limits"] | {"cpu": 1, "hugepages-2Mi": "256Mi"}
+    pod["spec"]["containers"][0]["resources"] = {"limits": limits}
+    site.apply_networks(network)
+    site.apply(pod)
     site.running("dpdk")
 
     site.ping("host", "192.0.2.2")

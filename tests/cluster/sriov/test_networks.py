@@ -2,8 +2,6 @@
 
 import pytest
 
-from dragoman_network.translate import DRIVER_LABEL
-from tests.cluster.daemonset.release import is_ready
 from tests.cluster.harness.programs import build
 from tests.cluster.sriov.site import tools_pod
 
@@ -45,13 +43,6 @@ def add_router(site, card, vlan):
     )
 
 
-def apply_networks(site, *networks):
-    """Apply Networks, and wait until each is ready."""
-    site.apply(*networks)
-    for name in (each["metadata"]["name"] for each in networks):
-        site.until(lambda name=name: is_ready({"status": {}} | site.api.get("Network", name)), f"{name} is ready")
-
-
 @pytest.fixture
 def site(session_site):
     site = session_site
@@ -60,17 +51,11 @@ def site(session_site):
     yield site
     site.delete_pods()
     site.on_host(f"for vlan in {RED} {GREEN} {SHARED} {WHOLE}; do /bin/ip link delete router$vlan || true; done")
-    site.cluster.kubectl("delete", "networks", "--all")
-    kinds = ("DeviceClass", "ConfigFragment", "AddressPool")
-    site.until(
-        lambda: not any(site.api.list(kind, labelSelector=DRIVER_LABEL) for kind in kinds),
-        "the generated objects are gone",
-    )
 
 
 def test_two_networks_share_the_vfs_of_one_card_and_each_has_its_vlan(site):
     red = network("red", RED, type="sriov", parent="pf0", vfCount=4)
-    apply_networks(site, red, network("green", GREEN, type="sriov", parent="pf0"))
+    site.apply_networks(red, network("green", GREEN, type="sriov", parent="pf0"))
     add_router(site, "virt1", GREEN)
     site.apply(joined("one", "red"), joined("both", "red", "green"))
     site.running("one", "both")
@@ -88,7 +73,7 @@ def test_two_networks_share_the_vfs_of_one_card_and_each_has_its_vlan(site):
 
 def test_a_macvlan_link_in_a_vlan_and_a_vlan_link_send_tagged_packets(site):
     shared = network("shared", SHARED, type="macvlan", parent="virt1")
-    apply_networks(site, shared, network("whole", WHOLE, type="vlan", parent="virt1"))
+    site.apply_networks(shared, network("whole", WHOLE, type="vlan", parent="virt1"))
     for vlan in (SHARED, WHOLE):
         add_router(site, "virt0", vlan)
     site.apply(joined("app", "shared", "whole"))
