@@ -46,6 +46,12 @@ def test_only_the_selected_nodes_count():
     assert not messages(TYPO, selector={"name": "scaled-to-zero"})
 
 
+def test_an_optional_entry_may_have_no_link_anywhere():
+    assert not messages({"macvlan": {"ifaces": [{"name": "lan", "parentIfName": "eth7", "optional": True}]}})
+    assert not messages({"sriov": {"groups": [{"name": "lan", "pfs": [{"ifNames": ["eth7"]}], "optional": "true"}]}})
+    assert messages({"macvlan": {"ifaces": [{"name": "lan", "parentIfName": "eth7", "optional": False}]}})
+
+
 def test_nothing_is_reported_without_proof():
     assert not messages(TYPO, links=["uplnk0"])
     assert not messages(TYPO, links=None)

@@ -61,7 +61,8 @@ def _named_links(fragment: JsonObject) -> Iterator[tuple[str, list[str]]]:
     """Yield each entry that needs a link of a certain name, with the names or patterns of which any would do."""
     for manager, section in object_at(fragment, "spec", "spec", "deviceManagerConfigs").items():
         for entry in (entry for key in object_at(section) for entry in objects_at(section, key)):
-            if links := _links_of(manager, entry):
+            is_optional = values.BOOLEAN.normalise(entry.get("optional")) is True
+            if not is_optional and (links := _links_of(manager, entry)):
                 yield text_at(entry, "name"), links
 
 
