@@ -46,7 +46,7 @@ _SETTINGS = {
     "deviceManagerConfigs": {},
     "draRegistrationTimeout": TIMEOUT,
     "inventory": {"settle": 0.3},
-    "limits": {json_key(hook.name): TIMEOUT for hook in fields(Limits)},
+    "limits": {json_key(hook.name): TIMEOUT for hook in fields(Limits) if hook.name != "register_commands"},
 }
 
 

@@ -40,6 +40,7 @@ class SriovCluster(Cluster):
     def chart_values(self) -> dict[str, Any]:
         """Return what the chart needs for the guest, which is slow and has no kube-proxy."""
         limits = {json_key(hook): seconds * SLOWDOWN for hook, seconds in asdict(Limits()).items()}
+        del limits["registerCommands"]  # it has no effect
         return {
             "apiServer.host": files.ADDRESS,
             "controller.nodeSelector": {"kubernetes.io/hostname": self.nodes[0].name},

@@ -151,6 +151,15 @@ def test_service_links_do_not_stop_the_start(main: Path) -> None:
     assert len(loaded.warnings) == 2
 
 
+def test_timeout_that_nothing_reads_is_warned_of_unless_it_is_the_default(main: Path) -> None:
+    write(main, {"limits": {"registerCommands": "1m"}})
+    (warning,) = load(main, environ={}).warnings
+    assert warning.startswith(f"{main}: limits.registerCommands has no effect")
+
+    write(main, {"limits": {"registerCommands": 5, "setupDevice": 60}})
+    assert load(main, environ={}).warnings == ()
+
+
 def test_bad_reload_raises_and_leaves_what_was_loaded(main: Path) -> None:
     write(main, {"driverName": "a"})
     before = load(main, environ={})

@@ -23,7 +23,7 @@ from dragoman.settings.installed import section_part
 from dragoman.settings.kinds import NODE_CONFIG
 from dragoman.settings.layers import DEFAULTS, Layer, Stack, origin, walk, without_nulls
 from dragoman.settings.losses import IgnoredMerge, Loss
-from dragoman.settings.model import Paths, Settings
+from dragoman.settings.model import Limits, Paths, Settings
 from dragoman.settings.unpooled import unpooled_entries
 from dragoman_hookspecs import Descriptor, Fault, InvalidConfig, JsonObject, json_key
 from dragoman_kit import schema
@@ -225,10 +225,19 @@ def check(stack: Stack, plugins: Sequence[Descriptor] = ()) -> Loaded:
         settings=settings,
         origins=origins_of_set,
         raw=raw,
-        warnings=tuple(stack.warnings),
+        warnings=(*stack.warnings, *_ineffective_keys(settings, origins_of_set)),
         losses=losses,
         empty_values=tuple(stack.located(empty)) if empty else (),
     )
+
+
+def _ineffective_keys(settings: Settings, origins: Mapping[str, str]) -> list[str]:
+    """Return a warning for a key that nothing reads. It stays valid, because stored settings may have it."""
+    # The output of ``config show`` has every default, and must load without a warning.
+    if settings.limits.register_commands == Limits().register_commands:
+        return []
+    key = "limits.registerCommands"
+    return [f"{origin(origins, key, DEFAULTS)}: {key} has no effect, because commands have a fixed timeout; remove it"]
 
 
 def check_file(path: Path) -> Loaded:

@@ -82,6 +82,7 @@ def evaluate(
         verdict.unchecked = [str(fault) for fault in problems if isinstance(fault, ConfigWarning)]
         faults += stack.located(fault for fault in problems if not isinstance(fault, ConfigWarning))
         verdict.loaded = replace(check(stack, installed.descriptors), controller_sections=tuple(left_out))
+        verdict.warnings = verdict.loaded.warnings
     except SettingsError as error:
         faults += error.faults
 
