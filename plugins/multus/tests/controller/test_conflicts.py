@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from dragoman_kit.commands.manifests import Manifest
-from dragoman_multus._controller.conflicts import ParentTaken, conflicts, footprint, is_contested
+from dragoman_multus._controller.conflicts import Footprints, ParentTaken, conflicts, footprint, is_contested
 from dragoman_multus._definition.address_spans import Span, overlap, without
 from dragoman_multus._definition.translate import translate
 from dragoman_multus._migration.convert import Options, convert
@@ -36,7 +36,9 @@ def footprints(*configs, annotations=()):
 def found(*configs, annotations=()):
     """Return the conflicts of each definition, as an index by wire finds them. The first is the oldest."""
     prints = footprints(*configs, annotations=annotations)
-    return [conflicts(own, [each for wire in own.wires for each in prints if wire in each.wires]) for own in prints]
+    by_wire = [conflicts(own, [each for wire in own.wires for each in prints if wire in each.wires]) for own in prints]
+    assert list(map(Footprints(reversed(prints)).conflicts, prints)) == by_wire
+    return by_wire
 
 
 def static(address, **keys):
@@ -223,3 +225,12 @@ def test_spans_behave_like_sets_of_addresses(one, other):
 
     assert members(without(one, other)) == members(one) - members(other)
     assert overlap(one, other) is bool(members(one) & members(other))
+
+
+def test_a_definition_is_compared_only_with_the_first_on_its_parent_and_those_near_its_addresses():
+    ranges = ("10.0.0.0/24", "10.0.1.0/24", "10.0.2.0/24", "10.0.2.128/25", "10.0.0.0/8")
+    prints = footprints(*(MACVLAN | whereabouts(each) for each in ranges))
+
+    beside = Footprints(prints).beside(prints[2])
+
+    assert {prints.index(each) for each in beside} == {0, 2, 3, 4}

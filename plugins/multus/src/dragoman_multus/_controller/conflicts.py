@@ -8,6 +8,7 @@ A conflict's message goes to a tenant, so it reveals nothing of another definiti
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import ClassVar, Final, NamedTuple
@@ -129,25 +130,59 @@ def is_contested(own: Footprint, others: Iterable[Footprint]) -> bool:
 
 
 class Footprints:
-    """The footprints of many definitions, by wire."""
+    """The footprints of many definitions, indexed so that thousands on one wire need not be compared in pairs."""
 
     def __init__(self, footprints: Iterable[Footprint] = ()) -> None:
-        self._by_wire: dict[Wire, list[Footprint]] = {}
+        self._first_users: dict[str, dict[object, Footprint]] = defaultdict(dict)
+        """By parent: the earliest definition of each use and node selector. Later ones exclude nothing more."""
+        self._filling: dict[_Prefix, list[Footprint]] = defaultdict(list)
+        """By the smallest subnet that has a footprint's addresses."""
+        self._within: dict[_Prefix, list[Footprint]] = defaultdict(list)
+        """By every subnet that has a footprint's addresses."""
         for new in footprints:
             self.add(new)
 
     def add(self, new: Footprint) -> None:
         """Add the footprint of another definition."""
-        for wire in new.wires:
-            self._by_wire.setdefault(wire, []).append(new)
+        if new.use:
+            users, key = self._first_users[new.parent], (new.use, new.nodes)
+            users[key] = min(users.get(key, new), new, key=lambda user: user.precedence)
+
+        for prefixes in _enclosing_prefixes(new):
+            self._filling[prefixes[0]].append(new)
+            for prefix in prefixes:
+                self._within[prefix].append(new)
 
     def conflicts(self, own: Footprint) -> tuple[Fault, ...]:
         """Return the conflicts of a definition with the added ones."""
         return conflicts(own, self.beside(own))
 
     def beside(self, own: Footprint) -> list[Footprint]:
-        """Return the footprints that have a wire in common with a definition."""
-        return [other for wire in own.wires for other in self._by_wire.get(wire, ())]
+        """Return the footprints that can decide whether a definition has a conflict."""
+        found = list(self._first_users.get(own.parent, {}).values())
+        # Two subnets have an address in common only if one contains the other.
+        for smallest, *larger in _enclosing_prefixes(own):
+            found += self._within.get(smallest, ())
+            found += (other for prefix in larger for other in self._filling.get(prefix, ()))
+        return found
+
+
+class _Prefix(NamedTuple):
+    """A subnet on a wire."""
+
+    wire: Wire
+    version: int
+    host_bits: int
+    network_bits: int
+
+
+def _enclosing_prefixes(of: Footprint) -> Iterator[list[_Prefix]]:
+    """Yield for each IP version the subnets that contain all addresses of a footprint, the smallest first."""
+    spans = (*of.pooled, *of.static, *of.on_node, *of.routers, *of.pool_gateways)
+    for version, width in ((4, 32), (6, 128)):
+        if bounds := [bound for span in spans if span.version == version for bound in (span.first, span.last)]:
+            fewest = (min(bounds) ^ max(bounds)).bit_length()
+            yield [_Prefix(of.wire, version, bits, bounds[0] >> bits) for bits in range(fewest, width + 1)]
 
 
 def _wire(network: Network) -> Wire:
