@@ -8,6 +8,7 @@ from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import read_pool, read_pools
+from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.nodes import NodeState
 from tests.objects.addresses import address_pool, claim
 
@@ -257,3 +258,29 @@ def test_only_the_pods_of_one_guest_may_share_a_reservation(kind, second, count)
         state = body["status"]["devices"][0]["data"]["addresses"]["state"]
         state.update(reservation=name, reservationSpec={"owner": {"kind": kind}})
     assert len(list(conflicts(*claims).duplicates())) == count
+
+
+def test_a_pool_that_overlaps_a_deleted_network_waits_for_its_pods():
+    old, new = address_pool("first", "192.0.2.0/24"), address_pool("second", "192.0.2.0/24")
+    old["metadata"]["annotations"] = {NETWORK_ANNOTATION: "first", "dragoman.dev/retired": "true"}
+
+    assert read_pools([old, new])["second"].message == (
+        "it overlaps a former range of network first at 192.0.2.1; that is free once the pods that use it have ended"
+    )
+
+
+@pytest.mark.parametrize(
+    ("device_class", "entry", "source"),
+    [
+        ("lan", "network-lan-0123456789", "network lan"),
+        ("blue", "network-blue-0123456789", "pool lan"),
+        ("lan", "lan", "pool lan"),
+    ],
+    ids=["a Network's ranges", "a Network with a hand-written pool", "a hand-written class"],
+)
+def test_a_duplicate_names_the_source_that_the_user_wrote(device_class, entry, source):
+    body = pooled("x") | {"spec": {"devices": {"requests": [{"exactly": {"deviceClassName": device_class}}]}}}
+    body["status"]["devices"][0]["data"]["advertised"]["attributes"]["entry"] = {"string": entry}
+
+    (found,) = conflicts(body, nodes=["c"]).duplicates()
+    assert f"on a ({source}) and node c" in str(found)

@@ -27,6 +27,8 @@ class Footprint(NamedTuple):
     """Whether it sets ``allowOverlap``."""
     of_network: bool = False
     """Whether it is generated from the Network of its name."""
+    retired: bool = False
+    """Whether it is only kept for the claims that use it."""
 
 
 class _Piece(NamedTuple):
@@ -102,8 +104,12 @@ def _conflict(pool: Footprint, pieces: list[_Piece]) -> str:
             if pool.shared and owner.shared:
                 continue
             if common := usable.within(range(start, stop)):
+                first = ipset.ip(common.nth(0))
+                if owner.of_network and owner.retired:
+                    where = f"it overlaps a former range of network {owner.name} at {first}"
+                    return f"{where}; that is free once the pods that use it have ended"
                 older = "network" if owner.of_network else "pool"
-                where = f"it overlaps the older {older} {owner.name} at {ipset.ip(common.nth(0))}"
+                where = f"it overlaps the older {older} {owner.name} at {first}"
                 if pool.of_network:
                     return f"{where}; change a range, or set addressPool.network if the two are on separate wires"
                 return f"{where}; change a range, name another network, or set allowOverlap in both"

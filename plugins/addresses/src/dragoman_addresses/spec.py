@@ -407,7 +407,7 @@ def _pool(name: str, spec_json: str) -> Pool:
 def _footprint(pool: Pool) -> Footprint:
     """Return what the search for overlaps needs to know of a pool."""
     ranges = tuple(subnet.usable for subnet in pool.subnets if subnet.usable)
-    return Footprint(pool.name, ranges, pool.allow_overlap, pool.of_network)
+    return Footprint(pool.name, ranges, pool.allow_overlap, pool.of_network, pool.retired)
 
 
 def _of_family(route: Route, subnet: Subnet) -> bool:

@@ -265,6 +265,8 @@ def source_of(usage: Usage) -> str:
     """Return where an address comes from. A definition's pool has a generated name, which its user has never seen."""
     if not usage.pool:
         return usage.source
+    if usage.of_network:
+        return f"network {usage.pool}"
     return f"network {usage.definition}" if usage.definition else f"pool {usage.pool}"
 
 
