@@ -114,3 +114,16 @@ def test_nodes_that_do_not_offer_a_network_are_grouped_by_their_reason():
 
     by_nodes = {tuple(record.nodes): record.text.rpartition(": ")[2] for record in records if isinstance(record, Cause)}
     assert by_nodes == {("a",): "its nodeSelector does not match", ("b", "c"): "there is no link eth1"}
+
+
+@pytest.mark.parametrize(
+    ("allowed", "driver", "expected"),
+    [({}, DRIVER, ["no parameter"]), ({"mac": {}}, DRIVER, ["only mac"]), ({}, "gpu.example.com", [])],
+)
+def test_a_stuck_claim_with_parameters_learns_what_its_network_allows(allowed, driver, expected):
+    config = [{"opaque": {"driver": driver, "parameters": {"mtu": 1400}}}]
+    claim = ALLOCATED | {"spec": {"devices": ALLOCATED["spec"]["devices"] | {"config": config}}}
+    records = explained(network(allowed=allowed), claims=[claim])
+
+    facts = [record.text.partition(";")[0] for record in records if isinstance(record, Fact)]
+    assert facts == [f"network lan lets a claim change {words}" for words in expected]

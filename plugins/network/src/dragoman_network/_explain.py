@@ -76,6 +76,9 @@ def _of_network(
     except InvalidConfig:
         return  # its class is from an earlier version, which is unknown
     yield from _of_subject(request.subject, network)
+    if any(name in _classes_of(claim) and _has_parameters(claim, request.driver) for claim in request.claims):
+        settable = f"only {some(sorted(network.spec.allowed), 6)}" if network.spec.allowed else "no parameter"
+        yield Fact(text=f"network {name} lets a claim change {settable}; its field allowed decides that")
     if nodes := request.unmatched.get(name):
         yield from _not_offered(request, network, nodes)
 
@@ -156,6 +159,10 @@ def _classes_of(claim: JsonObject) -> Iterator[str]:
         for choice in (object_at(request, "exactly"), *objects_at(request, "firstAvailable")):
             if name := text_at(choice, "deviceClassName"):
                 yield name
+
+
+def _has_parameters(claim: JsonObject, driver: str) -> bool:
+    return any(text_at(each, "opaque", "driver") == driver for each in objects_at(claim, "spec", "devices", "config"))
 
 
 def _is_allocated(claim: JsonObject) -> bool:
