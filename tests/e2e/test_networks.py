@@ -1,6 +1,7 @@
 """Networks in ``dragoman sandbox``, with the real agent and controller."""
 
 import json
+from functools import partial
 
 import pytest
 
@@ -205,8 +206,9 @@ def test_explain_speaks_of_the_network_for_which_a_pod_waits(node):
         "team/guest": "network lan is only for the namespace default, not for team",
     }
     for name, cause in expected.items():
-        node.until(lambda name=name, cause=cause: f"stuck because {cause}" in node.explain(f"pod/{name}"))
-        assert "selector" not in node.explain(f"pod/{name}")
+        explain = partial(node.explain, f"pod/{name}", "events")
+        node.until(lambda explain=explain, cause=cause: f"stuck because {cause}" in explain())
+        assert "selector" not in explain()
 
 
 @pytest.mark.variation

@@ -61,8 +61,8 @@ class Node:
     def items(self, kind):
         return json.loads(self.run("get", kind, "-o", "json"))["items"]
 
-    def explain(self, subject):
-        kinds = ("pods", "claims", "classes", "slices", "nad", "nodereports", "networks", "addresspools", "events")
+    def explain(self, subject, *more_kinds):
+        kinds = ("pods", "claims", "classes", "slices", "nad", "nodereports", "networks", "addresspools", *more_kinds)
         dump = [each for kind in kinds for each in self.items(kind)]
         command = explain.command(None, explainers=lambda: command_plugins.explainers()[0])
         return CliRunner().invoke(command, [subject, "-f", "-"], input=json.dumps(dump), catch_exceptions=False).stdout
