@@ -65,7 +65,7 @@ def when_idle(pid: int) -> Cost:
     def is_idle() -> bool:
         time.sleep(1.5)
         readings.append(process.precise_cpu_seconds(pid))
-        return readings[-1] - readings[-2] < 0.03
+        return readings[-1] - readings[-2] < 0.075  # An idle controller needs up to 2 % of a core.
 
     wait_until(is_idle)
     return Cost(seconds=readings[-1], megabytes=process.peak_memory(pid))
