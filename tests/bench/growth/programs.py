@@ -22,8 +22,8 @@ from tests.bench import process
 
 _Result = TypeVar("_Result")
 _TIMEOUT = 600
-_LEASE_BYTES = 5000
-"""What an idle controller may still receive between two readings, as it renews its lease."""
+_POLL_BYTES = 5000
+"""What an idle controller may still receive between two readings, as it polls for kinds that the server lacks."""
 # A child starts with its parent's peak memory, so a small process stands between the benchmark and the command.
 _LAUNCHER = """
 import os, subprocess, sys
@@ -88,7 +88,7 @@ def with_cluster(objects: Iterable[dict], work: Callable[[ApiServer], _Result]) 
 @contextlib.contextmanager
 def controller(dragoman: Path, api: ApiServer, log: Path, env: dict[str, str]) -> Iterator[Cost]:
     """Run the controller, and yield what it has cost until it is idle and sends no more requests."""
-    command = [dragoman, "controller", "--listen", "127.0.0.1:0"]
+    command = [dragoman, "controller", "--listen", "127.0.0.1:0", "--no-leader-elect"]
     with log.open("w") as out, subprocess.Popen(command, stdout=out, stderr=out, env=env) as child:
         try:
             # It is also idle while it waits for the server, which a large list keeps busy.
@@ -96,7 +96,7 @@ def controller(dragoman: Path, api: ApiServer, log: Path, env: dict[str, str]) -
             while child.poll() is None:
                 cost = when_idle(child.pid)
                 answered, before = api.answered_bytes, answered
-                if before and answered - before < _LEASE_BYTES:
+                if before and answered - before < _POLL_BYTES:
                     yield cost
                     return
             raise RuntimeError(f"the controller has exited: {log.read_text()[-300:]}")
