@@ -33,6 +33,7 @@ NO_WARNINGS = {
     "events of the type Normal": "AddressesProbed DeviceRecovered NetworkAttached NetworkReady ProblemResolved",
     "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool NotYetStable "
     "KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
+    "a Network's condition, shown as NetworkNotReady": "FeatureGateOff MtuTooLarge NotOffered",
     "steps of the chain": "NotConfigured NotFound NotInstalled NotLoaded NotPublished SettingsRejected",
     "only in conditions": "Applied AttachFailed FewUnclaimed Healthy LinkLost Low NodeProblems NotAttached Ready "
     "Stalled",

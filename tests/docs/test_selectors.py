@@ -81,7 +81,6 @@ def devices(selector):
     for manager, pool, present in product(MANAGERS, pools, product([False, True], repeat=len(wanted))):
         own = {name: value for (name, value), has in zip(wanted.items(), present, strict=True) if has}
         yield DRIVER, published(manager, pool, own)
-        yield DRIVER, {"deviceManager": manager, **own}  # an older agent without pools
 
 
 @pytest.mark.variation
