@@ -19,7 +19,7 @@ import dragoman_sriov
 from dragoman.model.allocations.plan import Known, plan_claim
 from dragoman.model.claims.claim import AllocationResult, Claim, OpaqueConfig
 from dragoman.model.claims.parameters import Kind
-from dragoman.model.devices.pools import assign
+from dragoman.model.devices.pools import PoolIndex, assign
 from dragoman.settings.layers import Layer, Stack
 from dragoman.settings.loading import check
 from dragoman_addresses.spec import read_pool
@@ -198,7 +198,7 @@ def test_device_pools(rng, kind, tmp_path):
 
     def grants(keys):
         with contextlib.suppress(DragomanError):
-            pools = check(Stack([Layer("file", settings(keys))])).settings.pools
+            pools = PoolIndex(check(Stack([Layer("file", settings(keys))])).settings.pools)
             return {
                 number
                 for number, (values, manager) in enumerate(attempts)
