@@ -1,5 +1,8 @@
 """The variables and the event for links that have no address from a pool, or no interface."""
 
+import itertools
+import re
+
 import pytest
 
 from dragoman_hookspecs import (
@@ -29,7 +32,7 @@ def record(entry="network-lan-0123456789", **fields):
             {"attached": Attached(interface="lan", ips=("192.0.2.7/24", "10.0.0.1/8"))},
             {"NETWORK_LAN_IPV4": "192.0.2.7"},
         ),
-        ({"attached": Attached(interface="a.b-2", ips=("2001:db8::7/64",))}, {"NETWORK_A_B_2_IPV6": "2001:db8::7"}),
+        ({"attached": Attached(interface="a.b-2", ips=("2001:db8::7/64",))}, {"NETWORK_Ax2EB_2_IPV6": "2001:db8::7"}),
         ({"attached": Attached(interface="lan", autoconfigured=("2001:db8::7/64",))}, {}),
         ({"addresses": AssignedAddresses(addresses=("192.0.2.7/24",))}, {"NETWORK_LAN_IPV4": "192.0.2.7"}),
     ],
@@ -37,6 +40,20 @@ def record(entry="network-lan-0123456789", **fields):
 )
 def test_the_variables_of_a_link(fields, expected):
     assert PodAddresses().container_variables(ContainerVariables(record=record(**fields))).env == expected
+
+
+def test_no_two_interfaces_share_a_variable():
+    spellings = itertools.chain.from_iterable(itertools.product("aAx5F-_.", repeat=length) for length in (1, 2, 3))
+    interfaces = ["data-a", "data_a", "data.a", "DATA_A", "datax5fa", "datax5Fa", *map("".join, spellings)]
+
+    variables = set()
+    for interface in interfaces:
+        link = record(attached=Attached(interface=interface, ips=("192.0.2.7/24",)))
+        variables |= PodAddresses().container_variables(ContainerVariables(record=link)).env.keys()
+
+    assert len(variables) == len(interfaces)
+    assert {"NETWORK_DATA_A_IPV4", "NETWORK_DATAx5FA_IPV4"} <= variables
+    assert all(re.fullmatch("[A-Za-z0-9_]+", variable) for variable in variables)  # a shell can read them
 
 
 def test_the_event_has_only_the_links_of_networks():

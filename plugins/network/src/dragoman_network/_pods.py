@@ -6,13 +6,17 @@ take the node over.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from ipaddress import ip_interface
+from string import ascii_lowercase, digits
+from typing import Final
 
 from dragoman_hookspecs import ContainerVariables, Observation, ObservePod, PodEvent, Record, Variables, hookimpl
 from dragoman_kit import entries
 from dragoman_kit.networks import NETWORK_ENTRY
+
+_IN_VARIABLE: Final = {character: character.upper() for character in ascii_lowercase + digits} | {"-": "_"}
+"""How a variable spells the characters that a Network's name can have."""
 
 
 class PodAddresses:
@@ -25,7 +29,7 @@ class PodAddresses:
         The interface names them, because a pod can have two links on one Network. The prefix is not ``DRAGOMAN_``,
         since the command line reads such variables as settings.
         """
-        name = re.sub("[^A-Za-z0-9]", "_", _interface(request.record)).upper()
+        name = _variable_part(_interface(request.record))
         env: dict[str, str] = {}
         for address in map(ip_interface, _addresses(request.record)):
             env.setdefault(f"NETWORK_{name}_IPV{address.version}", str(address.ip))
@@ -38,6 +42,14 @@ class PodAddresses:
         if not (request.is_new and links):
             return Observation()
         return Observation(events=(PodEvent(reason="NetworkAttached", message="; ".join(links), warning=False),))
+
+
+def _variable_part(interface: str) -> str:
+    """Return an interface's name as a variable spells it: ``DATA_A`` for ``data-a``, ``DATAx5FA`` for ``data_a``.
+
+    A small ``x`` occurs only before a character's code, so different interfaces never get the same variable.
+    """
+    return "".join(_IN_VARIABLE.get(character) or f"x{ord(character):02X}" for character in interface)
 
 
 def _is_of_network(record: Record) -> bool:
