@@ -144,6 +144,8 @@ def test_another_manager_gets_its_entry_and_parameters_as_written():
         ({"dhcp": True}, "ranges[0]", "dhcp"),
         ({"gateways": ["192.0.3.1"]}, "gateways[0]", "none of the ranges"),
         ({"exclude": ["192.0.3.0/28"]}, "exclude[0]", "none of the ranges"),
+        ({"exclude": ["192.0.2.128/24"]}, "exclude[0]", "host bits, so write 192.0.2.0/24"),
+        ({"ranges": ["192.0.2.0"]}, "ranges[0]", "prefix length"),
         ({"ranges": [], "stable": True}, "stable", "needs ranges"),
         ({"routes": [{"destination": "10.0.0.0/8", "gateway": "fe80::1"}]}, "routes[0]", "IPv4 and IPv6"),
         ({"podIfName": "eth0"}, "podIfName", "already"),
@@ -158,6 +160,24 @@ def test_a_mistake_is_named_by_its_field(edit, path, hint):
     (fault,) = caught.value.faults
     assert fault.path == f"spec.{path}"
     assert hint in fault.message
+
+
+@pytest.mark.parametrize(
+    ("written", "subnet", "others"),
+    [
+        ("10.7.0.128/24", "10.7.0.0/24", ["10.7.0.0-10.7.0.127 under exclude", "10.7.0.128/25"]),
+        ("10.7.0.100/24", "10.7.0.0/24", ["10.7.0.0-10.7.0.99 under exclude"]),
+        ("10.7.0.1/24", "10.7.0.0/24", []),
+        ("2001:db8::100/64", "2001:db8::/64", ["2001:db8::-2001:db8::ff under exclude"]),
+    ],
+)
+def test_a_range_with_host_bits_is_refused_with_the_ways_to_write_it(written, subnet, others):
+    with pytest.raises(InvalidConfig) as caught:
+        objects(LAN | {"ranges": [written]})
+    (fault,) = caught.value.faults
+    _, whole, *ways = fault.message.split("; ")
+    assert (fault.path, whole) == ("spec.ranges[0]", f"it has host bits, so write {subnet} for the whole subnet")
+    assert all(expected in way for expected, way in zip(others, ways, strict=True))
 
 
 def test_a_name_that_is_too_long_for_an_interface_needs_one_written():

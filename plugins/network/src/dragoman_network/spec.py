@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from ipaddress import ip_address, ip_network
+from ipaddress import IPv4Interface, IPv6Interface, ip_address, ip_interface, ip_network
 from typing import Annotated, Any, Final
 
 from dragoman_hookspecs import Fault, InvalidConfig, Route, rules, values
@@ -37,7 +37,7 @@ _SHORT_FORMS: Final = {
 def bounds(exclusion: str) -> tuple[Any, Any]:
     """Return the first and the last address of an item of ``exclude``. Raises ``ValueError``."""
     if "/" in exclusion:
-        network = ip_network(exclusion, strict=False)
+        network = ip_network(exclusion)
         return network[0], network[-1]
     first, _, last = exclusion.replace(" ", "").partition("-")
     start, end = ip_address(first), ip_address(last or first)
@@ -51,16 +51,48 @@ def _exclusion(text: str) -> str:
     return text
 
 
+def _with_host_bits(value: object) -> IPv4Interface | IPv6Interface | None:
+    """Return a value such as ``10.7.0.128/24``, whose address is not the first of its subnet. Otherwise None."""
+    try:
+        written = ip_interface(str(value))
+    except ValueError:
+        return None
+    return written if int(written) != int(written.network[0]) else None
+
+
+def _subnet_advice(value: object) -> str:
+    if not (written := _with_host_bits(value)):
+        return values.INTERFACE_ADDRESS.advice(value)
+
+    subnet, start = written.network, written.ip
+    ways = [f"it has host bits, so write {subnet} for the whole subnet"]
+    if start != subnet[1]:
+        ways.append(f"to start at {start}, also list {subnet[0]}-{start - 1} under exclude")
+    remaining = int(subnet[-1]) - int(start) + 1
+    if remaining > 2 and remaining.bit_count() == 1:  # the addresses from the start on are a subnet themselves
+        prefix_length = start.max_prefixlen - (remaining - 1).bit_length()
+        ways.append(f"if the subnet itself is smaller, write {start}/{prefix_length}")
+    return "; ".join(ways)
+
+
+def _exclusion_advice(value: object) -> str:
+    if not (written := _with_host_bits(value)):
+        return ""
+    return f"it has host bits, so write {written.network} for that whole network, {written.ip} alone, or FIRST-LAST"
+
+
 _IP = values.IP_ADDRESS.pattern
 _SUBNET = replace(
     values.INTERFACE_ADDRESS,
     expected="a subnet such as 192.0.2.0/24",
-    convert=lambda text: str(ip_network(text, strict=False)),
+    convert=lambda text: str(ip_network(text)),
+    advice=_subnet_advice,
 )
 _EXCLUSION = values.Format(
     expected="an address, a network, or a range in ascending order such as 192.0.2.1-192.0.2.9",
     pattern=f"{_IP}(/[0-9]+| ?- ?{_IP})?",
     convert=_exclusion,
+    advice=_exclusion_advice,
 )
 
 

@@ -56,6 +56,7 @@ MISTAKES = {
     "Network lan: spec.selectors[0].driver: ": [network(type="sriov", parent="", selectors=[{"driver": ["ice"]}])],
     "Network lan: spec.addressPool.netwrk: ": [network(addressPool={"netwrk": "blue"})],
     "Network lan: spec.gateways: 192.0.2.255 is the broadcast address": [network(gateways=["192.0.2.255"])],
+    "host bits, so write 10.7.0.0/24": [network(ranges=["10.7.0.128/24"])],
     "Network two: spec.ranges: it overlaps the older network lan": [network(), network("two")],
     "Network lan: metadata.name: is taken by the hand-written DeviceClass": [network(), objects.device_class("lan")],
     "namespace team is not among": [network(namespaces=["default"]), pod(LIMIT + "lan", namespace="team")],
