@@ -47,9 +47,12 @@ def test_errors_are_reported_for_the_pool_that_would_be_refused(pools, paths):
         ({"exclude": ["192.0.2.0/25", "192.0.2.128/25"]}, "spec.ranges[0]: has no address left"),
         ({"gateway": "192.0.2.255"}, "gateway: 192.0.2.255 is the broadcast address"),
         ({"gateway": "192.0.2.0"}, "gateway: 192.0.2.0 is the network address"),
+        ({"cidr": "10.7.0.128/24"}, "ranges[0].cidr: 10.7.0.128/24 has host bits, so it means all of 10.7.0.0/24"),
+        ({"cidr": "2001:db8::100/64"}, "add start: 2001:db8::100"),
+        ({"exclude": ["192.0.2.9/28"]}, "exclude[0]: 192.0.2.9/28 has host bits, so it means all of 192.0.2.0/28"),
     ],
 )
-def test_a_pool_that_is_accepted_but_cannot_work_gets_a_warning(fields, words):
+def test_a_pool_that_is_accepted_but_probably_wrong_gets_a_warning(fields, words):
     ((warning,),) = check_pools([pool("lan", **fields)])
     assert isinstance(warning, ConfigWarning)
     assert words in str(warning)

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from ipaddress import ip_interface
 
 from dragoman_addresses import _static, ipset
 from dragoman_addresses.settings import pool_name_error
@@ -27,7 +28,7 @@ from dragoman_hookspecs import (
     RegisterChecks,
 )
 from dragoman_kit.commands import kinds
-from dragoman_kit.json_access import list_at, object_at
+from dragoman_kit.json_access import list_at, object_at, objects_at
 from dragoman_kit.schema import unknown_key
 
 LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024}
@@ -136,7 +137,7 @@ def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:
     for position, body in enumerate(objects):
         pool = _as_stored(body)
         errors = _errors(body, pool)
-        faults.append(errors)
+        faults.append(errors or list(_host_bit_warnings(pool)))
         if not errors:
             valid[pool["metadata"]["name"]] = StoredPool.of(pool)
             positions[pool["metadata"]["name"]] = position
@@ -195,6 +196,28 @@ def _too_long(part: object, path: str) -> Iterator[Fault]:
             elif f"{path}.{key}" == "spec.ranges":
                 for index, entry in enumerate(items):
                     yield from _too_long(entry, f"spec.ranges[{index}]")
+
+
+def _host_bit_warnings(pool: JsonObject) -> Iterator[ConfigWarning]:
+    """Yield a warning for each prefix of a valid pool that has host bits. Stored pools rely on their being dropped."""
+    for index, entry in enumerate(objects_at(pool, "spec", "ranges")):
+        path = f"spec.ranges[{index}]"
+        # With a start, the address in cidr cannot have been meant as the first one.
+        if "start" not in entry and (meaning := _widened(entry["cidr"])):
+            start = ip_interface(entry["cidr"]).ip
+            advice = f"write that, add start: {start} to begin there, or correct the prefix length"
+            yield ConfigWarning(f"{path}.cidr", f"{meaning}; {advice}")
+        for position, exclusion in enumerate(list_at(entry, "exclude")):
+            if "/" in exclusion and (meaning := _widened(exclusion)):
+                yield ConfigWarning(f"{path}.exclude[{position}]", f"{meaning}; write that, one address, or FIRST-LAST")
+
+
+def _widened(prefix: str) -> str:
+    """Return what a prefix with host bits means, or "" if it has none."""
+    written = ip_interface(prefix)
+    if written.ip == written.network.network_address:
+        return ""
+    return f"{prefix} has host bits, so it means all of {written.network}"
 
 
 def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
