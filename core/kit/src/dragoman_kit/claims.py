@@ -11,7 +11,7 @@ from dragoman_hookspecs import JsonObject, Route, merge_parameters, select_param
 from dragoman_kit._status_data import StatusData
 from dragoman_kit.json_access import object_at, objects_at, text_at
 
-__all__ = ["ReportedDevice", "StatusData", "claim_names", "reported_devices"]
+__all__ = ["ReportedDevice", "StatusData", "claim_names", "device_classes", "reported_devices"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,6 +112,15 @@ def claim_names(pod: JsonObject) -> list[str]:
         object_at(pod, "status", "extendedResourceClaimStatus"),
     ]
     return [name for reference in references if (name := text_at(reference, "resourceClaimName"))]
+
+
+def device_classes(claim: JsonObject) -> set[str]:
+    """Return the names of the DeviceClasses that a claim of any API version requests, with all alternatives."""
+    choices = []
+    for request in objects_at(claim, "spec", "devices", "requests"):
+        # In the API version v1beta1, the request itself names the class.
+        choices += [request, object_at(request, "exactly"), *objects_at(request, "firstAvailable")]
+    return {name for choice in choices if (name := text_at(choice, "deviceClassName"))}
 
 
 def reported_devices(claim: JsonObject, driver: str) -> list[ReportedDevice]:

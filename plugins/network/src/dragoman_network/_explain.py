@@ -8,6 +8,7 @@ from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, Origin
 from dragoman_kit.causes import NodeCauses
+from dragoman_kit.claims import device_classes
 from dragoman_kit.commands.kinds import DEVICE_CLASSES, NETWORKS, NODE_REPORTS, NODES
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
@@ -24,8 +25,8 @@ _STOPS_ALLOCATION: Final = (PROGRESSING, "NotOffered", "Unhealthy", "MtuTooLarge
 def explain(request: ExplainSubject) -> Iterator[Cause | Origin | Fact]:
     """Yield the origins of the subject's classes, and what its Networks have to do with its being stuck."""
     limits = _limits(request.subject)
-    waiting = {name for claim in request.claims if not _is_allocated(claim) for name in _classes_of(claim)}
-    allocated = {name for claim in request.claims if _is_allocated(claim) for name in _classes_of(claim)}
+    waiting = {name for claim in request.claims if not _is_allocated(claim) for name in device_classes(claim)}
+    allocated = {name for claim in request.claims if _is_allocated(claim) for name in device_classes(claim)}
     waiting |= limits.keys() - allocated
     if not (waiting or allocated) or (listed := request.objects.list(DEVICE_CLASSES)) is None:
         return
@@ -76,7 +77,7 @@ def _of_network(
     except InvalidConfig:
         return  # its class is from an earlier version, which is unknown
     yield from _of_subject(request.subject, network)
-    if any(name in _classes_of(claim) and _has_parameters(claim, request.driver) for claim in request.claims):
+    if any(name in device_classes(claim) and _has_parameters(claim, request.driver) for claim in request.claims):
         settable = f"only {some(sorted(network.spec.allowed), 6)}" if network.spec.allowed else "no parameter"
         yield Fact(text=f"network {name} lets a claim change {settable}; its field allowed decides that")
     if nodes := request.unmatched.get(name):
@@ -152,13 +153,6 @@ def _limits_of(container: JsonObject) -> Iterator[str]:
     for resource, amount in object_at(container, "resources", "limits").items():
         if resource.startswith(_LIMIT_PREFIX) and str(amount) != "0":
             yield resource.removeprefix(_LIMIT_PREFIX)
-
-
-def _classes_of(claim: JsonObject) -> Iterator[str]:
-    for request in objects_at(claim, "spec", "devices", "requests"):
-        for choice in (object_at(request, "exactly"), *objects_at(request, "firstAvailable")):
-            if name := text_at(choice, "deviceClassName"):
-                yield name
 
 
 def _has_parameters(claim: JsonObject, driver: str) -> bool:
