@@ -16,3 +16,11 @@ def test_a_pool_is_stalled_while_it_is_refused_but_not_when_it_is_full():
 
     full = pool_status(BODY | {"status": refused}, [Counts(size=8, used=8)], (), "now")
     assert conditions(full) == [("Ready", "True", "Valid"), ("Low", "True", "Exhausted")]
+
+
+def test_too_many_reserved_addresses_name_the_network_that_the_user_wrote():
+    body = BODY | {"metadata": {"name": "lan", "annotations": {"network.dragoman.dev/network": "lan"}}}
+    status = pool_status(body, [Counts()], range(1, 5000), "now")
+    (message,) = (each["message"] for each in status["conditions"] if each["type"] == "TooManyReservedAddresses")
+    assert "addresses of network lan," in message
+    assert not [word for word in ("definition", "pool", "Pool") if word in message]

@@ -129,6 +129,16 @@ def test_an_address_that_the_tenant_chose_needs_a_rule_of_the_class(assigned, of
     assert [each.reason for each in result.notices] == ([] if published else ["AddressNotPublished"])
 
 
+@pytest.mark.parametrize(
+    ("entry", "expected"), [("network-storage-0123456789", "network storage"), ("uplinks", "DeviceClass storage")]
+)
+def test_a_refused_address_names_the_object_that_lacks_the_rule(entry, expected):
+    body = claim(DB, V4, assigned={}, of_claim=STATIC)
+    body["status"]["devices"][0]["data"]["advertised"] = {"attributes": {"entry": {"string": entry}}}
+    (notice,) = planned(service(), [DB], [body]).notices
+    assert f"because {expected} neither" in notice.message
+
+
 def test_addresses_that_the_pod_added_or_that_the_api_server_refuses_are_left_out():
     special = ["169.254.1.1/16", "127.0.0.2/8", "::ffff:a00:1/128", "224.0.0.5/32", "0.0.0.0/8"]
     body = claim(DB, V4, "192.0.2.99/24", *special, assigned={"addresses": [V4, *special]}, of_class=RULE)

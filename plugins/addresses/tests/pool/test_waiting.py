@@ -52,3 +52,12 @@ def test_the_advice_for_a_full_pool_begins_with_a_way_that_keeps_the_prefix(boun
     _, harmless, wider = str(Exhausted(pool, 4, IpSet())).split("; ")
     assert harmless.startswith(first)
     assert "recreate the running pods" in wider
+
+
+def test_the_advice_for_a_full_network_names_the_network():
+    annotations = {"network.dragoman.dev/network": "lan", "dragoman.dev/origin": "network lan"}
+    metadata = {"name": "lan", "annotations": annotations}
+    pool = read_pool({"metadata": metadata, "spec": {"ranges": [{"cidr": "192.0.2.0/29"}]}})
+    message = str(Exhausted(pool, 4, IpSet()))
+    assert "if you widen the subnet in network lan," in message
+    assert not [word for word in ("definition", "pool", "Pool") if word in message]

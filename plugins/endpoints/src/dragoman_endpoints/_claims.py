@@ -18,6 +18,7 @@ from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject, merge_parameters, values
 from dragoman_kit.claims import ReportedDevice, reported_devices
+from dragoman_kit.networks import network_of
 
 Address = ipaddress.IPv4Address | ipaddress.IPv6Address
 
@@ -34,6 +35,13 @@ class Link:
     """The addresses that may be published."""
     refused: tuple[Address, ...]
     """The static addresses that may not, because no administrator has chosen or allowed them."""
+    of_network: bool = False
+    """Whether its class is generated from the Network of the same name."""
+
+    @property
+    def class_title(self) -> str:
+        """What messages call its class. For a Network's class that is the Network, which is what the user wrote."""
+        return f"network {self.device_class}" if self.of_network else f"DeviceClass {self.device_class}"
 
     def is_on(self, network: str, namespace: str) -> bool:
         """Return whether a Service of the namespace means this link's network by that name."""
@@ -61,6 +69,7 @@ def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
             definition=device.report_as,
             addresses=addresses,
             refused=refused,
+            of_network=bool(network_of(device.device_class, device.data)),
         )
         for uid in pods
     ]

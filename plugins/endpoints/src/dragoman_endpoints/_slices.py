@@ -154,10 +154,10 @@ def _notices(
             yield ServiceNotice("NetworkNotFound", f"{problem}; correct the annotation {NETWORK}")
 
     # Only one notice for all pods, because a Deployment's pods would otherwise flood the namespace with events.
-    if refused := [(pod.name, link.device_class, str(ip)) for pod, link in members for ip in link.refused]:
-        name, device_class, address = min(refused)
+    if refused := [(pod.name, link.class_title, str(ip)) for pod, link in members for ip in link.refused]:
+        name, class_title, address = min(refused)
         yield ServiceNotice(
             "AddressNotPublished",
-            f"the static address {address} of pod {name} is not published, because DeviceClass {device_class} neither "
+            f"the static address {address} of pod {name} is not published, because {class_title} neither "
             "sets it nor limits addresses under allowed; use addressFrom, or have that rule added and recreate the pod",
         )

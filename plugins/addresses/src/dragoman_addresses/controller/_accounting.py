@@ -135,7 +135,7 @@ class Accounting:
         self._requests.update(tally, is_low=is_low(counts.values()))
 
         self._problems.pop(name, None)
-        if problem := unlisted(name, reserved):  # The status has no room for all reserved addresses.
+        if problem := unlisted(record.body, reserved):  # The status has no room for all reserved addresses.
             self._problems[name] = problem
         # The tally may have an earlier version of the pool, which has the same addresses.
         refusal = record.stored.pool.refusal if isinstance(record.stored.pool, Pool) else None

@@ -14,7 +14,8 @@ from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool, RefusedPool
 from dragoman_hookspecs import JsonObject, Problem
-from dragoman_kit.json_access import objects_at
+from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
 
 LARGEST_COUNT = 2**53 - 1
 """Counts are capped at the largest integer that every JSON reader keeps exactly; an IPv6 /64 has more addresses."""
@@ -82,15 +83,21 @@ def is_low(families: Iterable[Counts]) -> bool:
     return any(not counts.free or counts.unclaimed * _LOW < counts.size for counts in families)
 
 
-def unlisted(name: str, reserved: Sequence[int]) -> Problem | None:
-    """Return a problem if the status has no room for all reserved addresses."""
+def unlisted(body: JsonObject, reserved: Sequence[int]) -> Problem | None:
+    """Return a problem if the status of the AddressPool ``body`` has no room for all reserved addresses."""
     if not (rest := reserved[MAX_RESERVED:]):
         return None
+
+    name = body["metadata"]["name"]
+    if NETWORK_ANNOTATION in object_at(body, "metadata", "annotations"):
+        title, where = f"network {name}", "the Network"
+    else:
+        title, where = f"AddressPool {name}", "the pool, or in the definition that it comes from"
     return Problem(
         reason="TooManyReservedAddresses",
-        message=f"nodes and other sources use {len(reserved):,} addresses of AddressPool {name}, but its status holds "
+        message=f"nodes and other sources use {len(reserved):,} addresses of {title}, but its status holds "
         f"only {MAX_RESERVED:,}, so those from {ipset.ip(rest[0])} to {ipset.ip(rest[-1])} could be assigned to pods",
-        advice="exclude the ranges of nodes and static addresses in the pool, or in the definition that it comes from",
+        advice=f"exclude the ranges of nodes and static addresses in {where}",
     )
 
 
@@ -115,7 +122,7 @@ def pool_status(
     else:
         counts = min(pool, key=lambda family: family.free)
         conditions = [*_readiness(refusal), _low_condition(pool)]
-        if problem := unlisted(body["metadata"]["name"], reserved):
+        if problem := unlisted(body, reserved):
             message = f"{problem.message}; {problem.advice}"
             conditions.append(_Condition(problem.reason, status=True, reason=problem.reason, message=message))
 

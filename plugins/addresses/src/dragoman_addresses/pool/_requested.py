@@ -26,7 +26,7 @@ def requested(request: AssignAddresses, pool: Pool, held: IpSet) -> dict[int, in
         if address not in pool.usable.get(ipset.family(address), IpSet()):
             if any(address in subnet.network for subnet in pool.subnets):
                 why = "is excluded from"
-            elif pool.origin:  # The pool was generated from a Multus definition, which the title then names.
+            elif pool.origin:  # The title names the Network or Multus definition that the pool comes from.
                 why = "is outside"
             else:
                 why = "is in no range of"

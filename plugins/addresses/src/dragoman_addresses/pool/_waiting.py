@@ -67,7 +67,13 @@ def _advice(pool: Pool, subnets: Sequence[Subnet]) -> str:
 
     Widening the subnet comes last, because pods with different prefixes do not reach each other.
     """
-    where = "its definition" if pool.origin else "the pool"  # A pool with an origin is generated from a definition.
+    if pool.of_network:
+        where = f"network {pool.name}"
+    elif pool.origin:  # a Multus definition
+        where = "its definition"
+    else:
+        where = "the pool"
+
     # The host addresses that the ranges' start and end leave out. Moving those limits disturbs no running pod.
     outside = IpSet(subnet.network[1:-1] for subnet in subnets) - IpSet(subnet.bounds for subnet in subnets)
     harmless = "delete pods that use it"
