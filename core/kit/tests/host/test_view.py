@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from dragoman_hookspecs import ForeignLink
 from dragoman_kit import netns
 from dragoman_kit.host import (
     HostView,
@@ -18,6 +19,7 @@ from dragoman_kit.host import (
     host_addresses,
     host_links,
     host_use,
+    identity,
     subnet_use,
 )
 from dragoman_kit.netlink import Netlink, gateway_of
@@ -243,6 +245,23 @@ def test_the_links_addresses_and_routes_of_another_pod_cause_no_dump(host, other
         assert list(host_use(netlink, host_links(netlink))) == ["eth0"]
         assert subnet_use(netlink, ip_interface("172.30.0.1/24")).addresses == ()
         _host_routes.withdraw(netlink, netlink.link("eth1"), {"routes": []})
+        assert netlink.dumps == 0
+
+
+@pytest.mark.parametrize("twin", ["link set br0", "link set pod3", "link add new type veth peer"])
+@pytest.mark.parametrize("is_read_since", [False, True])
+def test_a_link_that_gets_the_mac_of_another_is_found_without_a_dump(host, other, twin, is_read_since):
+    link = host.link("eth1")
+    with CountingNetlink() as netlink:
+        host_links(netlink)
+        assert identity.require(netlink, f"mac:{link.mac}", "eth1") == link
+
+        ip(f"{twin} address {link.mac}")
+        if is_read_since:
+            host_links(netlink)
+        netlink.dumps = 0
+        with pytest.raises(ForeignLink, match="belongs to several links"):
+            identity.require(netlink, f"mac:{link.mac}", "eth1")
         assert netlink.dumps == 0
 
 

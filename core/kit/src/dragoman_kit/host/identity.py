@@ -10,7 +10,7 @@ from collections.abc import Iterable
 
 from dragoman_hookspecs import ForeignLink, LinkMissing
 from dragoman_kit import hardware
-from dragoman_kit.host._view import host_links
+from dragoman_kit.host import _view
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 __all__ = ["ALIAS_PREFIX", "alias_of", "find", "identify", "matches", "of_tag", "require", "tag_of"]
@@ -102,10 +102,15 @@ def require(netlink: Netlink, identity: str, name: str) -> LinkInfo:
     Raises ``LinkMissing`` if there is none, and ``ForeignLink`` if another link has taken its name.
     """
     other = netlink.link(name)
-    if other and (is_surely(identity, other) or find(host_links(netlink), identity) == other):
+    if other and (is_surely(identity, other) or _is_preferred(netlink, identity, other)):
         return other
     if link := find(candidates(netlink, identity), identity):
         return link
     if other:
         raise ForeignLink(f"link {name} is {identify(other)}, not {identity}; it is left as it is")
     raise LinkMissing(f"link {name} ({identity}) does not exist on the host")
+
+
+def _is_preferred(netlink: Netlink, identity: str, link: LinkInfo) -> bool:
+    """Return whether ``find`` chooses this link among those with its MAC. Raises ``ForeignLink``."""
+    return find([link, *_view.of(netlink).links.twins(netlink, link)], identity) is link
