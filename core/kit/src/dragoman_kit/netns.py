@@ -30,7 +30,8 @@ _libc = ctypes.CDLL(None, use_errno=True)
 
 def own() -> Netns:
     """Return the calling thread's namespace. The path is valid only in this thread."""
-    return identify(_OWN)
+    # This path always leads to a network namespace, so it need not be opened and checked.
+    return Netns(path=_OWN, cookie=_cookie(os.stat(_OWN)))  # noqa: PTH116
 
 
 def identify(path: str) -> Netns:
@@ -52,8 +53,7 @@ def same(netns: Netns) -> bool:
 
 def cookie(handle: int) -> str:
     """Return the identity of an open namespace: ``"<device>:<inode>"``."""
-    status = os.fstat(handle)
-    return f"{status.st_dev}:{status.st_ino}"
+    return _cookie(os.fstat(handle))
 
 
 @contextlib.contextmanager
@@ -140,6 +140,10 @@ def remove(path: str) -> None:
     if result and ctypes.get_errno() not in (errno.EINVAL, errno.ENOENT):  # These two: it is not mounted, or missing.
         _check(result, path)
     Path(path).unlink(missing_ok=True)
+
+
+def _cookie(status: os.stat_result) -> str:
+    return f"{status.st_dev}:{status.st_ino}"
 
 
 def _is_network_namespace(handle: int) -> bool:

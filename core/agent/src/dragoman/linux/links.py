@@ -11,7 +11,7 @@ from __future__ import annotations
 import fcntl
 import os
 from collections.abc import Callable, Sequence
-from functools import partial
+from functools import cached_property, partial
 from pathlib import Path
 from typing import ParamSpec, TypeVar
 
@@ -76,7 +76,11 @@ class HostLinks:
 
     def is_host(self, namespace: Netns) -> bool:
         """Return whether it is the agent's own namespace. Raises ``DeviceError``."""
-        return namespace.cookie == _own().cookie
+        return namespace.cookie == self._own_cookie
+
+    @cached_property
+    def _own_cookie(self) -> str:
+        return _own().cookie
 
     def has_user_namespace(self, namespace: Netns) -> bool:
         """Return whether it belongs to a user namespace below the agent's. Raises ``DeviceError``."""

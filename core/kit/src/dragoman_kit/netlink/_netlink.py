@@ -119,9 +119,9 @@ class Netlink(_rtnl.Rtnl):
         """Remove an alternative name from a link."""
         self.request(wire.LINK, _RTM_DELLINKPROP, _altname(index, name))
 
-    def addresses(self, index: int) -> list[Entry]:
+    def addresses(self, index: int, *, where: Prefilter = bool) -> list[Entry]:
         """List the addresses of a link; with index 0, those of all links."""
-        return self._entries(wire.ADDRESS, _RTM_GETADDR, {"index": index})
+        return self._entries(wire.ADDRESS, _RTM_GETADDR, {"index": index}, where)
 
     def add_address(self, entry: Entry, *, replace: bool = False) -> None:
         """Add an address. With ``replace``, change it if it exists; otherwise that raises ``FileExistsError``."""

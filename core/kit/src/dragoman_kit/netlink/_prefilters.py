@@ -19,16 +19,23 @@ Prefilter = Callable[[bytes], bool]
 _FAMILY = 16
 _ROUTE_DST_LEN, _ROUTE_PROTO, _ROUTE_TYPE, _ROUTE_ATTRIBUTES = 17, 21, 23, 28
 _RULE_SRC_LEN = 18
+_ADDRESS_SCOPE = 19
 _NEIGHBOUR_STATE = slice(24, 26)
 
 _PROTO_KERNEL, _TYPE_UNICAST, _NUD_PERMANENT = 2, 1, 0x80
 _RTA_METRICS, _RTA_MULTIPATH = 8, 9
 _FRA_PROTOCOL = 21
+_SCOPE_LINK = 253
 
 
 def is_ip(message: bytes) -> bool:
     """Return whether an address, route, rule or neighbour is of IPv4 or IPv6."""
     return message[_FAMILY] in (socket.AF_INET, socket.AF_INET6)
+
+
+def is_routable_address(message: bytes) -> bool:
+    """Return whether an address is valid beyond its link."""
+    return message[_ADDRESS_SCOPE] < _SCOPE_LINK
 
 
 def is_default_route(message: bytes) -> bool:

@@ -34,6 +34,8 @@ _SOL_NETLINK, _NETLINK_EXT_ACK, _NETLINK_GET_STRICT_CHK = 270, 11, 12
 _NLM_F_CAPPED, _NLM_F_ACK_TLVS, _NLMSGERR_ATTR_MSG = 0x100, 0x200, 1
 _HEADER = struct.Struct("=IHHII")
 """``struct nlmsghdr``: length, type, flags, sequence number and port ID."""
+TRUNCATED = int(socket.MSG_TRUNC)
+"""The flag of a datagram that did not fit. As a member of its enum, it would be slow to test."""
 _RECEIVE_BYTES = 1 << 16
 _TIMEOUT_SECONDS = 30
 _DUMP_ATTEMPTS = 50
@@ -81,14 +83,15 @@ class Rtnl:
     def drain(self, is_relevant: Callable[[bytes], bool] = bool) -> bool:
         """Discard waiting multicast messages. Return whether one was relevant, or some were lost (ENOBUFS)."""
         has_relevant = False
-        while self.readable(0):
+        while True:
             try:
-                has_relevant |= is_relevant(self._socket.recv(_RECEIVE_BYTES))
+                has_relevant |= is_relevant(self._socket.recv(_RECEIVE_BYTES, socket.MSG_DONTWAIT))
+            except BlockingIOError:
+                return has_relevant
             except OSError as error:
                 if error.errno != errno.ENOBUFS:
                     raise
                 has_relevant = True
-        return has_relevant
 
     def request(self, kind: wire.MessageClass, type_: int, entry: wire.Entry, flags: int = 0) -> list[bytes]:
         """Send one request; return the replies, header included, that came before its acknowledgement.
@@ -181,7 +184,7 @@ class Rtnl:
             data, _, message_flags, _ = self._socket.recvmsg(_RECEIVE_BYTES)
         except BlockingIOError:
             raise TimeoutError(f"the kernel did not answer within {_TIMEOUT_SECONDS} s") from None
-        if message_flags & socket.MSG_TRUNC:
+        if message_flags & TRUNCATED:
             raise OSError(errno.EMSGSIZE, f"an rtnetlink message is longer than {_RECEIVE_BYTES} bytes")
 
         offset = 0

@@ -9,6 +9,7 @@ import sys
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from dragoman_kit.netlink._rtnl import TRUNCATED
 from dragoman_kit.netlink._socket_filters import ACCEPT, DROP, JUMP_IF_EQUAL, LOAD_BYTE, LOAD_SHORT, Program, attach
 
 # rtnetlink.h: the bit masks of multicast groups, and the types of messages.
@@ -97,4 +98,4 @@ class Subscription:
             # The only ancillary data is the namespace's id, as (level, type, data).
             namespace = int.from_bytes(ancillary[0][2], sys.byteorder) if ancillary else None
             type_ = int.from_bytes(message[4:6], sys.byteorder)
-            yield None if flags & socket.MSG_TRUNC else Event(type_, message, namespace)
+            yield None if flags & TRUNCATED else Event(type_, message, namespace)

@@ -17,6 +17,7 @@ import fcntl
 import os
 import threading
 from typing import Self
+from weakref import WeakKeyDictionary
 
 from dragoman_kit import netns
 from dragoman_kit.host._view.addresses import Addresses
@@ -47,6 +48,8 @@ class Parts:
 
 _open: dict[str, Parts] = {}
 """The open views, by the *cookie* of their namespace, which is its unique ID."""
+_namespaces: WeakKeyDictionary[Netlink, str] = WeakKeyDictionary()
+"""The cookie of each handle's namespace, which never changes. One reading of the host asks for it five times."""
 
 
 class HostView:
@@ -106,8 +109,10 @@ def host_links(netlink: Netlink) -> list[LinkInfo]:
 
 
 def _namespace_of(netlink: Netlink) -> str:
-    handle = fcntl.ioctl(netlink.fileno(), _SIOCGSKNS)
-    try:
-        return netns.cookie(handle)
-    finally:
-        os.close(handle)
+    if netlink not in _namespaces:
+        handle = fcntl.ioctl(netlink.fileno(), _SIOCGSKNS)
+        try:
+            _namespaces[netlink] = netns.cookie(handle)
+        finally:
+            os.close(handle)
+    return _namespaces[netlink]

@@ -11,7 +11,7 @@ import ipaddress
 import struct
 from collections.abc import Iterable
 
-from dragoman_kit.netlink import Entry, Netlink, nlattr
+from dragoman_kit.netlink import Entry, Netlink, _prefilters, nlattr
 
 _SCOPE_LINK = 253
 _AF_INET, _IFLA_INET_CONF = 2, 1
@@ -39,7 +39,7 @@ def host(address: Entry) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
 
 def peers(inside: Netlink, index: int) -> set[int]:
     """Return the other links that have an address in a subnet of this one."""
-    addresses = [entry for entry in inside.addresses(0) if is_routable(entry)]  # index 0: of all links
+    addresses = inside.addresses(0, where=_prefilters.is_routable_address)  # index 0: of all links
     own = {subnet(entry) for entry in addresses if entry["index"] == index}
     return {entry["index"] for entry in addresses if entry["index"] != index and subnet(entry) in own}
 
