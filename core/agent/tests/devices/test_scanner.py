@@ -305,15 +305,35 @@ def free(node, freed=NIC):
 
 
 @pytest.mark.parametrize("found", [["nic0", "nic1"], ["nic1"]])
-async def test_a_freed_link_stays_until_a_scan_decides_which_follows_at_once(found):
+async def test_a_freed_link_stays_until_a_scan_decides_which_follows_soon(found):
     async with nic_in_a_pod() as node:
         node.hooks.fakes["dummy"].inventory = listing(*found)
         free(node)
         assert node.names() == ["nic0", "nic1"]
 
-        await node.clock.settle()
+        await node.clock.advance(TIMES.settle)
         assert node.names() == found
         assert not node.inventory.merged().held
+
+
+async def test_links_that_are_freed_in_quick_succession_share_one_scan():
+    names = [f"nic{number}" for number in range(4)]
+    rows = [row(Device(name=name, identity=f"id-{name}", link=name)) for name in names]
+    node = Node(FakeManager(inventory=listing(*names)))
+    async with node.running():
+        node.rows = list(rows)
+        node.hooks.fakes["dummy"].inventory = listing()
+        await node.clock.advance(TIMES.interval)
+        scans = node.scans()
+
+        node.hooks.fakes["dummy"].inventory = listing(*names)
+        for freed in rows:
+            node.inventory.returned([freed])
+            node.rows.remove(freed)
+            await node.clock.advance(TIMES.settle / 5)
+            assert node.names() == names
+        await node.clock.advance(TIMES.settle * 2)
+        assert (node.names(), node.scans()) == (names, scans + 1)
 
 
 @pytest.mark.parametrize(("found", "owner"), [(["nic0", "nic1"], "dummy"), (["nic1"], None)])

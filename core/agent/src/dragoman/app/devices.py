@@ -6,6 +6,7 @@ What is published also depends on the settings, the Node's labels and the versio
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 
 from dragoman.app import wiring
 from dragoman.devices.advertised import Advertised
@@ -53,7 +54,8 @@ class NodeDevices:
             rows=ledger.rows,
             clock=clock,
             times=wiring.scan_times(live.now),
-            last=LastInventory(ledger.meta, ledger.set_meta),
+            # Every pod that takes a link changes a list, and an fsync would block the event loop each time.
+            last=LastInventory(ledger.meta, partial(ledger.set_meta, durable=False)),
             adjust=self._adjust,
             late=late,
         )

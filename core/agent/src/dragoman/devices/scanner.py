@@ -208,7 +208,9 @@ class NodeInventory:
             manager.returned[row.key.device] = row
             if manager.listing and all(device.name != row.key.device for device in manager.listing.devices):
                 manager.hint.set()
-                manager.urgent.set()
+                # Most devices stay published meanwhile (see ``merged``), so many pods that end can share one scan.
+                if not (row.key.device in manager.selected and _is_back_on_host(row)):
+                    manager.urgent.set()
 
     async def wait_for_rescan(self, names: Collection[str]) -> None:
         """Wait while only the next scan can show whether the settings still select one of these freed devices."""

@@ -399,10 +399,10 @@ class Ledger:
         self._check_open()
         return self._meta.get(key)
 
-    def set_meta(self, key: str, value: str) -> None:
-        """Write one metadata value."""
+    def set_meta(self, key: str, value: str, *, durable: bool = True) -> None:
+        """Write one metadata value. Unless it is ``durable``, a power loss can bring the previous value back."""
         self._check_open()
-        with self._database.transaction("set_meta"):
+        with self._database.transaction("set_meta", durable=durable):
             self._write_meta(key, value)
         self._meta[key] = value
 

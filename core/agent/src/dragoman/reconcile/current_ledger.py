@@ -94,10 +94,10 @@ class CurrentLedger:
         """Read a stored text."""
         return self.opened.meta(key) if self.opened else None
 
-    def set_meta(self, key: str, value: str) -> None:
-        """Store a text. Raises ``DragomanError``."""
+    def set_meta(self, key: str, value: str, *, durable: bool = True) -> None:
+        """Store a text, as ``Ledger.set_meta`` does. Raises ``DragomanError``."""
         if self.opened:
-            self.opened.set_meta(key, value)
+            self.opened.set_meta(key, value, durable=durable)
 
 
 def _rebuild_if_outdated(ledger: Ledger, cdi: CdiFolder, specs: set[str]) -> None:
