@@ -40,8 +40,11 @@ from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.reports import Facts, ReportedProblem
 
 REASON = "FragmentNotApplied"
-SETTLE = 0.2
-"""Seconds to wait for further changes, since each round recreates the managers whose entries differ."""
+SETTLE, LONGEST_SETTLE = 0.2, 3.0
+"""Seconds without a change after which a round begins, and after which it begins regardless.
+
+Each round reads all fragments, and recreates the managers whose entries differ, so a burst should cause few.
+"""
 
 
 def saved_extension(settings: Settings, installed: Installed) -> FragmentExtension | None:
@@ -136,8 +139,7 @@ class Fragments:
         self._changed.set()  # drop-ins do not wait for the cluster's fragments
         while True:
             self._report(self._problems())
-            await self._changed.wait(self._clock)
-            await self._clock.sleep(SETTLE)
+            await self._changed.wait_for_burst(self._clock, quiet=SETTLE, longest=LONGEST_SETTLE)
             sources = self._sources()
             if sources is None:
                 continue
