@@ -9,12 +9,13 @@ import asyncio
 import contextlib
 import threading
 from collections.abc import Callable
-from concurrent.futures import CancelledError, Future, wait
+from concurrent.futures import Future, wait
+from functools import partial
 from queue import SimpleQueue
 from typing import Any, TypeVar
 
 T = TypeVar("T")
-_Job = tuple[Callable[[], Any], "Future[Any]"]
+_Job = tuple[Callable[[], Any], "asyncio.Future[Any]"]
 _SIGNAL_CHECK_SECONDS = 0.2
 START_RETRY = 0.2
 """Seconds between two attempts to start a thread."""
@@ -39,6 +40,12 @@ def interruptible_result(future: Future[T]) -> T:
     return future.result()
 
 
+def call_on_loop(loop: asyncio.AbstractEventLoop, function: Callable[[], None]) -> None:
+    """Have an event loop call a function, from any thread. A closed loop has no waiter left, and is skipped."""
+    with contextlib.suppress(RuntimeError):
+        loop.call_soon_threadsafe(function)
+
+
 class DaemonThreads:
     """At most ``size`` daemon threads, started as needed."""
 
@@ -46,19 +53,22 @@ class DaemonThreads:
         self._name = name
         self._size = size
         self._jobs: SimpleQueue[_Job | None] = SimpleQueue()
-        self._idle = threading.Semaphore(0)
         self._started = 0
+        self._unfinished = 0
+        """How many calls are queued or running. Only the event loop changes it."""
 
     async def run(self, call: Callable[[], T]) -> T:
         """Run a call on a thread and return its result. Cancelling does not interrupt a call that has started."""
-        future: Future[T] = Future()
-        while not self._idle.acquire(blocking=False) and self._started < self._size:
+        while self._started <= self._unfinished and self._started < self._size:
             if try_start(f"{self._name}-{self._started + 1}", self._work):
                 self._started += 1
                 break
             await asyncio.sleep(START_RETRY)
+
+        future: asyncio.Future[T] = asyncio.get_running_loop().create_future()
+        self._unfinished += 1
         self._jobs.put((call, future))
-        return await asyncio.wrap_future(future)
+        return await future
 
     def close(self) -> None:
         """Let the threads exit after their current calls."""
@@ -67,19 +77,22 @@ class DaemonThreads:
 
     def _work(self) -> None:
         while (job := self._jobs.get()) is not None:
-            call, future = job
-            if future.set_running_or_notify_cancel():
-                _settle(call, future)
-            # Without this the last claim or slice would stay in memory while the thread is idle.
-            del job, call, future
-            self._idle.release()
+            self._execute(*job)
+            del job  # Without this the last claim or slice would stay in memory while the thread is idle.
 
-
-def _settle(call: Callable[[], Any], future: Future[Any]) -> None:
-    with contextlib.suppress(CancelledError):
+    def _execute(self, call: Callable[[], Any], future: asyncio.Future[Any]) -> None:
         try:
-            result = call()
+            result = None if future.cancelled() else call()
         except BaseException as error:  # noqa: BLE001 - it is raised again where the result is awaited
-            future.set_exception(error)
+            call_on_loop(future.get_loop(), partial(self._finish, future, None, error))
         else:
+            call_on_loop(future.get_loop(), partial(self._finish, future, result, None))
+
+    def _finish(self, future: asyncio.Future[T], result: T, error: BaseException | None) -> None:
+        self._unfinished -= 1
+        if future.cancelled():
+            return
+        if error is None:
             future.set_result(result)
+        else:
+            future.set_exception(error)

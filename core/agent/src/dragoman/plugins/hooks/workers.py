@@ -19,7 +19,7 @@ from typing import Any, Protocol
 
 from loguru import logger
 
-from dragoman.aio.threads import START_RETRY, try_start
+from dragoman.aio.threads import START_RETRY, call_on_loop, try_start
 
 
 class Runner(Protocol):
@@ -241,7 +241,7 @@ class Worker:
                 self._executing.add(call)
                 call.execute()
                 self._executing.discard(call)
-                _call_on_loop(loop, self._finish, call)
+                call_on_loop(loop, partial(self._finish, call))
             # Drop the references, or an idle thread would keep its last call, request and result in memory.
             del item, loop, call
 
@@ -261,11 +261,3 @@ class Inline:
     def abandoned_calls(self) -> list[Call]:
         """Return nothing: inline calls have no timeout."""
         return []
-
-
-def _call_on_loop(loop: asyncio.AbstractEventLoop, function: Callable[[Call], None], call: Call) -> None:
-    try:
-        loop.call_soon_threadsafe(function, call)
-    except RuntimeError:
-        # The event loop is closed, so no waiter is left.
-        call.error = None
