@@ -43,6 +43,8 @@ class Content:
     """The metadata of each device."""
     edits: Mapping[AllocationKey, ContainerEdits]
     """Each device's changes to a container. Lost devices are left out: their device nodes may be another's by now."""
+    of_managers: Mapping[AllocationKey, Metadata]
+    """What ``device_metadata`` has returned."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,11 +57,13 @@ class Files:
     """The writers' edits, by the device that carries them."""
     guard_edits: Mapping[AllocationKey, ContainerEdits] = field(default_factory=dict)
     """The edits that each guard has to carry, if the claim's devices have no other spec."""
+    of_managers: Mapping[AllocationKey, Metadata] = field(default_factory=dict)
+    """What ``device_metadata`` has returned. The claim's status shows the same."""
 
 
 async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Content:
     """Ask the managers and link plugins about the devices of a claim."""
-    devices, edits = [], {}
+    devices, edits, of_managers = [], {}, {}
     descriptions = await link_steps.describe(context, [row for row in rows if not (row.admin_access or row.failure)])
     for row in rows:
         added = descriptions.get(row.key, DeviceDescription())  # the link plugins' variables and attributes
@@ -75,9 +79,9 @@ async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Cont
             of_services = await context.hooks.container_variables(record) if is_available(row, attachment) else {}
             edits[row.key] = merged_edits(ContainerEdits(env={**of_services, **added.env}), manager_edits)
 
-        device = metadata_device(row, attachment, await _metadata(context, row, record))
-        devices.append(with_attributes(device, added.attributes))
-    return Content(devices, edits)
+        of_managers[row.key] = await _metadata(context, row, record)
+        devices.append(with_attributes(metadata_device(row, attachment, of_managers[row.key]), added.attributes))
+    return Content(devices, edits, of_managers)
 
 
 def suits_single_spec(rows: Sequence[AllocationRow], content: Content) -> bool:
@@ -111,7 +115,7 @@ async def write_files(context: EngineContext, rows: Sequence[AllocationRow], con
         elif key in content.edits:
             # After the metadata, because this spec lets containers start if its device has nothing to attach.
             await context.cdi.write_device(key, edits)
-    return Files(writer_ids, writer_edits, guard_edits)
+    return Files(writer_ids, writer_edits, guard_edits, content.of_managers)
 
 
 def _for_request(by_request: Mapping[str, _T], key: AllocationKey, default: _T) -> _T:
@@ -143,16 +147,23 @@ def _cdi_ids(context: EngineContext, row: AllocationRow, files: Files) -> tuple[
 
 
 async def status(
-    context: EngineContext, rows: Sequence[AllocationRow], findings: Mapping[AllocationKey, Findings]
+    context: EngineContext,
+    rows: Sequence[AllocationRow],
+    findings: Mapping[AllocationKey, Findings],
+    files: Files | None,
 ) -> ClaimStatus:
-    """Return the status entries of a claim. ``findings`` is what is wrong with each device, such as a failed attach."""
+    """Return the status entries of a claim.
+
+    ``findings`` is what is wrong with each device, such as a failed attach. ``files`` is None unless they are current.
+    """
+    known = files.of_managers if files else {}
     devices = []
     boot_id = context.ledger.boot_id
     for row in rows:
         attachment = context.ledger.attached(row.key)
         metadata = Metadata()
         if is_available(row, attachment):
-            metadata = await _metadata(context, row, context.record(row, attachment))
+            metadata = known.get(row.key) or await _metadata(context, row, context.record(row, attachment))
         devices.append(device_status(row, attachment, metadata, boot_id, findings.get(row.key, Findings())))
     return ClaimStatus(claim=rows[0].claim, devices=tuple(devices))
 

@@ -50,12 +50,19 @@ def drift_place(row: AllocationRow) -> str:
 
 
 class Reporter:
-    """Reports on one claim."""
+    """Reports on one claim. ``files`` returns the result of writing its files, or None if they may be out of date."""
 
-    def __init__(self, context: EngineContext, uid: str, health_changed: Callable[[], None]) -> None:
+    def __init__(
+        self,
+        context: EngineContext,
+        uid: str,
+        health_changed: Callable[[], None],
+        files: Callable[[], describe.Files | None],
+    ) -> None:
         self._context = context
         self._uid = uid
         self._health_changed = health_changed
+        self._files = files
         self._lost: dict[AllocationKey, str] = {}
         """Why each lost device is lost."""
         self._drifted: Mapping[AllocationKey, tuple[str, ...]] = {}
@@ -233,7 +240,7 @@ class Reporter:
             )
             for key in {*self.problems, *self.warnings}
         }
-        return await describe.status(self._context, rows, findings) if are_prepared(rows) else None
+        return await describe.status(self._context, rows, findings, self._files()) if are_prepared(rows) else None
 
     def _announce_warnings(self, row: AllocationRow) -> None:
         """Turn new warnings into events. A warning that is found before the pod has a sandbox waits for one."""

@@ -83,8 +83,8 @@ class Worker:
         """The timer that repeats a failed pass."""
         self.passes: dict[asyncio.Task[Outcome], Goal] = {}
         """The running pass and the queued ones, each with its goal."""
-        self.observer = Observer(context, uid)
-        self.reporter = Reporter(context, uid, pool.publish_lost)
+        self.observer = observer = Observer(context, uid)
+        self.reporter = Reporter(context, uid, pool.publish_lost, lambda: observer.files)
 
     def request(self, request: Request = KEEP) -> asyncio.Task[Outcome]:
         """Queue a pass, or join the last one if it is the same. Callers must not cancel the task."""
