@@ -18,7 +18,7 @@ from typing import Any, Literal
 from dragoman_hookspecs._cluster import Cluster, NoCluster
 from dragoman_hookspecs._previews import Consequence, PlannedNodeConfig, PreviewChange
 from dragoman_hookspecs._problems import Problem
-from dragoman_hookspecs.allocations import Allocation, HeldDevice, JsonObject, Parameters
+from dragoman_hookspecs.allocations import Allocation, HeldDevice, JsonObject, Parameters, Record
 from dragoman_hookspecs.errors import Fault
 from dragoman_hookspecs.naming import json_key
 
@@ -198,6 +198,9 @@ class LinkPlugin(Descriptor):
     needs_link: bool = True
     """Whether a claim is refused if a device without a link names the plugin. Otherwise the plugin is not called to
     attach or detach that device."""
+    describes: Callable[[Record], bool] | None = None
+    """A quick, pure function that returns whether ``describe_claim`` may have something to add for a device. The hook
+    is skipped for a claim that has no such device and does not name the plugin."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

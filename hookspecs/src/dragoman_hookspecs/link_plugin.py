@@ -97,8 +97,9 @@ def describe_claim(request: DescribeClaim) -> Sequence[DeviceDescription]:
     """Return, for each device in order, further metadata and variables for its containers. Optional.
 
     When: whenever a claim's files are written: at prepare, after an attach or a change of addresses, and at start. It
-    is called for every claim, even one that does not name the plugin. If a new pod has device nodes and several claims,
-    it is called once more, so that core can warn of variables that those claims set differently.
+    is called even for a claim that does not name the plugin, unless ``LinkPlugin.describes`` rules that out. If a new
+    pod has device nodes and several claims, it is called once more, so that core can warn of variables that those
+    claims set differently.
     How often: any number of times.
     May already be true: the containers run. They see new metadata at once, and new variables when they restart.
     Never: change anything.

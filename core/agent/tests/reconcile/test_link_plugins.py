@@ -200,6 +200,25 @@ async def test_a_broken_description_fails_only_the_claims_that_name_the_plugin(w
     assert await gate(world.node, sandbox) is None
 
 
+@pytest.mark.parametrize(
+    ("describes", "plugins", "is_called"),
+    [
+        (lambda record: record.allocation.device.name == "dummy0", None, True),
+        (lambda record: record.allocation.device.name == "dummy1", None, False),
+        (lambda _: False, PAINT, True),
+        (lambda record: record.plan["missing"], None, False),
+    ],
+    ids=["its device", "another device", "named", "raises"],
+)
+async def test_a_plugin_is_not_asked_about_a_claim_to_which_it_has_nothing_to_add(world, describes, plugins, is_called):
+    await world.start(paint={"describes": describes})
+    world.painters["paint"].describe = lambda _: DeviceDescription(attributes={"colour": "red"})
+    _, sandbox = await world.pod(plugins)
+
+    [[device]] = world.node.hooks.written.values()
+    assert ("colour" in device.attributes, await gate(world.node, sandbox)) == (is_called, None)
+
+
 async def test_lost_work_is_reported_and_repaired_with_the_link_in_place(world):
     await world.start(paint={}, other={})
     await world.pod({"paint": {}, "other": {}})

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dragoman_hookspecs import LinkPlugin
+from dragoman_kit.hardware import rdma
 from dragoman_rdma._parameters import TYPE, RdmaParameters, RdmaSettings
 from dragoman_rdma._plugin import Rdma
 
@@ -17,4 +18,5 @@ plugin = LinkPlugin(
     concurrent=4,
     locked=True,
     needs_link=False,
+    describes=rdma.has_access,
 )

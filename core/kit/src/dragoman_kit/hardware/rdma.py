@@ -34,6 +34,7 @@ __all__ = [
     "access_of",
     "devices",
     "from_state",
+    "has_access",
     "instances",
     "is_exclusive",
     "is_withheld",
@@ -224,6 +225,12 @@ def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
         else:
             accesses.append(Access())
     return accesses
+
+
+def has_access(record: Record) -> bool:
+    """Return whether a record was prepared with RDMA devices. Reads nothing."""
+    state = record.prepared.state if record.prepared else {}
+    return bool(state.get(_SHARED_NODES_KEY) or state.get(STATE_KEY) or prepared_names(record))
 
 
 def withheld(device: Device) -> Device:

@@ -84,7 +84,7 @@ class Lifecycle:
         controllers: RunRequest | None = None,
         cluster: Cluster | None = None,
     ) -> None:
-        self.served = [make_calls(plugin) for plugin in plugins]
+        self.served = tuple(make_calls(plugin) for plugin in plugins)
         """The loaded plugins, each with the threads that run its hooks."""
         self.on_change: list[OnChange] = []
         """Called with a manager's type when its devices should be scanned."""
@@ -200,7 +200,7 @@ class Lifecycle:
         """Apply each plugin's new section. A failure affects only that plugin."""
         changed, recreated, failures = [], [], {}
         async with self._changing:
-            for calls in tuple(self.served):
+            for calls in self.served:
                 name = calls.plugin.status.name
                 try:
                     outcome = await self._apply(calls, sections)
@@ -318,7 +318,7 @@ class Lifecycle:
         """Create, start and return the plugins that were rejected before, and can be loaded with the new settings."""
         created = await self._in_thread(lambda: self._plugins.retry_rejected(sections))
         revived = [self._make_calls(plugin) for plugin in created]
-        self.served = sorted((*self.served, *revived), key=lambda calls: calls.plugin.status.name)
+        self.served = tuple(sorted((*self.served, *revived), key=lambda calls: calls.plugin.status.name))
         for calls in revived:
             await self._start_or_retry(calls)
         return revived

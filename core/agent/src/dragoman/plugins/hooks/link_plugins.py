@@ -11,12 +11,15 @@ In this module, ``plugin`` is a link plugin's descriptor, and ``calls`` is the `
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
+
+from loguru import logger
 
 from dragoman.aio.locks import SharedLocks
 from dragoman.model.packages import package_note
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.plugins.hooks.calls import About, PluginCalls, PluginMissing, PluginTimeout, about
+from dragoman.text import bounded
 from dragoman_hookspecs import (
     AdmitDevice,
     AttachLink,
@@ -37,6 +40,7 @@ from dragoman_hookspecs import (
     SweepLinks,
     VerifyLinks,
 )
+from dragoman_kit.redaction import described
 
 
 class LinkHooks:
@@ -58,6 +62,8 @@ class LinkHooks:
         self._settled = settled
         self._refused = refused
         self._served = served
+        self._sorted: Sequence[tuple[LinkPlugin, PluginCalls]] = ()
+        self._sorted_from: Sequence[PluginCalls] = ()
         self._sweeping = SharedLocks()
         """Steps share their plugin's lock, so a sweep never removes what one of them has just created."""
         self._swept: dict[str, object] = {}
@@ -86,7 +92,7 @@ class LinkHooks:
         missing = set(named) - {plugin.type for plugin in wanted}
 
         # A named plugin must be available. One that acts on all links may be disabled, but must not be broken.
-        disabled = [(calls.plugin.status, plugin) for plugin, calls in self._loaded() if not calls.plugin.enabled]
+        disabled = [(calls.plugin.status, plugin) for plugin, calls in self._in_order() if not calls.plugin.enabled]
         for status, plugin in (*disabled, *self._refused()):
             if not isinstance(plugin, LinkPlugin):
                 continue
@@ -174,6 +180,8 @@ class LinkHooks:
     ) -> Sequence[DeviceDescription]:
         """Return what the plugin adds to each device of one claim. Raises ``DeviceError``."""
         calls = self._calls(plugin)
+        if not (is_named or _may_describe(plugin, devices)):
+            return [DeviceDescription()] * len(devices)
         await self._settled(calls)
 
         claim = about(devices[0].record.allocation).claim
@@ -227,16 +235,28 @@ class LinkHooks:
                 await calls.call("sweep_links", SweepLinks(links=tuple(links())))
                 self._swept[plugin.type] = instance
 
-    def _loaded(self) -> Iterator[tuple[LinkPlugin, PluginCalls]]:
-        for calls in self._served():
-            if isinstance(calls.plugin.descriptor, LinkPlugin):
-                yield calls.plugin.descriptor, calls
-
-    def _in_order(self) -> list[tuple[LinkPlugin, PluginCalls]]:
-        return sorted(self._loaded(), key=lambda pair: (pair[0].order, pair[0].type))
+    def _in_order(self) -> Sequence[tuple[LinkPlugin, PluginCalls]]:
+        """Return the loaded link plugins. Each step asks several times, so they are sorted once for each list."""
+        served = self._served()
+        if served is not self._sorted_from:
+            pairs = ((calls.plugin.descriptor, calls) for calls in served)
+            link_plugins = ((plugin, calls) for plugin, calls in pairs if isinstance(plugin, LinkPlugin))
+            self._sorted = sorted(link_plugins, key=lambda pair: (pair[0].order, pair[0].type))
+            self._sorted_from = served
+        return self._sorted
 
     def _calls(self, plugin: LinkPlugin) -> PluginCalls:
-        return next(calls for loaded, calls in self._loaded() if loaded.type == plugin.type)
+        return next(calls for loaded, calls in self._in_order() if loaded.type == plugin.type)
+
+
+def _may_describe(plugin: LinkPlugin, devices: Sequence[ClaimDevice]) -> bool:
+    """Return whether ``describe_claim`` may add something to these devices. Raises ``DeviceError``, and logs that."""
+    try:
+        return plugin.describes is None or any(plugin.describes(device.record) for device in devices)
+    except (Exception, SystemExit) as error:
+        message = f"link plugin {plugin.type}: describes raised {bounded(described(error))}"
+        logger.bind(plugin=plugin.type).warning("{}", message)
+        raise DeviceError(message) from error
 
 
 def _unavailable(plugin: LinkPlugin, status: PluginStatus) -> PluginMissing:
