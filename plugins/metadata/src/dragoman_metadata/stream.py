@@ -30,10 +30,9 @@ class UnknownVersions(MetadataError):
 
 def encode(metadata: DeviceMetadata, versions: Sequence[str]) -> bytes:
     """Write the document once for each version (``v1beta1`` and the like), in that order."""
-    # Encode only once, because json indents in pure Python, which is slow. Then add each version to the first
-    # occurrence of the group. That is the one in apiVersion, which comes before any text from a user.
-    text = json.dumps(_encode_document(metadata), indent=2, ensure_ascii=False) + "\n"
-    return "".join(text.replace(GROUP, f"{GROUP}/{version}", 1) for version in versions).encode()
+    document = _encode_document(metadata)
+    encoded = (msgspec.json.encode(document | {"apiVersion": f"{GROUP}/{version}"}) for version in versions)
+    return b"".join(msgspec.json.format(text, indent=2) + b"\n" for text in encoded)
 
 
 def decode(content: bytes, where: str = "metadata", known: Sequence[str] = VERSIONS) -> DeviceMetadata:

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache
 from typing import TypeVar
 
 from dragoman.model.claims import link_plugins, policy
@@ -49,6 +50,7 @@ class Kind:
     """The parameters that list other requests of the claim, such as a bond's members."""
 
     @classmethod
+    @lru_cache(maxsize=128)  # every record needs its manager's kind
     def of(
         cls, type_: str, applies: frozenset[str], own: Schema | None, *, in_place: bool, lists: tuple[str, ...] = ()
     ) -> Kind:

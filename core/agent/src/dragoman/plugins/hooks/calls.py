@@ -63,6 +63,8 @@ _UNNAMED = frozenset(name for name, hook in HOOKS.items() if hook.kind in {Devic
     "amend_devices",
 }
 """Hooks whose errors are shown with a claim, where nothing else names the plugin."""
+_FREQUENT = frozenset({"verify_devices", "verify_links", "check_standby", "amend_devices"})
+"""Hooks that run every few seconds, so that a log line for each success would hide all others."""
 _BUG_SECONDS = 60.0
 """How long the plugin's status shows such a failure, unless the hook succeeds earlier."""
 
@@ -162,32 +164,29 @@ class PluginCalls:
         If an abandoned call has the key of ``about``, this call fails at once, unless ``wait_for_abandoned`` is set.
         Raises the hook's own ``DragomanError``, ``PluginError`` or ``PluginTimeout``.
         """
-        bound = logger.bind(plugin=self.plugin.status.name, hook=hook, device=about.device, claim=about.claim)
+        extra = {"plugin": self.plugin.status.name, "hook": hook, "device": about.device, "claim": about.claim}
         began = time.monotonic()
         try:
             result = await self._checked(hook, request, about, wait_for_abandoned=wait_for_abandoned)
         except AttachPending as error:
-            bound.debug(f"{hook} has not finished: {error}")
+            logger.debug("{hook} has not finished: {}", error, **extra)
             raise
         except InvalidConfig as error:
-            bound.debug(f"{hook} refused the configuration after {time.monotonic() - began:.3f} s: {error}")
+            logger.debug(
+                "{hook} refused the configuration after {:.3f} s: {}", time.monotonic() - began, error, **extra
+            )
             raise
         except DragomanError as error:
-            bound.warning(f"{hook} failed after {time.monotonic() - began:.3f} s: {error}")
-            bound.opt(exception=error).debug(f"where {hook} failed")
+            logger.warning("{hook} failed after {:.3f} s: {}", time.monotonic() - began, error, **extra)
+            logger.opt(exception=error).debug("where {hook} failed", **extra)
             if hook in _UNATTENDED and not self.down:
                 self._note_failure(hook, error)
             raise
 
         self._bugs.pop(hook, None)
         self._failed_last.discard(hook)
-        if hook not in {
-            "verify_devices",
-            "verify_links",
-            "check_standby",
-            "amend_devices",
-        }:  # they run every few seconds
-            bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
+        if hook not in _FREQUENT:
+            logger.debug("{hook} took {:.3f} s", time.monotonic() - began, **extra)
         return result
 
     def _note_failure(self, hook: str, error: DragomanError) -> None:

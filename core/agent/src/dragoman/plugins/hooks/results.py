@@ -56,6 +56,7 @@ _TYPES: dict[str, Any] = {
 """Required result types. The other hooks return nothing or are checked separately."""
 _ONE_FOR_EACH = {"verify_links": ("links", str), "describe_claim": ("devices", DeviceDescription)}
 """For the hooks that answer each item of a list: the name of that list in the request, and the type of an answer."""
+_WITH_RESULT = frozenset({*_TYPES, *_ONE_FOR_EACH, "verify_devices", "check_config", "check_link", "amend_devices"})
 
 
 class WrongResult(Exception):
@@ -64,7 +65,7 @@ class WrongResult(Exception):
 
 def has_result(hook: str) -> bool:
     """Return whether the agent uses what a hook returns."""
-    return hook in {*_TYPES, *_ONE_FOR_EACH, "verify_devices", "check_config", "check_link", "amend_devices"}
+    return hook in _WITH_RESULT
 
 
 def accepted(hook: str, request: Any, result: Any) -> Any:
