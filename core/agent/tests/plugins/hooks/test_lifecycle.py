@@ -332,3 +332,14 @@ async def test_a_plugin_whose_settings_were_refused_at_start_is_loaded_when_they
     assert [status.state for status in hooks.statuses()] == [PluginState.LOADED, PluginState.LOADED]
     await hooks.discover_devices("m")
     assert cls.log == ["start 7", "discover 7"]
+
+
+async def test_a_manager_may_list_its_parameters_in_a_set_and_a_list() -> None:
+    # Release 0.1.7 accepted both, and {"vlan"} | LINK_PARAMETERS is a set too.
+    loose: dict[str, Any] = {"applies": {"mtu"}, "request_lists": ["members"]}
+    descriptor = DeviceManager(type="loose", settings_key="loose", create=Recreated, settings=Size, **loose)
+    context = Context(node_name="n", driver_name="d", state_dir=Path("/nonexistent"), cdi_dir=Path("/nonexistent"))
+    hooks = Hooks(load_descriptors([("loose", descriptor)], None, context=lambda _: context), inline=True)
+
+    kind = hooks.manager("loose").kind
+    assert (kind.applies, kind.request_lists) == ({"mtu", "linkPlugins"}, ("members",))
