@@ -251,3 +251,27 @@ async def test_a_pending_attach_is_undone(node, end):
     assert node.hooks.called("detach_device") == []
     await (node.sandboxes.stop_sandbox(sandbox, BUDGET) if end == "pod stops" else node.clock.advance(2.2))
     assert node.hooks.called("detach_device") == ["vf0"]
+
+
+async def test_the_status_asks_the_manager_for_no_metadata_that_the_files_already_have(node):
+    claim, _ = await pod(node, "a", "vf0")
+    assert conditions(node, claim)["NetworkReady"] == ("True", "Attached")
+    assert node.hooks.called("device_metadata") == ["vf0", "vf0"]  # at prepare, and after the attach
+
+
+async def test_a_status_that_is_written_during_a_recovery_has_the_recovered_metadata(node, card):
+    claim, _ = await pod(node, "a", "vfio0")
+    card.reset()
+    card.groups["another"] = 18
+
+    # The recovery stores the new state at once, but has the files written only after it has verified the devices.
+    verification = node.hooks.hold("verify_devices")
+    recovery = asyncio.create_task(node.engine.recovery.recover_manager("card"))
+    await node.clock.advance(0.1)
+    node.engine.workers.request([claim.uid])
+    await node.clock.advance(1)
+    verification.set()
+    await recovery
+    await node.clock.advance(ROUND)
+
+    assert node.status.last(claim.uid).devices[0].network_data.hardware_address == "02:00:00:00:00:19"

@@ -23,7 +23,7 @@ from dragoman.model.allocations.descriptions import (
     metadata_device,
     with_attributes,
 )
-from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.claims.claim import PreparedDevice, base_request
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.plugins.hooks import PluginMissing
@@ -36,6 +36,15 @@ _NO_EDITS = ContainerEdits()
 
 
 @dataclass(frozen=True, slots=True)
+class ManagerMetadata:
+    """What ``device_metadata`` has returned for a device, and the ledger's entries that it was called with."""
+
+    row: AllocationRow
+    attachment: AttachmentRow | None
+    metadata: Metadata
+
+
+@dataclass(frozen=True, slots=True)
 class Content:
     """What a claim's containers are to get."""
 
@@ -43,7 +52,7 @@ class Content:
     """The metadata of each device."""
     edits: Mapping[AllocationKey, ContainerEdits]
     """Each device's changes to a container. Lost devices are left out: their device nodes may be another's by now."""
-    of_managers: Mapping[AllocationKey, Metadata]
+    of_managers: Mapping[AllocationKey, ManagerMetadata]
     """What ``device_metadata`` has returned."""
 
 
@@ -57,7 +66,7 @@ class Files:
     """The writers' edits, by the device that carries them."""
     guard_edits: Mapping[AllocationKey, ContainerEdits] = field(default_factory=dict)
     """The edits that each guard has to carry, if the claim's devices have no other spec."""
-    of_managers: Mapping[AllocationKey, Metadata] = field(default_factory=dict)
+    of_managers: Mapping[AllocationKey, ManagerMetadata] = field(default_factory=dict)
     """What ``device_metadata`` has returned. The claim's status shows the same."""
 
 
@@ -79,8 +88,9 @@ async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Cont
             of_services = await context.hooks.container_variables(record) if is_available(row, attachment) else {}
             edits[row.key] = merged_edits(ContainerEdits(env={**of_services, **added.env}), manager_edits)
 
-        of_managers[row.key] = await _metadata(context, row, record)
-        devices.append(with_attributes(metadata_device(row, attachment, of_managers[row.key]), added.attributes))
+        metadata = await _metadata(context, row, record)
+        of_managers[row.key] = ManagerMetadata(row, attachment, metadata)
+        devices.append(with_attributes(metadata_device(row, attachment, metadata), added.attributes))
     return Content(devices, edits, of_managers)
 
 
@@ -154,16 +164,21 @@ async def status(
 ) -> ClaimStatus:
     """Return the status entries of a claim.
 
-    ``findings`` is what is wrong with each device, such as a failed attach. ``files`` is None unless they are current.
+    ``findings`` is what is wrong with each device, such as a failed attach. ``files`` can save a call of a manager.
     """
-    known = files.of_managers if files else {}
+    of_managers = files.of_managers if files else {}
     devices = []
     boot_id = context.ledger.boot_id
     for row in rows:
         attachment = context.ledger.attached(row.key)
-        metadata = Metadata()
-        if is_available(row, attachment):
-            metadata = known.get(row.key) or await _metadata(context, row, context.record(row, attachment))
+        known = of_managers.get(row.key)
+        if not is_available(row, attachment):
+            metadata = Metadata()
+        # The ledger can change before the files count as out of date, as it does in a recovery.
+        elif known and (known.row, known.attachment) == (row, attachment):
+            metadata = known.metadata
+        else:
+            metadata = await _metadata(context, row, context.record(row, attachment))
         devices.append(device_status(row, attachment, metadata, boot_id, findings.get(row.key, Findings())))
     return ClaimStatus(claim=rows[0].claim, devices=tuple(devices))
 
