@@ -30,3 +30,8 @@ async def test_a_call_that_is_cancelled_in_the_queue_never_runs():
         await first
         await threads.run(lambda: ran.append("later"))
     assert ran == ["later"]
+
+
+async def test_a_call_that_raises_stop_iteration_does_not_leave_its_caller_waiting():
+    with closing(DaemonThreads("test", 1)) as threads, pytest.raises(RuntimeError, match="StopIteration"):
+        await asyncio.wait_for(threads.run(lambda: next(iter(()))), 10)

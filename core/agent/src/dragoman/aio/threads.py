@@ -94,5 +94,7 @@ class DaemonThreads:
             return
         if error is None:
             future.set_result(result)
+        elif isinstance(error, StopIteration):  # A future refuses this one, and its waiter would wait forever.
+            future.set_exception(RuntimeError(f"the call raised {error!r}"))
         else:
             future.set_exception(error)
