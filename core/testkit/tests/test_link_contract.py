@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import AttachPending, LinkPlugin, hookimpl
+from dragoman_hookspecs import AttachPending, DeviceDescription, LinkPlugin, hookimpl
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink, wire
 from dragoman_kit.pod import open_link
@@ -81,6 +81,10 @@ class Correct:
     @hookimpl
     def sweep_links(self, request):
         self.release(lambda name: name not in {each.id for each in request.links})
+
+    @hookimpl
+    def describe_claim(self, request):
+        return [DeviceDescription() for _ in request.devices]
 
 
 class WaitsOnce(Correct):
@@ -301,8 +305,17 @@ class ForgetsBeforeItUndoes(Correct):
             super().after_detach(request)
 
 
+@caught_by("describes_rules_out_no_device_that_the_plugin_describes")
+class DescribesMoreThanItDeclares(Correct):
+    @hookimpl
+    def describe_claim(self, request):
+        return [DeviceDescription(attributes={"length": 50}) for _ in request.devices]
+
+
 class TestCorrect(LinkPluginContract):
-    descriptor = LinkPlugin(type="queue", settings_key="queue", create=Correct, all_links=True)
+    descriptor = LinkPlugin(
+        type="queue", settings_key="queue", create=Correct, all_links=True, describes=lambda _: False
+    )
 
     def observe_host(self, state_dir):
         return sorted(file.name for file in state_dir.iterdir())

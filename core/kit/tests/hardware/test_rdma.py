@@ -5,7 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from dragoman_hookspecs import Companion, Device, Link, Parameters, Prepared, Record
 from dragoman_kit.hardware import TrafficClasses, rdma
+from dragoman_testkit.bench import allocate
 from dragoman_testkit.rdma import SimulatedRdma
 from dragoman_testkit.sysfs import FakeSysfs, write_files
 
@@ -50,6 +52,30 @@ def test_a_device_with_two_ports_goes_with_neither_link(sys):
 
 def test_a_device_gets_only_its_own_nodes_and_the_connection_manager(sys):
     assert rdma.character_devices(sys, "mlx5_1") == [f"/dev/infiniband/{n}" for n in ("rdma_cm", "umad3", "uverbs0")]
+
+
+LINK = {"name": "ib0", "identity": "pci:0000:3b:00.1"}
+WITH_COMPANION = Link(**LINK, companions=(Companion(kind="rdma", name="mlx5_1"),))
+STORED = rdma.to_state([rdma.Instance(name="mlx5_1", parent="0000:3b:00.1", nodes=("/dev/infiniband/uverbs0",))])
+
+
+@pytest.mark.parametrize(
+    ("prepared", "names"),
+    [
+        pytest.param(Prepared(target=WITH_COMPANION), ("mlx5_1",), id="a link's own"),
+        pytest.param(Prepared(state=STORED, target=WITH_COMPANION), ("mlx5_1",), id="a link's own, stored"),
+        pytest.param(Prepared(state=STORED), ("mlx5_1",), id="without a link"),
+        pytest.param(
+            Prepared(state={"rdmaNodes": ["/dev/infiniband/uverbs0"]}, target=Link(**LINK)), ("mlx5_1",), id="shared"
+        ),
+        pytest.param(Prepared(state={"rdmaNodes": []}, target=Link(**LINK)), (), id="none"),
+        pytest.param(None, (), id="not prepared"),
+    ],
+)
+def test_has_access_agrees_with_access_of(sys, prepared, names):
+    record = Record(allocation=allocate(Device(name="ib0", identity=LINK["identity"]), Parameters()), prepared=prepared)
+    [access] = rdma.access_of(sys, [record])
+    assert (access.names, rdma.has_access(record)) == (names, bool(names))
 
 
 def test_a_host_without_rdma_has_no_devices(tmp_path):

@@ -24,7 +24,16 @@ from typing import ClassVar
 
 import pytest
 
-from dragoman_hookspecs import PROJECT, Attachment, CheckLink, Context, LinkPlugin
+from dragoman_hookspecs import (
+    PROJECT,
+    Attachment,
+    CheckLink,
+    ClaimDevice,
+    Context,
+    DescribeClaim,
+    DeviceDescription,
+    LinkPlugin,
+)
 from dragoman_kit.netlink import Netlink, wire
 from dragoman_kit.pod import open_link
 from dragoman_testkit import netns as namespaces
@@ -275,6 +284,17 @@ class LinkPluginContract:
         assert bench.verify(link) == [""]
         bench.detach(link)
         assert state(link) == before
+
+    def test_describes_rules_out_no_device_that_the_plugin_describes(self, bench: LinkBench, link: Attachment) -> None:
+        describes = self.descriptor.describes
+        if describes is None or not bench.has("describe_claim"):
+            pytest.skip("the plugin does not have both describes and describe_claim")
+        record = bench.attach(link).record
+        if not describes(record):
+            request = DescribeClaim(devices=(ClaimDevice(record=record, manager=link.manager),))
+            assert bench.call("describe_claim", request) in ([DeviceDescription()], (DeviceDescription(),)), (
+                "describes must return True for a device to which describe_claim adds something"
+            )
 
     def test_a_change_is_found_and_repaired(
         self, bench: LinkBench, link: Attachment, other: Attachment, state: _State
