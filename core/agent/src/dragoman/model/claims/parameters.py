@@ -11,7 +11,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
-from functools import lru_cache
 from typing import TypeVar
 
 from dragoman.model.claims import link_plugins, policy
@@ -51,21 +50,13 @@ class Kind:
 
     @classmethod
     def of(
-        cls, type_: str, applies: Collection[str], own: Schema | None, *, in_place: bool, lists: Sequence[str] = ()
+        cls, type_: str, applies: frozenset[str], own: Schema | None, *, in_place: bool, lists: tuple[str, ...] = ()
     ) -> Kind:
         """Return the kind of a manager's devices.
 
         They also take ``linkPlugins``, unless the manager puts no link into pods (``in_place``), or has a parameter
         of its own with that name.
         """
-        # A plugin may have passed a set or a list, which cannot be a key of the cache.
-        return cls._of(type_, frozenset(applies), own, tuple(lists), in_place=in_place)  # type: ignore[arg-type]  # a class is hashable
-
-    @classmethod
-    @lru_cache(maxsize=128)  # every record needs its manager's kind
-    def _of(
-        cls, type_: str, applies: frozenset[str], own: Schema | None, lists: tuple[str, ...], *, in_place: bool
-    ) -> Kind:
         has_own_of_that_name = own is not None and link_plugins.KEY in schema.keys(own)
         if not in_place and not has_own_of_that_name:
             applies = applies | {link_plugins.KEY}
