@@ -74,6 +74,15 @@ def test_the_stream_holds_the_same_document_for_each_version_in_order() -> None:
     assert list(first)[:2] == ["kind", "apiVersion"]
 
 
+def test_a_plugins_subclass_of_str_is_written_as_text() -> None:
+    class Name(str):
+        __slots__ = ()
+
+    device = Device(driver="d", pool="p", name="nic0", network_data=NetworkData(interface_name=Name("net1")))
+    metadata = DeviceMetadata(name="c", namespace="n", uid="u", requests=(Request(name="r", devices=(device,)),))
+    assert b'"interfaceName": "net1"' in encode(metadata, ["v1beta1"])
+
+
 def test_absent_values_are_left_out() -> None:
     (document,) = [json.loads(encode(DeviceMetadata(requests=(Request(name="r"),)), ["v1beta1"]))]
     assert document == {

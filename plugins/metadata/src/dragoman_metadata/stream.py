@@ -31,8 +31,9 @@ class UnknownVersions(MetadataError):
 def encode(metadata: DeviceMetadata, versions: Sequence[str]) -> bytes:
     """Write the document once for each version (``v1beta1`` and the like), in that order."""
     document = _encode_document(metadata)
-    encoded = (msgspec.json.encode(document | {"apiVersion": f"{GROUP}/{version}"}) for version in versions)
-    return b"".join(msgspec.json.format(text, indent=2) + b"\n" for text in encoded)
+    texts = (json.dumps(document | {"apiVersion": f"{GROUP}/{version}"}, ensure_ascii=False) for version in versions)
+    # json would indent in pure Python, and msgspec would refuse a plugin's subclass of str.
+    return b"".join(msgspec.json.format(text.encode(), indent=2) + b"\n" for text in texts)
 
 
 def decode(content: bytes, where: str = "metadata", known: Sequence[str] = VERSIONS) -> DeviceMetadata:
