@@ -9,7 +9,7 @@ from dragoman_testkit.sandbox import kernel
 
 pytestmark = pytest.mark.variation
 
-NEED_NO_SETTINGS = {"metadata", "policy", "rdma"}
+NEED_NO_SETTINGS = {"metadata", "policy"}
 """These act on the devices of every manager."""
 
 
