@@ -227,7 +227,7 @@ async def test_rules_stay_in_force_through_a_rollback_and_a_second_upgrade(reque
 
 @each_release(*WITH_POLICY)
 async def test_an_upgrade_on_a_kernel_without_fib_keeps_or_starts_enforcement(request, release):
-    """0.1.2 has filtered the pod there. 0.1.3 has left it open, with tables that have no rules."""
+    """0.1.3 has left the pod open there, with tables that have no rules. The other releases have filtered it."""
 
     async def has_failed():
         return "PolicyNotLoaded" in await site.problems()
@@ -239,12 +239,12 @@ async def test_an_upgrade_on_a_kernel_without_fib_keeps_or_starts_enforcement(re
         await site.trial.start()
         await site.start(pod("db", DB))
         site.put(only_from("db"))
-        if release != V0_1_2:
+        if release == V0_1_3:
             await eventually(has_failed, "the release cannot load its rules")
         else:
             await site.expect(forbidden=flows(OUTSIDE, DB, 80))
 
         await Node(site, None).replace_agent(sys.executable, handover=True)
-        await site.expect(forbidden=flows(OUTSIDE, DB, 80), now=release == V0_1_2)
+        await site.expect(forbidden=flows(OUTSIDE, DB, 80), now=release != V0_1_3)
         site.put(policy("db", app("db") | {"ingress": [{"ports": [{"port": 80}]}]}))
         await site.expect(allowed=flows(OUTSIDE, DB, 80), forbidden=flows(OUTSIDE, DB, 81))
