@@ -53,6 +53,7 @@ def main() -> None:
     peer.add_argument("--dranet", type=Path, metavar="BINARY", help="compare it with this dranet instead")
     peer.add_argument("--multus", type=Path, metavar="FOLDER", help="or with the Multus and whereabouts in this folder")
     peer.add_argument("--slow-api", action="store_true", help="or measure how its slow API requests delay other pods")
+    bench.add_argument("--against", type=Path, metavar="PYTHON", help="with --dranet: measure that installation too")
     for name, what in _FORWARDED.items():
         words.add_parser(name, help=what)
     # What follows these words is for the program, also its --help and --.
@@ -90,7 +91,7 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
                 return multus.bench(given.multus)
             if given.slow_api:
                 return slow_api.bench()
-            return dranet.bench(given.dranet) if given.dranet else pods.bench()
+            return dranet.bench(given.dranet, given.against) if given.dranet else pods.bench()
         case _:
             return _forward(given.word, rest)
     return 0

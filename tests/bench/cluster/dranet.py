@@ -1,6 +1,7 @@
 """Dragoman beside dranet on one node: 16 pods at once, each taking a host link with a name and an address.
 
-Only one driver runs at a time, since each would react to the other's pods and links.
+Only one driver runs at a time, since each would react to the other's pods and links. They take many short turns,
+because a virtual machine's speed can halve within minutes.
 """
 
 from __future__ import annotations
@@ -24,8 +25,8 @@ from tests.cluster.harness.nodes.node import Node, fresh
 from tests.cluster.harness.tools import Failed
 
 PODS = 16
-WAVES = 5
-"""Measured waves of pods in each of a driver's two turns."""
+TURNS, WAVES = 8, 2
+"""How many turns each driver gets, and how many waves of pods are measured in each."""
 _ADDRESS = "192.0.2.10/24"
 _POLL_SECONDS, _START_TIMEOUT = 0.1, 120.0
 _SETTLE_SECONDS = 3.0
@@ -69,17 +70,21 @@ class Driver:
     waves: list[Wave] = field(default_factory=list)
 
 
-def bench(binary: Path) -> int:
-    """Measure both drivers and print the figures. Raises ``Failed`` if a pod lacks its link."""
+def bench(binary: Path, against: Path | None = None) -> int:
+    """Measure the drivers and print the figures. Raises ``Failed`` if a pod lacks its link.
+
+    ``against`` is the Python of another installation of Dragoman, which then runs in place of the second CDI layout.
+    """
     if not binary.is_file():
         raise Failed(f"{binary}: no such file; --dranet takes the path of a dranet binary")
     with fresh() as node:
-        case, ours, theirs = _set_up(node, binary.resolve())
-        for driver in (*ours, theirs, theirs, *reversed(ours)):  # this order cancels a steady drift of the machine
+        case, ours, theirs = _set_up(node, binary.resolve(), against)
+        # Every second round is reversed, which cancels a steady drift of the machine.
+        for driver in (*ours, theirs, theirs, *reversed(ours)) * (TURNS // 2):
             driver.part.start(node.spaces)
-            _wave(case, driver, 1)  # warms up
+            _wave(case, driver)  # starts its threads and connections
             for _ in range(WAVES):
-                driver.waves.append(_wave(case, driver, PODS))
+                driver.waves.append(_wave(case, driver))
                 sys.stderr.write(f"{driver.part.name}: {driver.waves[-1]}, load {os.getloadavg()[0]:.0f}\n")
             driver.part.end(signal.SIGTERM)
     figures = (each.compare(driver.part.name, driver.waves, theirs.waves) for driver in ours for each in _MEASURES)
@@ -87,7 +92,7 @@ def bench(binary: Path) -> int:
     return 0
 
 
-def _set_up(node: Node, binary: Path) -> tuple[Case, list[Driver], Driver]:
+def _set_up(node: Node, binary: Path, against: Path | None) -> tuple[Case, list[Driver], Driver]:
     links = (f"link add bench{n} up type veth peer name wire{n}\nlink set wire{n} up\n" for n in range(PODS))
     node.run("ip", "-batch", "-", stdin="".join(links))
     agents.install(node)
@@ -98,8 +103,11 @@ def _set_up(node: Node, binary: Path) -> tuple[Case, list[Driver], Driver]:
         "logging": {},
     }
     ours = []
-    for layout, setting in agents.CDI_LAYOUTS.items():
-        agent = agents.Agent(node, layout, settings | setting)
+    variants = {"default": {}, "other": {}} if against else agents.CDI_LAYOUTS
+    for name, setting in variants.items():
+        agent = agents.Agent(node, name, settings | setting)
+        if against and name == "other":
+            agent.part.command = [against.absolute(), *agent.part.command[1:]]
         del agent.part.env["PYTHONPATH"]  # the test suite's own device manager
         agent.start()  # writes its settings, credentials and bytecode
         agent.terminate()
@@ -107,7 +115,7 @@ def _set_up(node: Node, binary: Path) -> tuple[Case, list[Driver], Driver]:
     case = Case(node, None, "bench")
     case.open()
     theirs = Driver("dra.net", _dranet(node, binary), {"interface": {"name": "net1", "addresses": [_ADDRESS]}})
-    for driver in (ours[0], theirs):  # both layouts use one class and template
+    for driver in (ours[0], theirs):  # both variants use one class and template
         selectors = [{"cel": {"expression": f'device.driver == "{driver.name}"'}}]
         node.api.apply(objects.device_class(driver.name) | {"spec": {"selectors": selectors}})
         config = {"opaque": {"driver": driver.name, "parameters": driver.parameters}}
@@ -134,15 +142,15 @@ def _dranet(node: Node, binary: Path) -> Part:
     return node.parts["dranet"]
 
 
-def _wave(case: Case, driver: Driver, pods: int) -> Wave:
+def _wave(case: Case, driver: Driver) -> Wave:
     api, pid = case.api, driver.part.pid
     assert pid, f"{driver.name} runs"
     case.until(lambda: _published(case, driver) == PODS, f"{driver.name} publishes {PODS} devices")
-    names = [f"pod-{number}" for number in range(pods)]
+    names = [f"pod-{number}" for number in range(PODS)]
     claim, script = objects.of_template(driver.name, "net"), f"ip address show net1 2>&1; {objects.FOREVER}"
     cpu, machine, began = process.cpu_seconds(pid), process.machine_cpu_seconds(), time.perf_counter()
     case.create(*(objects.pod(name, claim, script=script, dnsPolicy="Default") for name in names))
-    starts = _starts(case, pods, began)
+    starts = _starts(case, PODS, began)
     machine = process.machine_cpu_seconds() - machine
     time.sleep(_SETTLE_SECONDS)
     memory = process.memory(pid).rss
@@ -152,7 +160,7 @@ def _wave(case: Case, driver: Driver, pods: int) -> Wave:
     api.request("DELETE", api.path("Pod"))
     case.until(lambda: not api.list("ResourceClaim") and not api.list("Pod"), "pods and claims are gone")
     time.sleep(_SETTLE_SECONDS)
-    return Wave(max(starts), middle(starts), machine, 1000 * (process.cpu_seconds(pid) - cpu) / pods, memory)
+    return Wave(max(starts), middle(starts), machine, 1000 * (process.cpu_seconds(pid) - cpu) / PODS, memory)
 
 
 def _starts(case: Case, pods: int, began: float) -> list[float]:
