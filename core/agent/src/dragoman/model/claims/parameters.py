@@ -50,7 +50,7 @@ class Kind:
 
     @classmethod
     def of(
-        cls, type_: str, applies: frozenset[str], own: Schema | None, *, in_place: bool, lists: tuple[str, ...] = ()
+        cls, type_: str, applies: Collection[str], own: Schema | None, *, in_place: bool, lists: Sequence[str] = ()
     ) -> Kind:
         """Return the kind of a manager's devices.
 
@@ -59,8 +59,9 @@ class Kind:
         """
         has_own_of_that_name = own is not None and link_plugins.KEY in schema.keys(own)
         if not in_place and not has_own_of_that_name:
-            applies = applies | {link_plugins.KEY}
-        return cls(type=type_, applies=applies, own=own, request_lists=lists)
+            applies = {*applies, link_plugins.KEY}
+        # A plugin may have passed a set or a list, and a kind must be hashable.
+        return cls(type=type_, applies=frozenset(applies), own=own, request_lists=tuple(lists))
 
     @property
     def keys(self) -> frozenset[str]:
