@@ -84,6 +84,8 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
 
             record.record()
         case "bench":
+            if given.against and not given.dranet:
+                raise Failed("--against works only with --dranet")
             _quietly()
             from tests.bench.cluster import dranet, multus, pods, slow_api  # noqa: PLC0415  # see _quietly
 
