@@ -25,7 +25,8 @@ _NEIGHBOUR_STATE = slice(24, 26)
 _PROTO_KERNEL, _TYPE_UNICAST, _NUD_PERMANENT = 2, 1, 0x80
 _RTA_METRICS, _RTA_MULTIPATH = 8, 9
 _FRA_PROTOCOL = 21
-_SCOPE_LINK = 253
+SCOPE_LINK = 253
+"""An address with this scope, or a higher one, is valid only on its link."""
 
 
 def is_ip(message: bytes) -> bool:
@@ -35,7 +36,7 @@ def is_ip(message: bytes) -> bool:
 
 def is_routable_address(message: bytes) -> bool:
     """Return whether an address is valid beyond its link."""
-    return message[_ADDRESS_SCOPE] < _SCOPE_LINK
+    return message[_ADDRESS_SCOPE] < SCOPE_LINK
 
 
 def is_default_route(message: bytes) -> bool:

@@ -13,7 +13,6 @@ from collections.abc import Iterable
 
 from dragoman_kit.netlink import Entry, Netlink, _prefilters, nlattr
 
-_SCOPE_LINK = 253
 _AF_INET, _IFLA_INET_CONF = 2, 1
 _ARP_SETTINGS = {
     18: 2,  # arp_announce=2: in a request, prefer a source address of the sending link
@@ -24,7 +23,7 @@ _ARP_SETTINGS = {
 
 def is_routable(address: Entry) -> bool:
     """Return whether an address is valid beyond its link."""
-    return bool(address["scope"] < _SCOPE_LINK)
+    return bool(address["scope"] < _prefilters.SCOPE_LINK)
 
 
 def subnet(address: Entry) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
