@@ -63,9 +63,11 @@ RELEASES = (
     Release("b2809ea5", devices=11, links=10),
     Release("53786968", devices=11, links=10),
     Release("50aeabf2", devices=11, links=10),
+    Release("f3837b56", devices=11, links=10),
 )
 SINCE_0_1_1, SINCE_0_1_2, SINCE_0_1_3 = RELEASES[1:], RELEASES[2:], RELEASES[3:]
 SINCE_0_1_4, SINCE_0_1_5, SINCE_0_1_7 = RELEASES[4:], RELEASES[5:], RELEASES[7:]
+SINCE_0_1_8 = RELEASES[8:]
 POLICIES = tuple(Release(f"{release}/policy", devices=7, links=7) for release in SINCE_0_1_2)
 """The nodes of ``recorders/policy.py``."""
 WITH_OPTIONS = tuple(Release(f"{release}/options", devices=2, links=2) for release in SINCE_0_1_3)
@@ -75,6 +77,8 @@ NETWORKS = tuple(Release(f"{release}/networks", devices=7, links=6) for release 
 """The nodes of ``recorders/networks.py``."""
 GUESTS = tuple(Release(f"{release}/guests", devices=2, links=2) for release in SINCE_0_1_5)
 """The nodes of ``recorders/guests.py``."""
+NETWORK_OBJECTS = tuple(Release(f"{release}/network-objects", devices=5, links=5) for release in SINCE_0_1_8)
+"""The nodes of ``recorders/network_objects.py``."""
 
 
 def with_uid_of(body):

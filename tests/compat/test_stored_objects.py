@@ -21,6 +21,7 @@ from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.integration.conftest import api  # noqa: F401 - a fixture
 from tests.compat.stored import (
     GUESTS,
+    NETWORK_OBJECTS,
     NETWORKS,
     POLICIES,
     RELEASES,
@@ -35,7 +36,7 @@ from tests.objects.addresses import NODES, node_object
 CRDS = Path(__file__).parents[2] / "deploy/crds"
 
 
-@pytest.mark.parametrize("stored", RELEASES + POLICIES + NETWORKS + GUESTS, ids=str)
+@pytest.mark.parametrize("stored", RELEASES + POLICIES + NETWORKS + GUESTS + NETWORK_OBJECTS, ids=str)
 def test_each_is_valid_under_todays_crd(stored):
     """CEL rules are not evaluated. A field that the API server would prune is missed by the listing of names."""
     for body in (each for each in stored.objects if each["apiVersion"].startswith("dragoman.dev/")):

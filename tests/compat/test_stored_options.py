@@ -11,7 +11,7 @@ import pytest
 from dragoman_testkit.sysfs import write_files
 from dragoman_testkit.waiting import eventually
 from plugins.rdma.tests import simulated_node
-from tests.compat.commits import LAST, V0_1_3, V0_1_4, V0_1_5, V0_1_6
+from tests.compat.commits import LAST, V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7
 from tests.compat.recorders.options import OPTIONS, PODS, run_pods, wired_node
 from tests.compat.releases import each_release
 from tests.compat.stored import TRAFFIC_CLASSES, WITH_OPTIONS, edited_copy, restore
@@ -64,7 +64,7 @@ async def test_pods_start_from_the_stored_state_with_the_cdi_ids_that_the_kubele
 @pytest.mark.kernel
 @pytest.mark.nftables
 @pytest.mark.asyncio(loop_scope="session")
-@each_release(V0_1_3, V0_1_4, V0_1_5, V0_1_6, LAST)
+@each_release(V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7, LAST)
 async def test_running_pods_are_taken_over(released_python):
     async with wired_node(podUid=str(uuid.uuid4()), **OPTIONS) as trial:
         old = trial.agent

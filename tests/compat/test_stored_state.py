@@ -34,6 +34,7 @@ from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sriov import SimulatedCard
 from tests.compat.stored import (
     GUESTS,
+    NETWORK_OBJECTS,
     NETWORKS,
     POLICIES,
     RELEASES,
@@ -60,7 +61,7 @@ def pod():
     ("file", "counts"),
     [
         pytest.param(each.node, (each.devices, each.links), id=f"{each}-node")
-        for each in RELEASES + POLICIES + WITH_OPTIONS + NETWORKS + GUESTS
+        for each in RELEASES + POLICIES + WITH_OPTIONS + NETWORKS + GUESTS + NETWORK_OBJECTS
     ]
     + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES]
     + [pytest.param(each.path("bond.db"), (3, 3), id=f"{each}-bond") for each in SINCE_0_1_2],
