@@ -18,7 +18,7 @@ def lock(file: str, requirements: Sequence[str], *options: str) -> None:
     """Resolve the requirements for every platform. Versions that the file already has are kept if they fit."""
     # The requirements format, unlike uv.lock and pylock.toml, records no URL of the index that was asked.
     command = [sys.executable, "-m", "uv", "pip", "compile", "-", "--quiet", f"--output-file={file}", *options]
-    command += ["--universal", "--python-version=3.11", "--generate-hashes", "--only-binary=:all:", "--no-annotate"]
+    command += ["--universal", "--python-version=3.15", "--generate-hashes", "--only-binary=:all:", "--no-annotate"]
     command += ["--custom-compile-command=tox run -e lock"]
     subprocess.run(command, input="\n".join(requirements), text=True, cwd=distributions.WORKSPACE, check=True)  # noqa: S603 - the caller's own options
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # /// script
-# requires-python = ">=3.11"
-# dependencies = ["grpcio-tools==1.85.1"]
+# requires-python = ">=3.15"
+# dependencies = ["grpcio-tools==1.86.1"]
 # ///
 """Generate the Python modules and their stubs beside every ``_proto/*.proto`` of the workspace.
 
