@@ -3,8 +3,6 @@
 It sets what each environment installs, and adds an environment ``isolated-<plugin>`` that tests one plugin alone.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 

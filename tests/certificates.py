@@ -1,7 +1,5 @@
 """Throw-away certificates, made with ``openssl``."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Certificates and answers of a server, with what a client makes of each. It runs against ours and against kubectl."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import ssl

@@ -1,7 +1,5 @@
 """Disks that are really full or stalled. They need a mount namespace in which the test may mount."""
 
-from __future__ import annotations
-
 import ctypes
 import itertools
 import os

@@ -4,8 +4,6 @@ A fork is a real process, with the caller's network namespace, folder and enviro
 and shares its hash seed with the other forks, so a test about starting needs a new interpreter.
 """
 
-from __future__ import annotations
-
 import asyncio
 import atexit
 import contextlib

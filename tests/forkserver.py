@@ -4,8 +4,6 @@ A request is one byte with four descriptors: a connection, standard output, stan
 The connection then carries a ``Request`` as JSON, and two lines back: the process ID, and later the exit code.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ctypes
 import gc

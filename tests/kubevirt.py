@@ -4,8 +4,6 @@ A network namespace stands for the guest, and a veth pair for its tap. The guest
 KubeVirt's DHCP server would give it. On a kernel without dummy links, the placeholder is an empty bridge.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import subprocess

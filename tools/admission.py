@@ -12,8 +12,6 @@ Other checks are restated below; tests/cluster/daemonset/test_admission.py compa
 ``config check``.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import json
 from collections.abc import Iterable, Iterator, Mapping

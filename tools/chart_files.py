@@ -4,8 +4,6 @@ Keys and types of ``settings`` come from the settings classes. Their value check
 tests/workspace/test_chart_schema.py compares the verdicts with those of ``config check``.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from fnmatch import fnmatchcase

@@ -3,8 +3,6 @@
 ``tools/docs.py`` writes them to ``deploy/crds``.
 """
 
-from __future__ import annotations
-
 import json
 
 import yaml

@@ -5,8 +5,6 @@ A part stands between ``<!-- generated: <name or path> -->`` and ``<!-- end -->`
 rewrites the parts; with ``--check`` nothing is written, and the exit code is 1 if a page differs.
 """
 
-from __future__ import annotations
-
 import argparse
 import ast
 import dataclasses
@@ -16,6 +14,7 @@ import inspect
 import re
 import sys
 import textwrap
+from annotationlib import Format, get_annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from types import ModuleType
@@ -103,19 +102,20 @@ def hooks_page(module: ModuleType) -> str:
 def request_of(spec: Callable[..., Any]) -> type | None:
     """Return the class of a hook's request, or None if it takes none."""
     parameter = inspect.signature(spec).parameters.get("request")
-    return getattr(dragoman_hookspecs, parameter.annotation) if parameter else None
+    return parameter.annotation if parameter else None
 
 
 def chapter(spec: Callable[..., Any]) -> str:
     """Describe one hook: its signature, what it does, its answers to the ``_QUESTIONS``, and its request."""
     request = request_of(spec)
     parameters = f"self, request: {request.__name__}" if request else "self"
+    result = get_annotations(spec, format=Format.STRING)["return"]
     purpose, answers = answers_of(inspect.getdoc(spec) or "")
 
     lines = [
         f"## `{spec.__name__}`\n",
         "```python",
-        f"def {spec.__name__}({parameters}) -> {inspect.signature(spec).return_annotation}: ...",
+        f"def {spec.__name__}({parameters}) -> {result}: ...",
         "```\n",
     ]
     lines += [f"{purpose}\n", *(f"- *{question}*: {answer}" for question, answer in answers), ""]

@@ -3,12 +3,11 @@
 A field's meaning is the docstring that follows the field. A class describes every field or none.
 """
 
-from __future__ import annotations
-
 import ast
 import dataclasses
 import inspect
 import itertools
+from annotationlib import Format, get_annotations
 from typing import Any
 
 from dragoman_hookspecs import Parameters, json_key
@@ -22,9 +21,13 @@ def describe(kind: type) -> str:
     if meanings and missing:
         raise ValueError(f"{kind.__name__} gives no meaning for {', '.join(missing)}: add a docstring below each field")
 
+    types: dict[str, str] = {}
+    for base in reversed(kind.__mro__):
+        types |= get_annotations(base, format=Format.STRING)
+
     columns = {
         "field": [f"`{field.name}`" for field in fields],
-        "type": [f"`{field.type}`" for field in fields],
+        "type": [f"`{types[field.name]}`" for field in fields],
         "default": [_default(field) for field in fields],
         "meaning": [meanings.get(field.name, "") for field in fields],
     }

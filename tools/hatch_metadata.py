@@ -1,7 +1,5 @@
 """A Hatch build hook that makes the root project depend on every distribution of the workspace."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import tomllib

@@ -3,8 +3,6 @@
 Arguments go to ``uv pip compile``, such as ``--upgrade``.
 """
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Sequence

@@ -10,8 +10,6 @@ is missing, or has no ``.proto`` any more. Only messages are generated: both the
 their methods in the service descriptors. The compiler is pinned above, because its output changes with its version.
 """
 
-from __future__ import annotations
-
 import argparse
 import importlib.metadata
 import re

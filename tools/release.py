@@ -1,7 +1,5 @@
 """Builds a release into dist/, and runs the demo from its wheels. docs/development/releasing.md lists the files."""
 
-from __future__ import annotations
-
 import argparse
 import functools
 import hashlib

@@ -1,7 +1,5 @@
 """Draws the README's picture of ``dragoman explain`` for ``tools/docs.py``: the real output for an example, as SVG."""
 
-from __future__ import annotations
-
 import html
 import re
 import subprocess

@@ -5,8 +5,6 @@ An *entry* is the schema of one setting. Its *spellings* are the ways in which u
 ``60`` or ``1m``.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import enum
 import functools

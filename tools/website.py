@@ -5,8 +5,6 @@ The pages are written for GitHub. This copies them to a source folder and adds w
 folders, a page for each linked file or folder, and the API reference.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

@@ -4,8 +4,6 @@ Those are the ``pyproject.toml`` files, ``.importlinter``, the chart's version, 
 plugins, and the module ``dragoman.standard.plugins``. ``tools/docs.py`` writes the results.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping

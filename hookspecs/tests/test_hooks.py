@@ -1,7 +1,5 @@
 """The contracts themselves: every hook answers the same questions, in the same order, and takes one frozen request."""
 
-from __future__ import annotations
-
 import dataclasses
 import inspect
 import re
@@ -43,7 +41,7 @@ def test_a_hook_is_a_plain_function_with_one_frozen_request_or_none(name: str) -
     assert len(parameters) <= 1
     for parameter in parameters:
         assert parameter.name == "request"
-        assert parameter.annotation == request_of(name)
+        assert parameter.annotation is getattr(api, request_of(name))
         assert getattr(api, request_of(name)).__dataclass_params__.frozen
 
 

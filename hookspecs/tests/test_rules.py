@@ -1,7 +1,5 @@
 """The pure rules for names and values, against what the kernel and the API say of them."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_hookspecs import rules

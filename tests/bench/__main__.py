@@ -3,8 +3,6 @@
 Exit code 0 if everything could be measured, whatever the verdicts; 1 if something could not; 2 where nothing can be.
 """
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import json

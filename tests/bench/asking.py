@@ -1,7 +1,5 @@
 """API requests in the life of a claim."""
 
-from __future__ import annotations
-
 from dragoman.nri._proto import nri_pb2 as pb
 from tests.bench.attaching import network, sandbox, tell
 from tests.bench.figures import Figure

@@ -1,7 +1,5 @@
 """Attach over NRI, against the bare netlink calls, in turn."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

@@ -4,8 +4,6 @@ For each link the operations of the agent: found, moved by descriptor and rename
 up, given its address and its route. Sockets are opened once for a pod.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import os
 import socket

@@ -1,7 +1,5 @@
 """The agent's CPU time for one pod on a busy node, against that on an empty one."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -1,7 +1,5 @@
 """Measure ``dragoman controller``, with all installed controllers, against the embedded API server with many Nodes."""
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import json

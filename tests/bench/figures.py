@@ -1,7 +1,5 @@
 """Figures with their goals, and the table of them."""
 
-from __future__ import annotations
-
 import math
 import random
 import statistics

@@ -1,7 +1,5 @@
 """The sandbox node as the benchmark leads it: claims without a scheduler, calls without a kubelet in between."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 import uuid

@@ -1,7 +1,5 @@
 """Prepare over the DRA socket."""
 
-from __future__ import annotations
-
 from tests.bench.figures import Figure, middle, percentile
 from tests.bench.node import BenchNode
 

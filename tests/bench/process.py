@@ -1,7 +1,5 @@
 """What the kernel says of a process (proc(5))."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import time

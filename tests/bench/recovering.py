@@ -1,7 +1,5 @@
 """A node full of prepared claims: what the engine and a start of the agent take to recover them."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from pathlib import Path

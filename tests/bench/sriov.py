@@ -1,7 +1,5 @@
 """``python -m tests.bench.sriov``: how the CPU time of an SR-IOV scan grows with the number of VFs, on a fake sysfs."""
 
-from __future__ import annotations
-
 import statistics
 import sys
 import tempfile

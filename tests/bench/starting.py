@@ -1,7 +1,5 @@
 """Start to registered, and what the agent takes while it has nothing to do."""
 
-from __future__ import annotations
-
 from tests.bench import process
 from tests.bench.figures import Figure, middle
 from tests.bench.node import BenchNode

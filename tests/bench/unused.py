@@ -1,7 +1,5 @@
 """What the standard plugins cost a node that uses only macvlan, against an agent in which they are blocked."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ As in the comparison with dranet, the pod takes a veth link of the host, with a 
 the scans and reports that the claim causes. Unlike times, they hardly depend on the machine.
 """
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 from collections import Counter

@@ -1,7 +1,5 @@
 """Cause seeded random faults on three real nodes under pod churn, and check the kernels and the API meanwhile."""
 
-from __future__ import annotations
-
 import argparse
 import itertools
 import logging

@@ -1,7 +1,5 @@
 """Faults of one API server among two, which the other should hide. Each yields whether the cluster has two."""
 
-from __future__ import annotations
-
 import contextlib
 import signal
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Checks a cluster from outside while the workload runs. It reads kernels, files and the API, and asks no agent."""
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import math

@@ -1,7 +1,5 @@
 """The rules that need memory: stable addresses and destroyed borrowed links."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator
 

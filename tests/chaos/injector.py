@@ -1,7 +1,5 @@
 """Causes the faults of a schedule on a cluster, each in a thread of its own."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import logging

@@ -1,7 +1,5 @@
 """The chart's values for the workload."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from tests.chaos.checker import NAMESPACE

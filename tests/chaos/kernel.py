@@ -1,7 +1,5 @@
 """Reads a node from outside, through /proc and iproute2: its containers, network namespaces, links and files."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """A function that is called again and again in a thread."""
 
-from __future__ import annotations
-
 import logging
 import threading
 from collections.abc import Callable

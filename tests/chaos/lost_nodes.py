@@ -1,7 +1,5 @@
 """The loss of a node, handled by hand as maintain-nodes.md says or by a fencing operator, and its return."""
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import time

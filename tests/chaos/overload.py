@@ -4,8 +4,6 @@ A FlowSchema sends the requests of Dragoman's service accounts to a priority lev
 runs one request at a time, so the harness keeps one running on each server. Watches that are open go on.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 from http import HTTPStatus

@@ -1,7 +1,5 @@
 """Bugs to plant in a copy of the sources, which shows that the checker finds real ones."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Set
 from dataclasses import dataclass

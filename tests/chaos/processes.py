@@ -1,7 +1,5 @@
 """Signals for Dragoman's processes on the nodes."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal

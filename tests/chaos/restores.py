@@ -4,8 +4,6 @@ Other faults come between the two, but none overlaps them: an agent that is down
 nodes from assigning its pods' addresses.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import logging

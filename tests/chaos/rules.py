@@ -1,7 +1,5 @@
 """The checker's rules, as pure functions of what was read from the kernels and the API server."""
 
-from __future__ import annotations
-
 import ipaddress
 import json
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """One chaos run: install, cause faults under churn, let the cluster recover, and check that nothing is left."""
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import shutil

@@ -1,7 +1,5 @@
 """The faults of a run, as a pure function of its seed."""
 
-from __future__ import annotations
-
 import itertools
 import random
 from collections.abc import Iterator

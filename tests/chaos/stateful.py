@@ -1,7 +1,5 @@
 """A StatefulSet with stable addresses, whose pods are recreated on whichever node the scheduler picks."""
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import threading

@@ -1,7 +1,5 @@
 """Keeps a machine running as systemd would, except for what faults hold down."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import logging

@@ -1,7 +1,5 @@
 """One forbidden and one allowed flow, from the switch to the pod that stays on each node and to annotated pods."""
 
-from __future__ import annotations
-
 import contextlib
 from collections import Counter
 from collections.abc import Iterator

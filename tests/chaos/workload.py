@@ -1,7 +1,5 @@
 """Pod churn on every node, over all kinds of device that need no hardware. It needs ``installation.values``."""
 
-from __future__ import annotations
-
 import contextlib
 import http
 import itertools

@@ -1,7 +1,5 @@
 """``python -m tests.cluster``: a cluster to play with, kept until it is taken down."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import signal

@@ -1,7 +1,5 @@
 """One node for the session, a namespace for each test. Collected only where it is named: ``pytest tests/cluster``."""
 
-from __future__ import annotations
-
 import itertools
 import os
 from collections.abc import Generator, Iterator

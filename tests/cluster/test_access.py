@@ -1,7 +1,5 @@
 """What ``deploy/`` gives the agent's account is enough for its work, as the other tests show, and not more."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

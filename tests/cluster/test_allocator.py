@@ -1,7 +1,5 @@
 """The allocator library against the node's real scheduler."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests import extended

@@ -1,7 +1,5 @@
 """The API server away, forgetful, or of another opinion: what is prepared goes on, the rest is told later."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import threading

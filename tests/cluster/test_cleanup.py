@@ -1,7 +1,5 @@
 """Pods that end in unkind ways leave nothing: no sandbox, no file, no device, and every link of the host is back."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """``dragoman controller``: it answers requests of our own kind, and the cluster's where nobody else does."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """``dragoman explain`` on the cluster: the true reason, which is the one that has to be put right."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from dataclasses import replace

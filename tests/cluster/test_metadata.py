@@ -1,7 +1,5 @@
 """What a container is told of its devices, read as a workload reads it."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

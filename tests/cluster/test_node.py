@@ -1,7 +1,5 @@
 """A node leaves nothing on the machine, however it ends, and takes ready programs as they are."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """What is free in pools: the cluster's own controller, the library and the command say the same."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """What the agent's account may do is what ``deploy/`` grants, and what is missing is told and waited for."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 

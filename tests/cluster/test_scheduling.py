@@ -1,7 +1,5 @@
 """Which device the scheduler gives to whom: by pool, by health, by what is published now, and with a reason if none."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """What others read of a claim's devices: its status, the pod's, events, and the kubelet's pod-resources socket."""
 
-from __future__ import annotations
-
 import json
 
 import grpc

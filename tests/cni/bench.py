@@ -1,7 +1,5 @@
 """Gives one network to a sandbox node's agent and to the CNI plugins, each in a pod of that node."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

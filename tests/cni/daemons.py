@@ -1,7 +1,5 @@
 """Runs Debian's VPN and routing daemons in a pod, and their peers on the machines around it."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import subprocess

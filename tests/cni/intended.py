@@ -3,8 +3,6 @@
 plugins/multus/README.md lists each under its name, except those in ``UNNOTICED``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """The networks of the differential test, for the links of ``bench.cabled``."""
 
-from __future__ import annotations
-
 import itertools
 
 from tests.cni.bench import Case

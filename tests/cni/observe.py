@@ -1,7 +1,5 @@
 """Reads a pod's network, and its ports on the host, with iproute2. A fact is a key and a value, both text."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

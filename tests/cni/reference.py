@@ -1,7 +1,5 @@
 """Runs the CNI plugins of a network as Multus does."""
 
-from __future__ import annotations
-
 import contextlib
 import copy
 import json

@@ -1,7 +1,5 @@
 """``python -m tests.differential``: ask Kubernetes' own code and the library the same, and show where they differ."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

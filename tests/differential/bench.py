@@ -1,7 +1,5 @@
 """The library's time and memory, as parts of what Kubernetes' own code takes in the same run."""
 
-from __future__ import annotations
-
 import statistics
 import sys
 import tempfile

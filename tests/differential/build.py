@@ -4,8 +4,6 @@ With a cold build cache that takes some ten minutes. For the default release, a 
 that in common.
 """
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from pathlib import Path

@@ -4,8 +4,6 @@ Share ids are random, quantities in results are compared by value, and the wordi
 upstream leaves an order to a map, both answers are sorted.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """What needs Kubernetes' own code is collected only where it is named: ``pytest tests/differential``."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

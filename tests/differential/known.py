@@ -1,7 +1,5 @@
 """What may differ, and why: faults of upstream by the number of their issue or change, and limits of the library."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """Programs that speak the batch protocol: one JSON object per line in, one per line out."""
 
-from __future__ import annotations
-
 import json
 import os
 import selectors

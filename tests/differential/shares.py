@@ -1,7 +1,5 @@
 """How worlds come out, by upstream's answer: a suite of trivial worlds would prove little."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

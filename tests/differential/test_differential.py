@@ -1,7 +1,5 @@
 """The library answers as Kubernetes' own code does, in worlds that put its rules to the test."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

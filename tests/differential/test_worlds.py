@@ -1,7 +1,5 @@
 """What the comparison itself rests on: worlds that can be had again, and a comparer that sees what differs."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from fractions import Fraction
 

@@ -1,7 +1,5 @@
 """Many worlds, asked of both programs side by side."""
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from collections.abc import Iterable

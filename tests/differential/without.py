@@ -1,7 +1,5 @@
 """Worlds with one rule's matter taken out: where no answer changes then, the worlds never put that rule to the test."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from copy import deepcopy
 

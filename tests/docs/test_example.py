@@ -1,7 +1,5 @@
 """The examples of the guides, as ``dragoman new-plugin`` writes them: they install, keep their contracts, and run."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import shlex

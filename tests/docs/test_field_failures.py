@@ -1,7 +1,5 @@
 """The page of failures in the field names tests that exist."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path

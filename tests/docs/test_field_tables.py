@@ -1,7 +1,5 @@
 """The tables of fields in the hook reference. ``tox run -e generated`` renders the real ones."""
 
-from __future__ import annotations
-
 import runpy
 from dataclasses import dataclass
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The programs in the guides of docs/extend, besides the example projects, do what the pages say of them."""
 
-from __future__ import annotations
-
 import re
 import threading
 from pathlib import Path

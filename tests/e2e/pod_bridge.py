@@ -1,7 +1,5 @@
 """A third-party manager that builds a bridge in the pod, over other requests of the claim."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -5,8 +5,6 @@ The file ``script.json`` beside its state says how each hook behaves: ``block`` 
 reported: state, message, timeout. ``problems`` lists reason and message of each problem to report.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import time

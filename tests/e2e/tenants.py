@@ -4,8 +4,6 @@ Each rule is the narrowest that the controller accepts for its definition, so wh
 outside it. A tenant has links and addresses of its own, so that many can share a node.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """API server failures: deleted slices, dropped watches, rejected requests, outages."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """Claims in all shapes that the API allows, from the API server into the pod and back."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import sys

@@ -1,7 +1,5 @@
 """The node's folders are wiped, removed, full or stalled."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import shutil

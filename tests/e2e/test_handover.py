@@ -1,7 +1,5 @@
 """Two agents on one node, as in a rolling update: one is active, and the node is served all the time."""
 
-from __future__ import annotations
-
 import asyncio
 import uuid
 from pathlib import Path

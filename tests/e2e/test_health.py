@@ -1,7 +1,5 @@
 """Health on its way from a manager to the kubelet and the scheduler."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 
 import pytest

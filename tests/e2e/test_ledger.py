@@ -1,7 +1,5 @@
 """The ledger: lost, of a newer release, or of another driver name."""
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 import signal

@@ -1,7 +1,5 @@
 """Workloads change their links, and other programs create links with our names."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_kit.netlink import Netlink

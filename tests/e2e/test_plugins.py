@@ -1,7 +1,5 @@
 """Misbehaving third-party plugins do not affect the agent or other plugins."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import AsyncIterator
 

@@ -1,7 +1,5 @@
 """Runtime failures: NRI gone, plugins dropped, events lost or repeated."""
 
-from __future__ import annotations
-
 from functools import partial
 
 import pytest

@@ -1,7 +1,5 @@
 """Settings that change while the agent runs, and how the commands show them."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import signal

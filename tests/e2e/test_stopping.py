@@ -1,7 +1,5 @@
 """Graceful shutdown leaves everything in place for the next agent."""
 
-from __future__ import annotations
-
 import json
 import signal
 

@@ -1,7 +1,5 @@
 """Third-party distributions, installed in a folder that is only on the agent's path."""
 
-from __future__ import annotations
-
 import json
 import os
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Drives and inspects a sandbox node for end-to-end tests."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import signal

@@ -1,7 +1,5 @@
 """Creates nodes in a private network namespace with an uplink."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from concurrent.futures import ThreadPoolExecutor

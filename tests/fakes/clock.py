@@ -1,7 +1,5 @@
 """Virtual time for tests of the engine: nothing waits, and every waiter wakes in the order of its deadline."""
 
-from __future__ import annotations
-
 import asyncio
 import heapq
 import itertools

@@ -1,7 +1,5 @@
 """In-memory fakes of the cluster: claims, status, events and pod resources."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import replace

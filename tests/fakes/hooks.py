@@ -8,8 +8,6 @@ left behind, and every call is recorded in order. Failures and delays are script
     gate = hooks.hold("attach_device")      # the call waits until gate.set()
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field

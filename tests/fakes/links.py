@@ -3,8 +3,6 @@
 The kernel itself is tested elsewhere; here a link is a name and an identity, and a namespace a set of interface names.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Sequence
 

@@ -9,8 +9,6 @@ node = node.restart()      # a new run of the agent over the same disk and the s
 node.close()               # in the end, by any run
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """An API server's slices of one node, in memory."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Gives the agent's SR-IOV manager a simulated card that lives in the test's process, where rows can break it."""
 
-from __future__ import annotations
-
 import asyncio
 import pickle
 import socket

@@ -1,7 +1,5 @@
 """Options, fixtures and the summary of times. Collected only where it is named: ``pytest tests/faults``."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from dragoman.kubelet.environment import prepare_environment

@@ -1,7 +1,5 @@
 """The call of containerd's CRI socket that reports its CDI settings. The sandbox's runtime has no CRI."""
 
-from __future__ import annotations
-
 import json
 
 import grpc

@@ -1,7 +1,5 @@
 """A row of the table, and the check that every row gets."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

@@ -1,7 +1,5 @@
 """The sandbox node on which the rows run. It has the product's default intervals, so that the times are real."""
 
-from __future__ import annotations
-
 import signal
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager

@@ -1,7 +1,5 @@
 """Shows the agent or the controller as a pod of the chart, with the status that a kubelet would report for it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

@@ -1,7 +1,5 @@
 """Agents and controllers that can be started in other namespaces."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import subprocess

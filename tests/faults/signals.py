@@ -1,7 +1,5 @@
 """Reads what an operator sees. Each function returns one line for each thing that its source reports as wrong."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

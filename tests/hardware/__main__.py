@@ -1,7 +1,5 @@
 """Run the contract suite on a real card. It asks before it changes anything, and restores the card afterwards."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import shutil
@@ -77,7 +75,7 @@ def _changes(manager: str, uses: Sequence[str]) -> Iterator[str]:
 def _confirm(card: Card) -> None:
     try:
         answer = input(f"No agent or network daemon may use {card} meanwhile. Continue? [y/N] ")
-    except (EOFError, KeyboardInterrupt):
+    except EOFError, KeyboardInterrupt:
         answer = ""
     if answer.strip().lower() not in ("y", "yes"):
         raise Refused("not confirmed; answer y, or pass --yes")

@@ -1,7 +1,5 @@
 """Finds the card that was named, and the reasons why it must not be touched. Nothing here changes anything."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import subprocess

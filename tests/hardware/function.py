@@ -1,7 +1,5 @@
 """Changes a NIC or VF behind its manager's back, and puts it back after each test, whatever the test left."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Collects the results and the card's facts, as Markdown that can be pasted into a bug report."""
 
-from __future__ import annotations
-
 import platform
 import struct
 from collections import Counter, defaultdict

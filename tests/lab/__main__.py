@@ -7,8 +7,6 @@ exec   run any command in it
 DRAGOMAN_LAB_KERNEL chooses Linux 5.10, 6.1 or 6.12 instead of the newest kernel.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

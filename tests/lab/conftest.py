@@ -1,7 +1,5 @@
 """Fixtures of the lab. Its tests are collected only by ``python -m tests.lab test``, and run only in the guest."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_testkit import objects

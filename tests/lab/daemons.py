@@ -3,8 +3,6 @@
 They see the guest's own network namespace. What they configured stays until the test's fixture resets the cards.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess

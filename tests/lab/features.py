@@ -4,8 +4,6 @@ A test marked ``needs(FEATURE)`` is skipped, with the feature's name, where the 
 kernel has every feature, so there the test fails instead: a broken probe must not hide tests.
 """
 
-from __future__ import annotations
-
 import platform
 import re
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The guest's network cards, and the commands with which tests change and inspect them."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import time

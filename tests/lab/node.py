@@ -1,7 +1,5 @@
 """The sandbox node of the lab: one agent for the whole session, on the guest's own links."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 import json

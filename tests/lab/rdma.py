@@ -4,8 +4,6 @@ The kernel deletes an ``rdma_rxe`` device when its link changes namespace. So th
 over /sys/class/infiniband attributes them to PCI functions. Character devices and netlink remain the kernel's own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path

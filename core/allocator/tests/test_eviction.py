@@ -1,7 +1,5 @@
 """Which pods a NoExecute taint evicts, and when."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Namespaces for the tests of the kit."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

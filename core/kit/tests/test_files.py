@@ -1,7 +1,5 @@
 """Files appear whole or not at all, and a crash leaves nothing for long."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Namespaces: named safely, entered and left, and no descriptor stays behind on any way."""
 
-from __future__ import annotations
-
 import os
 import socket
 import threading

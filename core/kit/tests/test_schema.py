@@ -1,7 +1,5 @@
 """Strict decoding: what is taken, what is refused and where, and that encoding is its inverse."""
 
-from __future__ import annotations
-
 import datetime as dt
 import enum
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """The contract suite finds what it is there to find."""
 
-from __future__ import annotations
-
 import os
 import threading
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The contract suite fails managers that break the contract, each in the test that is about it."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """What stayed open is told, and nothing else."""
 
-from __future__ import annotations
-
 import os
 
 from dragoman_testkit.descriptors import held

@@ -1,7 +1,5 @@
 """Kernel tests say why they do not run, and do not pass a machine that is there to check."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

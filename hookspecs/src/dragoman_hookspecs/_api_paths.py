@@ -1,7 +1,5 @@
 """Builds paths and selectors for the Kubernetes API, so that a name is never read as part of the URL's syntax."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Final

@@ -4,8 +4,6 @@ When the scheduler allocates a claim, it copies the "opaque" config entries of t
 claim's status. Each entry is for one driver, and for some or all of the claim's requests.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_hookspecs.allocations import JsonObject

@@ -1,7 +1,5 @@
 """The interface through which plugins reach the Kubernetes API server."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager

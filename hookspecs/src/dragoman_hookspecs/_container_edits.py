@@ -1,7 +1,5 @@
 """What a device adds to a container besides a link: device nodes, mounts and variables, in the terms of CDI."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Literal

@@ -4,8 +4,6 @@ A plugin registers functions, called explainers, in the hook ``register_explaine
 question (``ExplainSubject`` or ``ExplainStatus``), and shows the causes and facts that they return.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol

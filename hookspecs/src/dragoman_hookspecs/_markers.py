@@ -1,7 +1,5 @@
 """The decorators that mark a hook's specification and its implementations."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from types import ModuleType

@@ -1,7 +1,5 @@
 """The types of ``Controller.preview``, with which ``dragoman config diff`` asks a controller what a change would do."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any

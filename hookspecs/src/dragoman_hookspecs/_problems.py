@@ -1,7 +1,5 @@
 """``Problem``, with which plugins report what an operator should fix. ``dragoman status`` and events show it."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

@@ -7,8 +7,6 @@ A *lease* (``AddressLease``) stands for the addresses of one allocated device. C
 it to the hooks from the assignment of the addresses until their release.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 

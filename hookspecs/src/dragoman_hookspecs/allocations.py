@@ -8,8 +8,6 @@ The metadata ``class_only`` of a parameter lists the values that only a class ma
 stands for every value. With the metadata ``binding``, a claim cannot change a value that its class sets.
 """
 
-from __future__ import annotations
-
 import hashlib
 import ipaddress
 from collections.abc import Mapping, Sequence

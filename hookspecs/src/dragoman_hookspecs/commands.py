@@ -4,8 +4,6 @@ A ``Commands`` plugin extends the ``dragoman`` program, and needs one of these h
 registers functions, which the program calls later.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass

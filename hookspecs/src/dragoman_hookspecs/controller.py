@@ -3,8 +3,6 @@
 A ``Controller`` is a loop for the whole cluster, which ``dragoman controller`` runs. It needs ``run_controller``.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

@@ -6,8 +6,6 @@ An entry point in the group ``dragoman.plugins`` names a descriptor, or a tuple 
 effects. ``create(context, settings)`` returns the object whose methods, marked ``@hookimpl``, are the hooks.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields

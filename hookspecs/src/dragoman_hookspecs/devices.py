@@ -4,8 +4,6 @@ Field names and limits follow the ResourceSlice of resource.k8s.io/v1. When it p
 value that the API would reject, with a warning, so that other devices are not affected.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Errors that plugins raise and core understands. Any other exception is reported as a bug in the plugin."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 

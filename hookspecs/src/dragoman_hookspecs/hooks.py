@@ -1,7 +1,5 @@
 """The table of all hooks, for programs that load or test plugins. To read the hooks, start at ``manager``."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from dragoman_hookspecs import (

@@ -1,7 +1,5 @@
 """The nested objects among the common parameters: policy rules, VRF, neighbours, rate limits and ethtool settings."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

@@ -4,8 +4,6 @@ They start a plugin, stop it, and change its settings. All are optional, except 
 and ``stop`` unless it has ``observe_pod`` or ``container_variables``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any

@@ -13,8 +13,6 @@ common parameter set the same thing, the later write wins: the parameter overrid
 plugin's settings are invalid or its ``start`` fails, no link that needs the plugin enters a pod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any

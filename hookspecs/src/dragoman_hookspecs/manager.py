@@ -18,8 +18,6 @@ earlier hooks. Its *snapshot* is the state that a link had on the host before it
 the situations that an implementation must expect.
 """
 
-from __future__ import annotations
-
 import enum
 import threading
 from collections.abc import Callable, Mapping, Sequence

@@ -4,8 +4,6 @@ A ``NodeService`` runs in the agent, and no claim depends on it. It runs a serve
 looks at running pods with ``observe_pod``, or adds variables to their containers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

@@ -5,8 +5,6 @@ accept only a value's normal form, which can go to the kernel as it is. The modu
 such as a MAC address with hyphens, into that form.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import re
 

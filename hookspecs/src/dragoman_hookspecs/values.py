@@ -4,8 +4,6 @@ Annotate a field of settings or parameters with one of the types at the end, suc
 arrives normalised. Fields of type ``int``, ``float``, ``bool``, ``Literal`` and ``Enum`` need no annotation.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import json

@@ -4,8 +4,6 @@ A ``Writer`` writes files for each prepared claim, or reports a pod's networks. 
 ``remove_metadata``, unless ``report_pod`` is its only hook of this group.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """The dummy manager: the contract, and what is its own."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_dummy import Dummy, DummySettings, plugin

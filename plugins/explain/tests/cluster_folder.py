@@ -1,7 +1,5 @@
 """Small clusters as folders of YAML, and the command over them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """``kubectl dragoman`` becomes ``dragoman``, with the same arguments and exit code."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

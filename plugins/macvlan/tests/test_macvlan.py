@@ -1,7 +1,5 @@
 """The macvlan manager: the contract for devices and for shares, and what is its own."""
 
-from __future__ import annotations
-
 import socket
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 The file holds the delay in seconds, and may change. Not every kernel has netem.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import sys

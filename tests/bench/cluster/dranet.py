@@ -4,8 +4,6 @@ Only one driver runs at a time, since each would react to the other's pods and l
 because a virtual machine's speed can halve within minutes.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

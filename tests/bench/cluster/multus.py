@@ -4,8 +4,6 @@ Each has a node of its own, and they take turns, because a machine's speed drift
 machine, so that it includes the control plane and short-lived CNI programs: nothing else may run.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -3,8 +3,6 @@
 Nothing may be left of them, and nothing may have failed.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import sys

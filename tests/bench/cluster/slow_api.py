@@ -1,7 +1,5 @@
 """How a slow API server delays a pod without claims, through the pods whose status annotation the agent writes."""
 
-from __future__ import annotations
-
 import sys
 import time
 from datetime import datetime

@@ -1,7 +1,5 @@
 """A relay that measures how long the agent takes to answer the runtime."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import threading

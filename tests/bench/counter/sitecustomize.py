@@ -3,8 +3,6 @@
 Each line of the file ``BENCH_WORK_LOG`` has a kind of work and, after a tab, what was done.
 """
 
-from __future__ import annotations
-
 import functools
 import os
 import sys

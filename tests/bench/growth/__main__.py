@@ -4,8 +4,6 @@
 ``parse`` divides its CPU time by that of a Python process that only parses the input.
 """
 
-from __future__ import annotations
-
 import argparse
 import filecmp
 import json

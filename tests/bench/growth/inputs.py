@@ -1,7 +1,5 @@
 """Inputs of any size. Each function returns the objects of one file."""
 
-from __future__ import annotations
-
 import ipaddress
 import json
 import uuid

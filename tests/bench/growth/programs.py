@@ -1,7 +1,5 @@
 """Runs an installation's commands and its sandbox, and measures them."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

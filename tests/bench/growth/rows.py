@@ -1,7 +1,5 @@
 """What is measured. A row names a program, the shape of its input, and the small and the large size."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Callable, Iterable, Mapping, Sequence

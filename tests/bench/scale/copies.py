@@ -1,7 +1,5 @@
 """Copies of real objects under other names. They are made as text, so they follow whatever a release writes."""
 
-from __future__ import annotations
-
 import ipaddress
 import json
 import re

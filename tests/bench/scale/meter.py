@@ -1,7 +1,5 @@
 """Counts the bytes that one client gets from the API server, as they are on the wire."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import threading

@@ -4,8 +4,6 @@ The orders take turns in one cluster, so both meet the same load of the machine.
 nodes and starts a new scheduler.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence

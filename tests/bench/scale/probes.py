@@ -1,7 +1,5 @@
 """Measurements of the scheduler, of Dragoman's programs and of its commands. Each returns its figures by unit."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import math

@@ -3,8 +3,6 @@
 The real agent finds the cards in a fake sysfs, so pods are scheduled but never run.
 """
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

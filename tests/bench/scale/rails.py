@@ -1,7 +1,5 @@
 """A training cluster with eight VFs on each card: the scheduler in each order of devices, and Dragoman's programs."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterator
 from dataclasses import dataclass

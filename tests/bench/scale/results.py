@@ -1,7 +1,5 @@
 """The figures of all runs, saved as they come, and the targets that they are compared with."""
 
-from __future__ import annotations
-
 import json
 import math
 import statistics
@@ -99,7 +97,7 @@ class Results:
         for target in TARGETS:
             try:
                 figures.append(self._figure(target))
-            except (FileNotFoundError, KeyError):
+            except FileNotFoundError, KeyError:
                 missing.append(f"not measured: {target.name}\n")
         write_table(sys.stdout, figures)
         sys.stdout.writelines(missing)

@@ -3,8 +3,6 @@
 The agent and the controller are processes, so that no image is needed and each reaches the API server through a meter.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import shutil

@@ -1,7 +1,5 @@
 """Writes objects straight into etcd. The API server reads JSON there for every kind."""
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import http.client

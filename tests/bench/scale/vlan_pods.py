@@ -1,7 +1,5 @@
 """The networks of the shape ``vlans``, and copies of a running pod on all of them."""
 
-from __future__ import annotations
-
 import ipaddress
 import uuid
 from collections.abc import Iterator, Sequence

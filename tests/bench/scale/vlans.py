@@ -1,7 +1,5 @@
 """A cluster with many VLAN networks and 20 pods on each node, while whereabouts is still installed."""
 
-from __future__ import annotations
-
 import ipaddress
 import itertools
 import time

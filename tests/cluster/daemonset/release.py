@@ -1,7 +1,5 @@
 """The chart's release on the test node, behind the interface of the agent that runs as a plain process."""
 
-from __future__ import annotations
-
 import contextlib
 import copy
 import os

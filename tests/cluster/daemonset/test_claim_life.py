@@ -1,7 +1,5 @@
 """The life of a claim: its devices are in the pod from the first instruction on, and back on the node after it."""
 
-from __future__ import annotations
-
 import json
 
 from tests.cluster.harness.api import Object

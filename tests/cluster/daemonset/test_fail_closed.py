@@ -1,7 +1,5 @@
 """No container that names a device runs without it, whatever happens to the agent; then it starts by itself."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Callable, Iterator

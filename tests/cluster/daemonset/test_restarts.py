@@ -1,7 +1,5 @@
 """Agent, kubelet, runtime and node start again while pods run and start."""
 
-from __future__ import annotations
-
 import functools
 import time
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The API server, asked over HTTP: objects are JSON as it stands."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import json

@@ -1,7 +1,5 @@
 """A test's own namespace on the node, with the words that tests need."""
 
-from __future__ import annotations
-
 import contextlib
 import http
 from collections.abc import Callable

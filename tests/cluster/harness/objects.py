@@ -1,7 +1,5 @@
 """Objects as a user would write them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

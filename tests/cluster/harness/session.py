@@ -1,7 +1,5 @@
 """Nodes in a pytest session."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 from collections.abc import Iterator, Sequence

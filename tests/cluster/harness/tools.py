@@ -1,7 +1,5 @@
 """Programs of this machine, run to their end."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import subprocess

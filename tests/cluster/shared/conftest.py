@@ -1,7 +1,5 @@
 """The servers, kubelets and runtimes that have to behave alike."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The embedded API server in a thread, so that it is asked as the real one is."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import http.client

@@ -1,7 +1,5 @@
 """The kubelets that have to behave alike, and a driver that writes down what it is told."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import tempfile

@@ -1,7 +1,5 @@
 """An NRI plugin that does what a test says, and writes down what it was told."""
 
-from __future__ import annotations
-
 import contextlib
 import socket as unix
 import struct

@@ -3,8 +3,6 @@
 Claims are allocated by hand and pods bound by hand, so that neither scheduler nor slices matter.
 """
 
-from __future__ import annotations
-
 import abc
 import asyncio
 import re

@@ -1,7 +1,5 @@
 """A driver that does what a test says when a kubelet calls it, and writes down the calls."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The node's API server, asked as the embedded one is."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import ssl

@@ -1,7 +1,5 @@
 """The runtimes that have to behave alike: the fake in a thread, and the real one by itself on a node."""
 
-from __future__ import annotations
-
 import abc
 import asyncio
 import contextlib

@@ -1,7 +1,5 @@
 """Status of claims: a subresource, applied by map keys, held to the allocation."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What a slice may hold. Refusals name field and reason alike."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

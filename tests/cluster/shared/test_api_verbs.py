@@ -1,7 +1,5 @@
 """Discovery, verbs, preconditions, selectors."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

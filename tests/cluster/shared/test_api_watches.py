@@ -1,7 +1,5 @@
 """Watches: what they tell, from where on, and how they end."""
 
-from __future__ import annotations
-
 from tests.cluster.shared.wire import SLICES, Wire, slice_of
 
 _FUTURE = "99999999999"

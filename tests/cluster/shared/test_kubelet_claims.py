@@ -1,7 +1,5 @@
 """What a kubelet asks of a driver for the claims of pods, and what it makes of the answers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

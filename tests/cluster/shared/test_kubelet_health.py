@@ -1,7 +1,5 @@
 """How a kubelet follows the health of devices: which stream, and what the pod's status shows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """How a kubelet learns of a driver: sockets that come, go and come back, answers that it cannot use, its restart."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.cluster.harness.waiting import until

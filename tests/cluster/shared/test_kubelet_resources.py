@@ -1,7 +1,5 @@
 """What a kubelet tells of pods' devices on its pod-resources socket."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a runtime tells a plugin of NRI about sandboxes and containers, and what it makes of the answers."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """What a runtime does with plugins that are late, leave, come back or break its framing, and when it starts anew."""
 
-from __future__ import annotations
-
 import contextlib
 
 import pytest

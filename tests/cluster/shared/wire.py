@@ -1,7 +1,5 @@
 """An API server over HTTP with nothing in between: status and body of each answer, and the lines of a watch."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import itertools

@@ -1,7 +1,5 @@
 """A cluster whose last node is the lab's virtual machine."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from pathlib import Path

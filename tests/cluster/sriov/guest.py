@@ -1,7 +1,5 @@
 """The lab's virtual machine as a worker: the real kubelet and containerd, on cgroup v2 and emulated cards."""
 
-from __future__ import annotations
-
 import ipaddress
 import json
 import shlex

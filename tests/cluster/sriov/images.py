@@ -1,7 +1,5 @@
 """The images of the guest's pods, made without a registry."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import tempfile

@@ -1,7 +1,5 @@
 """The chart's release on the SR-IOV node, used as its administrator would: through the API server and Helm."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from typing import Any, TypeVar

@@ -1,7 +1,5 @@
 """Runs one scenario under the CNI plugins, release 0.1.4 and today's code, each in a new pod."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import subprocess

@@ -4,8 +4,6 @@ The kernel delivers most packets during the call that sends them, so a round end
 machine can then miss a flow, but never invents one. The caller therefore repeats the flows that it expects and misses.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import selectors

@@ -6,8 +6,6 @@
 3. What enters the workload's tunnel under the CNI plugins does so here, also after a link was lost and repaired.
 """
 
-from __future__ import annotations
-
 from ipaddress import ip_address, ip_network
 
 from tests.cni.flows.probe import Flow

@@ -1,7 +1,5 @@
 """Generates a pod's definitions and annotation from the keys that decide routing."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from random import Random
 

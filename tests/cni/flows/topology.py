@@ -5,8 +5,6 @@ one of its own addresses, and no machine forwards. So a flow works only if both 
 hop, as with NAT or a stateful firewall.
 """
 
-from __future__ import annotations
-
 import contextlib
 import subprocess
 from collections.abc import Iterator

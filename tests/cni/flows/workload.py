@@ -1,7 +1,5 @@
 """What a workload does to its pod's routes, as ``ip`` commands."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Iterable, Iterator
 

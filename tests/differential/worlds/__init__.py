@@ -1,7 +1,5 @@
 """Worlds: questions of every kind, which a seed and a number decide alone."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

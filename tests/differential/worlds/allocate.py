@@ -1,7 +1,5 @@
 """Worlds of one node, some claims to allocate, and whatever devices there are."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from tests.differential.worlds import effort, gates, held, pools, requests, rivals

@@ -1,7 +1,5 @@
 """Objects of resource.k8s.io that an API server accepts, in their v1 shape, with many fields set."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from copy import deepcopy
 

@@ -1,7 +1,5 @@
 """Worlds to measure by: each is one line, written piece by piece, for the biggest has 75 MB."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

@@ -4,8 +4,6 @@ Expressions are made by type, from the parts of the language and of the librarie
 are spoilt afterwards.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """Parts of CEL expressions; ``$B``, ``$I``, ``$S``, ``$L``, ``$Q`` and ``$V`` stand for one more, of that type."""
 
-from __future__ import annotations
-
 DOMAIN = "dra.example.com"
 OTHER = "shared.example.com"
 

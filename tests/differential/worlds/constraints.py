@@ -1,7 +1,5 @@
 """What ties the devices of a claim together: constraints, and the attributes derived for them."""
 
-from __future__ import annotations
-
 from tests.differential.worlds import expressions
 from tests.differential.worlds.devices import FOREIGN, Json
 from tests.differential.worlds.dice import Dice

@@ -1,7 +1,5 @@
 """Devices: attributes, capacities, taints, counters and the rest of what a driver publishes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Any
 

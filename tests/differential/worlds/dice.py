@@ -1,7 +1,5 @@
 """Chance that can be had again."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Sequence
 from typing import TypeVar

@@ -1,7 +1,5 @@
 """How long a search may get where nothing fits: worlds are kept to what a program can look through in seconds."""
 
-from __future__ import annotations
-
 from math import comb
 
 from tests.differential.worlds.constraints import wanted

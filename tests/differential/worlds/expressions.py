@@ -1,7 +1,5 @@
 """CEL selectors about the devices that these worlds have."""
 
-from __future__ import annotations
-
 from tests.differential.worlds.devices import FOREIGN
 from tests.differential.worlds.dice import Dice
 

@@ -1,7 +1,5 @@
 """Feature gates as questions name them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from tests.differential.worlds.dice import Dice

@@ -1,7 +1,5 @@
 """Claims that have their devices already."""
 
-from __future__ import annotations
-
 import uuid
 
 from tests.differential.worlds.devices import Json

@@ -1,7 +1,5 @@
 """Worlds of a pod that is to be put on a node, with claims whose devices count as resources of the node."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from tests.differential.worlds import allocate, gates

@@ -1,7 +1,5 @@
 """Worlds of pools about whose status somebody asks."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from dataclasses import dataclass
 

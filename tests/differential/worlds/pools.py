@@ -1,7 +1,5 @@
 """Pools of slices: whole ones, incomplete ones, outdated ones, invalid ones, and those of other nodes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from tests.differential.worlds import devices

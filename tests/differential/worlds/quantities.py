@@ -1,7 +1,5 @@
 """Worlds of quantities: texts that are legal, nearly legal, and on the edges of what fits."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from tests.differential.worlds.dice import Dice

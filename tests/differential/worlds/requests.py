@@ -1,7 +1,5 @@
 """Claims that wait, their requests, and the classes that these name."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from tests.differential.worlds import constraints, expressions

@@ -1,7 +1,5 @@
 """Requests that want what an earlier one takes first: without them few searches ever turn back."""
 
-from __future__ import annotations
-
 from tests.differential.worlds.constraints import wanted
 from tests.differential.worlds.devices import NODE, Json
 from tests.differential.worlds.dice import Dice

@@ -1,7 +1,5 @@
 """Changes to a world so that it meets what Kubernetes 1.38 added."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

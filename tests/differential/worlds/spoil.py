@@ -1,7 +1,5 @@
 """Ways to make an object one that an API server may refuse."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from typing import Any
 

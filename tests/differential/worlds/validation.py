@@ -1,7 +1,5 @@
 """Worlds of one object that is created, or changed, or whose status is."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 from tests.differential.worlds import api_objects, gates, spoil

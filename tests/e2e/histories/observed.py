@@ -50,7 +50,7 @@ def _parent(link):
         if link["linkinfo"]["info_kind"] == "macvlan":
             return lower
         ((port,),) = _read(f"link show dev {lower}")
-    except (OSError, subprocess.CalledProcessError):  # it has just been deleted
+    except OSError, subprocess.CalledProcessError:  # it has just been deleted
         return None
     return port.get("master")
 

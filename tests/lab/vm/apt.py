@@ -1,7 +1,5 @@
 """Download Debian packages with their dependencies, and unpack them without installing anything."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import tempfile

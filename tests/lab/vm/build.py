@@ -1,7 +1,5 @@
 """The cached parts of the virtual machine: the emulator, the tools, and the kernel with its modules."""
 
-from __future__ import annotations
-
 import os
 import platform
 import re

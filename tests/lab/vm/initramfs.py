@@ -1,7 +1,5 @@
 """The guest's initramfs: busybox, ``init.sh``, and the modules that mount the host's files."""
 
-from __future__ import annotations
-
 import lzma
 import stat
 from collections.abc import Iterator

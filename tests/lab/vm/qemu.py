@@ -1,7 +1,5 @@
 """The virtual machine, which boots, runs one command, and powers off."""
 
-from __future__ import annotations
-
 import shlex
 import subprocess
 import sys

@@ -5,8 +5,6 @@ variables: tasks inherit them, but a thread needs a copy. The sinks are custom b
 times slower and its ``diagnose`` prints variables, which may hold secrets.
 """
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import faulthandler

@@ -1,7 +1,5 @@
 """Makes a message from a plugin, a user or the kernel fit for logs, events and other programs."""
 
-from __future__ import annotations
-
 from typing import Final
 
 MAX_MESSAGE: Final = 4096

@@ -1,7 +1,5 @@
 """Stopping a stream server closes its connections in every state."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import socket

@@ -1,7 +1,5 @@
 """Ordering of shared and exclusive locks."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import AbstractAsyncContextManager
 

@@ -1,7 +1,5 @@
 """Background tasks restart after errors and stop on request."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """Cancelled work leaves no process behind."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import select

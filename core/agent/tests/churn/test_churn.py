@@ -4,8 +4,6 @@ The engine with its background work over the real ledger, the real facade and re
 fakes, and time is virtual.
 """
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import sys

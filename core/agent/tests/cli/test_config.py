@@ -1,7 +1,5 @@
 """``dragoman config show``."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from tempfile import TemporaryDirectory

@@ -1,7 +1,5 @@
 """``dragoman controller``: controllers of plugins, run against the embedded API server, with their port."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 import threading

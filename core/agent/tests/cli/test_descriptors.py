@@ -1,7 +1,5 @@
 """What the command line takes from plugins: schemas, kinds and commands. The plugins are real distributions on disk."""
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Callable

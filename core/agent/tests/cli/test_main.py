@@ -1,7 +1,5 @@
 """The CLI entry point: lazy commands, options, one-line errors."""
 
-from __future__ import annotations
-
 import os
 import socket
 import subprocess

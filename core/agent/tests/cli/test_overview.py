@@ -1,7 +1,5 @@
 """``dragoman --help`` groups the commands by task, whichever plugins are installed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import Path

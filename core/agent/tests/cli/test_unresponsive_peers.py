@@ -1,7 +1,5 @@
 """Commands report an unresponsive peer, and can be interrupted while they wait."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import select

@@ -1,7 +1,5 @@
 """DRA calls and container checks are forwarded unchanged."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Messages without a socket."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Server and client over a real socket."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

@@ -1,7 +1,5 @@
 """Drives the restarted agent to the expected final state after a crash."""
 
-from __future__ import annotations
-
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Container
 

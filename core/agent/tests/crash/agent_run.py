@@ -1,7 +1,5 @@
 """One run of an agent: the engine over the real ledger, real plugins behind the real facade, real links and files."""
 
-from __future__ import annotations
-
 import asyncio
 import importlib
 from dataclasses import dataclass, fields, replace

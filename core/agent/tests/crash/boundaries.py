@@ -5,8 +5,6 @@ changes something in the kernel, and before each change of a file (made, written
 changed between two of them, a death at the second one is the same as at the first one.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import os

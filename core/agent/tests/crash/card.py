@@ -1,7 +1,5 @@
 """A manager of the devices that have no link. The hardware's state is in files, so it outlives a crashed agent."""
 
-from __future__ import annotations
-
 import itertools
 from pathlib import Path
 

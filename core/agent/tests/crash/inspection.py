@@ -4,8 +4,6 @@ A node is well when every row is a finished one, every prepared device is where 
 no other link, file or folder, and the host side of every link that is not in a pod is as it was before everything.
 """
 
-from __future__ import annotations
-
 import json
 import socket
 from collections.abc import Callable, Iterable, Iterator, Mapping

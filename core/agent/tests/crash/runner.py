@@ -5,8 +5,6 @@ This process only imports; each case is forked from it and forks its agents. It 
 boundary to sentences.
 """
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import json

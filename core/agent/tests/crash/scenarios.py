@@ -1,7 +1,5 @@
 """What an agent does until it crashes, and how the cluster changes while it is down."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ The real ledger, plugins, links and files in private network namespaces; of the 
 runs in a process of its own (``runner``), which forks every case after it has only imported.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -5,8 +5,6 @@ have to come back. ``up0`` is the uplink of the node and parent of macvlan links
 ``eth1``, which is borrowed, and on ``dummy0``, which is created.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """A node that publishes with virtual time, over the real inventory, health and pools, into slices in memory."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """Health reports to the kubelet and taints, in virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """Publishing after changes, failures and rejections, and what is logged."""
 
-from __future__ import annotations
-
 from dragoman.model.errors import Refused, Unavailable
 from dragoman_hookspecs import DeviceError
 

@@ -1,7 +1,5 @@
 """Which devices are published, in which pool, with what taints, and what the views say of each."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import DeviceError, Health, HealthReport
 
 from .publishing_node import DRIVER, Node, device, pool, row

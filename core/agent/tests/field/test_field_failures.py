@@ -1,7 +1,5 @@
 """Failures that other drivers met in the field, on the engine: each test is named after what must hold instead."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from contextlib import closing

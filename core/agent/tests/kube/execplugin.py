@@ -1,7 +1,5 @@
 """A kubeconfig with a shell script as its exec credential plugin."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 

@@ -1,7 +1,5 @@
 """Claims with devices of two drivers, and what is written of them."""
 
-from __future__ import annotations
-
 from dragoman.model.claims.claim import ClaimRef, Condition
 from dragoman.model.claims.status import DeviceStatus
 from dragoman_hookspecs import JsonObject

@@ -1,7 +1,5 @@
 """Errors of unusable kubeconfigs, and what a connection imports."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """What controllers and commands of plugins get of the API server, over the embedded one."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections.abc import AsyncIterator, Callable, Mapping

@@ -1,7 +1,5 @@
 """TCP keepalive or the idle timeout detects a dead peer; a live one stays connected."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

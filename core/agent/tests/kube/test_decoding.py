@@ -1,7 +1,5 @@
 """The JSON nesting limit is the same for every interpreter and caller."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A claim with JSON that decoders reject does not affect other claims."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """The claims of all pods of a node, however a pod names them."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from typing import Any
 

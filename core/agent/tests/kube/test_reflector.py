@@ -1,7 +1,5 @@
 """The reflector's backoff for each kind of error."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator

@@ -1,7 +1,5 @@
 """Claim status by read and replace, for claims and servers that no apply can write."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman.kube.claims.status import StatusWriter

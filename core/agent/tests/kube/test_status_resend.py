@@ -1,7 +1,5 @@
 """Device status that one server dropped is sent to the next."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 

@@ -1,7 +1,5 @@
 """Claim status by server-side apply."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """A silent server and a hung exec plugin are reported and time out."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import select

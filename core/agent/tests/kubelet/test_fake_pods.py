@@ -1,7 +1,5 @@
 """The fake kubelet's claims, health and pod resources, against the real kubelet plugin."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The fake kubelet's registration, against the real plugin and misbehaving ones."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from collections.abc import AsyncIterator

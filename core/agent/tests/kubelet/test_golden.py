@@ -1,7 +1,5 @@
 """Replays recorded connections of a real kubelet and compares the responses."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections import defaultdict

@@ -4,8 +4,6 @@ Usage: agent_process.py FOLDER LABEL; it stops for ever at the commit with that 
 put and attached claim ``c1`` and put claim ``c2``.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

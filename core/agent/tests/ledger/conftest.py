@@ -1,7 +1,5 @@
 """Rows for the tests of the ledger."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A flipped bit in the file never yields a row other than the one written."""
 
-from __future__ import annotations
-
 import random
 import sqlite3
 from collections.abc import Callable

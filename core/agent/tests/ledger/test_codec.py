@@ -1,7 +1,5 @@
 """Rows survive the ledger, whatever their unions hold."""
 
-from __future__ import annotations
-
 import dataclasses
 import inspect
 import json

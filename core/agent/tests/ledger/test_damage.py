@@ -1,7 +1,5 @@
 """An unreadable ledger is set aside, is reported until rebuilt, and never stops the agent."""
 
-from __future__ import annotations
-
 import sqlite3
 import stat
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """SIGKILL at every commit: a transaction is on disk whole or not at all, and the lock is free."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

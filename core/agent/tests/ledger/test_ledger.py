@@ -1,7 +1,5 @@
 """The ledger as the engine uses it: rows, order, rules, and the same again after a restart."""
 
-from __future__ import annotations
-
 import shutil
 import threading
 from collections.abc import Callable, Iterator

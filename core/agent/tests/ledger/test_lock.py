@@ -1,7 +1,5 @@
 """The lock of the node between two objects of one process; ``test_kill`` has two processes."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import resource

@@ -1,7 +1,5 @@
 """Reports of unhealthy devices survive in the ledger's facts."""
 
-from __future__ import annotations
-
 from dragoman.devices.health.store import LastHealth
 from dragoman_hookspecs import Health, HealthReport
 

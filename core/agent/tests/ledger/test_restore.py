@@ -1,7 +1,5 @@
 """Rows that a lost ledger held come back as they were found, all or none, and only into a ledger that was lost."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import closing, suppress
 from dataclasses import replace

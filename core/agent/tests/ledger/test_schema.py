@@ -1,7 +1,5 @@
 """Schema versions: steps run once, newer minor numbers are served, newer major numbers refused."""
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Callable
 from contextlib import closing

@@ -1,7 +1,5 @@
 """The engine's link interface over real links, without blocking the event loop."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from collections.abc import Iterator

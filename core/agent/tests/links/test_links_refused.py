@@ -1,7 +1,5 @@
 """Kernel errors become device errors, not internal ones."""
 
-from __future__ import annotations
-
 import resource
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Log records, their context, and records from other loggers."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import io

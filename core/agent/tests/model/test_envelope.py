@@ -1,7 +1,5 @@
 """The data of a status entry round-trips, and anything else is rejected."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Request policy validation agrees with the allocator's, which is checked against Kubernetes."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

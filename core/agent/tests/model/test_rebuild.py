@@ -1,7 +1,5 @@
 """Which devices of a claim are known again, and how."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Replays a recorded session of a real runtime and compares the responses."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress

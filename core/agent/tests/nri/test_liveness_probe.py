@@ -1,7 +1,5 @@
 """The liveness probe does not block the runtime."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress

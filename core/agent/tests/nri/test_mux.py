@@ -1,7 +1,5 @@
 """The multiplexer: frames in any split, unknown ids, limits, and the reader that runtimes have."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import pytest

@@ -1,7 +1,5 @@
 """The NRI plugin over a real socket, against the fake runtime."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence

@@ -1,7 +1,5 @@
 """What the runtime calls: answers within the budget whatever the service does, in order for each sandbox."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """ttrpc in both roles: golden bytes of the protocol, stream ids, limits, and what is ignored."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

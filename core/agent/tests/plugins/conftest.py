@@ -1,7 +1,5 @@
 """Throw-away distributions on ``sys.path``: what pip would have left, with metadata, entry points and a module."""
 
-from __future__ import annotations
-
 import importlib
 import importlib.metadata
 import sys

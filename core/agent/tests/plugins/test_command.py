@@ -1,7 +1,5 @@
 """``dragoman plugins`` where no agent runs, over distributions that are really there."""
 
-from __future__ import annotations
-
 import json
 import logging
 from collections.abc import Iterator

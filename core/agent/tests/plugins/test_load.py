@@ -1,7 +1,5 @@
 """Which plugins load, and the reasons reported for the others."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

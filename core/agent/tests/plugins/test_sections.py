@@ -1,7 +1,5 @@
 """The settings of plugins: what a section may hold, and what becomes of a plugin whose section is wrong."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

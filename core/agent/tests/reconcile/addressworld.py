@@ -1,7 +1,5 @@
 """A node with an address provider, a kernel that remembers addresses, and a state folder that can be replaced."""
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 from dataclasses import replace

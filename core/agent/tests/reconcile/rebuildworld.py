@@ -1,7 +1,5 @@
 """Helpers to restart the agent without its ledger, with claims from the previous run."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """A plugin that mutates its arguments cannot change the ledger; only its results are recorded."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """A starting agent compares its ledger with claims and pods before it assigns an address."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from dataclasses import replace

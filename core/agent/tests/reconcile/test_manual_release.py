@@ -1,7 +1,5 @@
 """Manual release of claims. Taking a device from a running pod needs force."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Concurrent operations do not act on state that they read before waiting."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

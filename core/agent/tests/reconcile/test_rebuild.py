@@ -1,7 +1,5 @@
 """Restoring claims after a restart with a lost ledger."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 

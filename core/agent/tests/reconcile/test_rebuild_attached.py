@@ -1,7 +1,5 @@
 """After a lost ledger, attached devices stay in their pods or return, and no other link is touched."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

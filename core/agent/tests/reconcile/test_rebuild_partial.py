@@ -1,7 +1,5 @@
 """A damaged ledger row is restored, and the others are unchanged."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Which operations wait for the rebuild of a lost ledger."""
 
-from __future__ import annotations
-
 import asyncio
 
 from dragoman.reconcile.rebuild import CALL_TIMEOUT, RUNTIME_TIMEOUT

@@ -1,7 +1,5 @@
 """The queue of claim status: one claim that cannot be written does not keep the others waiting."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 

@@ -1,7 +1,5 @@
 """A namespace that cannot be inspected, for example without free descriptors, affects only its own devices."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

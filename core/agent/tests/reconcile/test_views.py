@@ -1,7 +1,5 @@
 """What the command line is shown."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 

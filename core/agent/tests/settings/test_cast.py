@@ -1,7 +1,5 @@
 """What the text of an environment variable means is decided by the type at its path."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The main file and conf.d."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

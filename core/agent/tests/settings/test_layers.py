@@ -1,7 +1,5 @@
 """Merging of layers, including dynaconf's pitfalls."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """All layers together: order, origins, faults and reload."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

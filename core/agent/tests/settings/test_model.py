@@ -1,7 +1,5 @@
 """Rules of single settings and of pools."""
 
-from __future__ import annotations
-
 from dataclasses import fields
 from pathlib import Path
 from typing import Any

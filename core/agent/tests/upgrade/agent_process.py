@@ -4,8 +4,6 @@ Usage: agent_process.py FOLDER NAME [STEP]; it prints each step as it takes it a
 prepares a claim by noting its own name in the ledger, and attaches by noting a namespace there.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

@@ -1,7 +1,5 @@
 """The gate admits, blocks, refuses and drains operations."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

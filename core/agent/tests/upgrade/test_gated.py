@@ -1,7 +1,5 @@
 """Gated calls run locally, are forwarded, or are caught up later."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field

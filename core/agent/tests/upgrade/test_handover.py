@@ -1,7 +1,5 @@
 """The order of steps in a successful handover."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """After a failed handover, one agent is active and the lock can still be acquired."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

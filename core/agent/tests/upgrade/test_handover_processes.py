@@ -1,7 +1,5 @@
 """Several real agents: processes with flock, SQLite and sockets, of which some are killed or frozen."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

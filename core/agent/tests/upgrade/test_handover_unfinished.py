@@ -1,7 +1,5 @@
 """No other agent becomes active while a timed-out hook call is still running."""
 
-from __future__ import annotations
-
 from contextlib import AsyncExitStack
 
 import pytest

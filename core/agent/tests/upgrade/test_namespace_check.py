@@ -1,7 +1,5 @@
 """The namespace check over a real control socket, including older agents and pods that exit during it."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field

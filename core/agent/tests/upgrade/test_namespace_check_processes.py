@@ -1,7 +1,5 @@
 """A new agent in the wrong namespaces exits with an error, and the active one keeps serving."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Two agents and one lock: real flock, virtual time, and a connection that a test can cut."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager

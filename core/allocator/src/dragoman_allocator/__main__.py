@@ -1,7 +1,5 @@
 """Command line of the library: ``python -m dragoman_allocator``, ``dragoman-allocator batch``."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import sys

@@ -3,8 +3,6 @@
 A name without a domain belongs to the device's driver: ``links`` is ``net.dragoman.dev/links`` on Dragoman's devices.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TypeVar
 

@@ -12,8 +12,6 @@ mantissa of 64 bits, or *wide*, as a decimal of any size. The *format* (``style`
 ``1k`` or ``1e3``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 from typing import Final, Self, TypeAlias

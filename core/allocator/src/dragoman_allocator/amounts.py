@@ -8,8 +8,6 @@ on the form, so there are both ``narrow_value`` and ``wide_value``. Everything e
 beyond ``MOST_DIGITS``.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator.errors import InvalidInput

@@ -4,8 +4,6 @@ v1beta2 has the shape of v1. In v1beta1, a device's fields are nested under ``ba
 v1alpha3 is converted to v1beta1 first. The helpers' argument ``at`` is the path of their value, for error messages.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any, Final
 

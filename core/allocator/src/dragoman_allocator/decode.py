@@ -9,8 +9,6 @@ A ``BareNumber`` is a float that keeps its JSON text, because ``1e3`` and ``1000
 API. A parameter ``kind`` is the Python type to decode into, and not the object's field of that name.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from functools import cache
@@ -100,7 +98,7 @@ def read(kind: type[A], json: Json | msgspec.Raw) -> A:
     decoder: msgspec.json.Decoder[A] = _decoder(untyped_kind)
     try:
         return decoder.decode(json)
-    except (msgspec.MsgspecError, RecursionError, ValueError):
+    except msgspec.MsgspecError, RecursionError, ValueError:
         pass  # Take the slow path, which accepts nulls and reports errors.
     return reading(lambda json: decoder.decode(encode(without_nulls(kind, _ANY.decode(json)))), json)
 
@@ -146,7 +144,7 @@ def _from_text(kind: type[T], json: Json | msgspec.Raw, version: str | None = No
     if version not in conversion.CONVERTED:
         try:
             decoded: T = _decoder(kind).decode(json)
-        except (msgspec.MsgspecError, RecursionError, ValueError):
+        except msgspec.MsgspecError, RecursionError, ValueError:
             pass  # Take the slow path, which accepts null anywhere and reports errors.
         else:
             return decoded
@@ -161,7 +159,7 @@ def _from_mapping(kind: type[T], json: Mapping[str, Any], version: str | None = 
     json = conversion.from_version(version, kind, json)
     try:
         return msgspec.convert(json, kind)
-    except (msgspec.MsgspecError, RecursionError, ValueError):
+    except msgspec.MsgspecError, RecursionError, ValueError:
         pass  # Take the slow path, which accepts null anywhere and reports errors.
     decoded: T = reading(lambda plain: msgspec.convert(without_nulls(kind, plain), kind), json)
     return decoded
@@ -179,7 +177,7 @@ def _list_from_text(kind: type[T], json: Json) -> list[T]:
     if not _mentions_old_shape(json):
         try:
             decoded: list[T] | None = _decoder(list[kind] | None).decode(items)  # type: ignore[valid-type]  # run time
-        except (msgspec.MsgspecError, RecursionError, ValueError):
+        except msgspec.MsgspecError, RecursionError, ValueError:
             pass  # Take the slow path, which accepts nulls and reports errors.
         else:
             return decoded or []

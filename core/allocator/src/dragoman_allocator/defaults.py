@@ -3,8 +3,6 @@
 A taint's ``timeAdded`` is not filled in, because that needs a clock.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Final
 

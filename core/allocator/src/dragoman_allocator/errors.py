@@ -1,7 +1,5 @@
 """The library's exceptions. Each message is one sentence for the user."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -4,8 +4,6 @@ This mirrors Kubernetes' device taint eviction controller (KEP-5055). Index the 
 for the ``evictions`` of pods or the ``causes`` of one claim.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta

@@ -3,8 +3,6 @@
 Pass a ``Features`` to the rest of the library to select the gates that are on and the release whose rules apply.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Final, Self

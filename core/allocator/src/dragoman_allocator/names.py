@@ -4,8 +4,6 @@ The messages match the ``detail`` of the API server's field errors. Lengths coun
 rules call them characters and its declarative rules bytes; ``unit`` chooses the word.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from typing import Final

@@ -4,8 +4,6 @@ msgspec rejects a null that the type does not allow, so ``decode`` first replace
 each type, a function that does so is built once from the type's annotations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import cache, partial
 from typing import Any, Final, TypeAlias

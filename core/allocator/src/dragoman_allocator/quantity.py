@@ -9,8 +9,6 @@ An amount is ``mantissa * 10**exponent``. Its *format* (``style``) only decides 
 *apimachinery* is the Go package that has them.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from typing import Final, Literal, Self, TypeAlias

@@ -1,7 +1,5 @@
 """Quote strings as Go does, so that this library's messages match those of Kubernetes."""
 
-from __future__ import annotations
-
 from typing import Final
 
 _ESCAPES: Final = {

@@ -3,8 +3,6 @@
 As in Kubernetes, each number of a version must fit 64 bits.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache, total_ordering
 from typing import Final

@@ -1,7 +1,5 @@
 """Repair JSON that Go's decoder accepts and msgspec does not."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Parse the timestamps of API objects (RFC 3339)."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from dragoman_allocator.errors import InvalidInput

@@ -1,7 +1,5 @@
 """What claims add to a pod (KEP-5517): one test for each rule, with the amounts worked out by hand."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

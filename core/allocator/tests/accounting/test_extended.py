@@ -1,7 +1,5 @@
 """The claim for extended resources that devices provide: from which class, for which containers, on which node."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Whether a pod fits what a node has left."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Whether a pod with claims gets through the scheduler's plugin on a node, and with which words if not."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import Any

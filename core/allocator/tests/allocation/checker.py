@@ -1,7 +1,5 @@
 """A naive judge of allocations, which shares no code with the allocator: every rule again, in the plainest way."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """Small clusters for tests: builders of API objects as plain JSON, and what the allocator makes of them."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

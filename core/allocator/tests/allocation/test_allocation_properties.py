@@ -1,7 +1,5 @@
 """What holds for every allocation, checked by an independent judge."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 

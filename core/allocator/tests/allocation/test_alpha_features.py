@@ -1,7 +1,5 @@
 """Derived attributes, compatibility groups and optional node operations."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.errors import AllocationFailed

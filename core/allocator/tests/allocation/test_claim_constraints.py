@@ -1,7 +1,5 @@
 """matchAttribute and distinctAttribute."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.errors import AllocationFailed

@@ -1,7 +1,5 @@
 """Shared counters and sharing with counters (rows of 7.9)."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.decode import decode

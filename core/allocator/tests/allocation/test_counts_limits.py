@@ -1,7 +1,5 @@
 """Counts, requests for all devices, the limit of results, and errors of selectors."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.errors import AllocationFailed, FailedOnNode

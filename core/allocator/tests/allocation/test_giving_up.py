@@ -1,7 +1,5 @@
 """A search that goes on for too long ends where its caller says so, and leaves nothing behind."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.decode import decode

@@ -1,7 +1,5 @@
 """What is wrong with a node selector, in upstream's words."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

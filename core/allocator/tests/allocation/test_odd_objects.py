@@ -1,7 +1,5 @@
 """Objects that no API server stores, and that the scheduler would answer all the same."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.errors import AllocationFailed

@@ -1,7 +1,5 @@
 """Generations, completeness and validity of pools as seen from node n1."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.errors import AllocationFailed, FailedOnNode

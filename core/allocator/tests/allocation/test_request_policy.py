@@ -1,7 +1,5 @@
 """What a share consumes of a capacity."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

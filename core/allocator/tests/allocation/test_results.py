@@ -1,7 +1,5 @@
 """Configuration and node selector of a result."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

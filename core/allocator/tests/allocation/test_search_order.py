@@ -1,7 +1,5 @@
 """The order of the search, and how many steps it takes."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.features import Features

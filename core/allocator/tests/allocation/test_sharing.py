@@ -1,7 +1,5 @@
 """Devices that several claims share (rows with counters are in test_counters)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

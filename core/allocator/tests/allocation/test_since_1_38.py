@@ -1,7 +1,5 @@
 """Where Kubernetes 1.37 and 1.38 differ. Each pair holds the answers of v1.37.2 and v1.38.0-rc.0 to the same line."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

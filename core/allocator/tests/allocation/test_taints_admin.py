@@ -1,7 +1,5 @@
 """Taints, rules and admin access."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.features import Features

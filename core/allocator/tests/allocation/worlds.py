@@ -1,7 +1,5 @@
 """Random small worlds for the property tests: whole amounts, bare names, allocated claims that are consistent."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Kinds ``allocate`` and ``podAllocatable`` of the batch interface."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

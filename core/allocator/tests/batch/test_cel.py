@@ -1,7 +1,5 @@
 """Kind ``cel`` of the batch interface."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

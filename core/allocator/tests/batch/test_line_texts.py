@@ -1,7 +1,5 @@
 """Lines with texts that Go takes and our decoder does not."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """What the tests of this folder share: a device and short ways to ask about it."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator.cel import CompileError, Environment, EvaluationError

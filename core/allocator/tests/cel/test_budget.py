@@ -1,7 +1,5 @@
 """Hostile expressions end in an error: they cost too much, make values that are too large, or are nested too deeply."""
 
-from __future__ import annotations
-
 import sys
 
 import pytest

@@ -1,7 +1,5 @@
 """Derived attributes: which results become attributes."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.cel import Environment

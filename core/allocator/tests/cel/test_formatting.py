@@ -1,7 +1,5 @@
 """``format`` of doubles, as golang.org/x/text prints them for cel-go: from the exact binary value."""
 
-from __future__ import annotations
-
 import pytest
 
 from .celworld import verdict

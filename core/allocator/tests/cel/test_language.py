@@ -1,7 +1,5 @@
 """The language itself: literals, operators, and what never happens for any text."""
 
-from __future__ import annotations
-
 import random
 from contextlib import suppress
 

@@ -4,8 +4,6 @@
 verdict or which kind of error, and for a verdict what it cost. Half are written by hand, half came from a generator.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

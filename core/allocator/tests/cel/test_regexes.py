@@ -1,7 +1,5 @@
 """Regular expressions as Go's package ``regexp/syntax`` reads them, where RE2 reads more or other ones."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.cel.regexes import InvalidPattern, compiled

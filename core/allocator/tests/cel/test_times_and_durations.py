@@ -1,7 +1,5 @@
 """Points in time, durations and zones, with the texts that Go reads and the wraps of its 64 bits."""
 
-from __future__ import annotations
-
 import pytest
 
 from .celworld import verdict

@@ -1,7 +1,5 @@
 """Equality of URLs, which compares what Go's ``net/url`` prints."""
 
-from __future__ import annotations
-
 import pytest
 
 from .celworld import verdict

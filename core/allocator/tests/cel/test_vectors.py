@@ -1,7 +1,5 @@
 """CEL selectors and their expected verdicts."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.cel import CompileError, Environment

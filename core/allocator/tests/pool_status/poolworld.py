@@ -1,7 +1,5 @@
 """Short ways to write slices, claims and rules as the API has them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Reasons of small clusters."""
 
-from __future__ import annotations
-
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import DeviceTaintRule, Node, ResourceClaim, ResourceSlice
 from dragoman_allocator.reasons import Explainer, NodeReasons, RequestReasons

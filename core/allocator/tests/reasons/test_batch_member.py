@@ -1,7 +1,5 @@
 """The batch interface tells reasons beside its answer, and none where claims fit."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What is named as the cause is one: sharing, the limit of a claim, values that requests derive, errors never met."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.allocation import Check

@@ -1,7 +1,5 @@
 """Which requests and constraints cannot be had together, and which single changes help."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from dragoman_allocator.decode import decode

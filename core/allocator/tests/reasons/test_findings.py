@@ -1,7 +1,5 @@
 """What every device fails, with the claim, rule, amount or expression that stands in the way."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.allocation import Check

@@ -1,7 +1,5 @@
 """The first finding of a device is what the search itself turns it down for."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

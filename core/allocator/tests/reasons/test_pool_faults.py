@@ -1,7 +1,5 @@
 """Pools from which nothing can be allocated, and why; errors that end an attempt."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.features import Features

@@ -1,7 +1,5 @@
 """Objects that the API server takes, to be spoilt by tests."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from dragoman_allocator.features import Features

@@ -1,7 +1,5 @@
 """Validation of claims and templates: limits, modes, tolerations, constraints, parameters."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Estimated costs: figures read from Kubernetes 0.37.2, and the API's limits."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.cel import CompileError, Environment

@@ -1,7 +1,5 @@
 """Validation of names: attributes, drivers, pools, fully qualified names."""
 
-from __future__ import annotations
-
 import pytest
 
 from .apiobjects import claim, device, fields, request, slice_

@@ -1,7 +1,5 @@
 """Validation of classes, taint rules and pool status requests, and metadata of all kinds."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What a pod's status says of claims that use allocatable resources of the node."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.features import Features

@@ -1,7 +1,5 @@
 """Validation of request policies."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_allocator.features import Features

@@ -1,7 +1,5 @@
 """Decoding: types, unknown fields, defaults, and that nothing whatever ends in a traceback."""
 
-from __future__ import annotations
-
 import copy
 import json
 import sys

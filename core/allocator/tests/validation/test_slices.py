@@ -1,7 +1,5 @@
 """Validation of slices: devices, limits, values, scope, and what 1.37's alpha gates add."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Feature gates as a user names them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -11,8 +11,6 @@ Most managers of a node are unused. To keep reports small, the agent records no 
 their stop, such as "has no settings", when the report is read.
 """
 
-from __future__ import annotations
-
 import enum
 import functools
 import re
@@ -119,7 +117,7 @@ class NodeChain(_Record, frozen=True, kw_only=True):
         """Read a NodeReport's status. Return None if it has no usable chain."""
         try:
             return _decoded(msgspec.json.encode(status.get("chain")))
-        except (msgspec.MsgspecError, UnicodeError, TypeError, RecursionError):
+        except msgspec.MsgspecError, UnicodeError, TypeError, RecursionError:
             # A file may hold what JSON cannot, such as a lone surrogate.
             return converted(status.get("chain"), cls)
 

@@ -9,8 +9,6 @@ keeps its fields as ``facts``. For example, if the device ``nic0`` has the cause
     facts: {reason: NoCarrier, links: [eth1]}
 """
 
-from __future__ import annotations
-
 from typing import Final, TypeVar
 
 import msgspec
@@ -85,7 +83,7 @@ def converted(stored: object, kind: type[T]) -> T | None:
     """Return JSON data as this type, or None if it does not fit."""
     try:
         return msgspec.convert(stored, kind)
-    except (msgspec.ValidationError, UnicodeError):
+    except msgspec.ValidationError, UnicodeError:
         return None
 
 

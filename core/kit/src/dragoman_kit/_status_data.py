@@ -1,7 +1,5 @@
 """Decodes what the agent writes to ``status.devices[].data`` of a claim, for all who read it from outside."""
 
-from __future__ import annotations
-
 import re
 from typing import Any, ClassVar
 

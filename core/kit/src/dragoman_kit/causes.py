@@ -7,8 +7,6 @@ by the facts alone. A plugin may send no facts; the sentence is then shown as it
 ``DeviceOutage`` is the annotation by which a pod's event records when one of its devices did not work.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 from collections import Counter
@@ -73,7 +71,7 @@ class DeviceOutage:
         """Read an event's annotations. Return None for another kind of event, or a malformed one."""
         try:
             return msgspec.json.decode(annotations.get(_OUTAGE, ""), type=cls)
-        except (msgspec.DecodeError, UnicodeError):
+        except msgspec.DecodeError, UnicodeError:
             return None
 
     def annotations(self) -> dict[str, str]:

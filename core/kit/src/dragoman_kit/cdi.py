@@ -3,8 +3,6 @@
 By the CDI specification, a runtime refuses a version that is too low for the content or newer than it knows.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Reads from a ResourceClaim what the agent reports about its prepared devices, for controllers and commands."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Sequence
 from dataclasses import dataclass

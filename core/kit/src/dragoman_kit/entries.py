@@ -4,8 +4,6 @@ A ConfigFragment can add entries to a node only if they have names. The dataclas
 ``name`` and ``optional``, and its devices have the attribute ``entry``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_hookspecs import Fault

@@ -4,8 +4,6 @@ The fragment makes nodes offer a device, the pool has the addresses, and the Dev
 its parameters. Nothing here talks to a cluster; ``dragoman_kit.controllers.GeneratedObjects`` stores the results.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -4,8 +4,6 @@ Its ``renewTime`` is by the writer's clock, which may be off. The API server rec
 by its own clock, and shows that clock in the ``Date`` header of each answer.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass
 from datetime import datetime

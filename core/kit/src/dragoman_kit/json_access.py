@@ -4,8 +4,6 @@ Each function follows ``keys`` through nested objects. If a step is missing, nul
 empty. A part that exists is not copied. To report such mistakes instead, use ``dragoman_kit.schema``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

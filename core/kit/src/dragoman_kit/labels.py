@@ -1,7 +1,5 @@
 """Kubernetes label selectors, as dataclasses that ``schema.decode`` can read from settings and objects."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field

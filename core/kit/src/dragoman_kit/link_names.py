@@ -4,8 +4,6 @@ The links of one request count up: three named ``net1`` become ``net1``, ``net2`
 takes the lowest number that is free in the pod.
 """
 
-from __future__ import annotations
-
 import itertools
 import re
 from collections import Counter

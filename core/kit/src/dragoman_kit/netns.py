@@ -5,8 +5,6 @@ Nothing here forks. setns(2) acts on one thread, and that thread always returns 
 A namespace's *cookie* is its device and inode number. It shows whether a path still leads to the same namespace.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ctypes
 import errno

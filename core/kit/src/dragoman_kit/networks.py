@@ -5,8 +5,6 @@ or those of a Network, the extended resources that align a container with the NU
 (*NUMA tokens*), and the shared device that counts a node's VFs.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Iterable

@@ -4,8 +4,6 @@ Kubernetes cannot tell a machine that is off from one that is cut off and still 
 can, and declares it with the taint ``node.kubernetes.io/out-of-service``.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject

@@ -7,8 +7,6 @@ A check of one value, here and in ``dragoman_hookspecs.rules``, returns an error
 valid. A ``Fault`` is such a message with the path of its parameter.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import json
 import re

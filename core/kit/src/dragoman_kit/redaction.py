@@ -5,8 +5,6 @@ key whose name suggests a secret. If the end of a value is in doubt, the rest of
 linear time, because plugins and users choose the text.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping

@@ -6,8 +6,6 @@ ignored, because the agent may be of another release.
 A controller that watches reports should cache only ``NodeCauses``. A whole report changes with every heartbeat.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Checks the sysctls in a device's parameters by their names and values alone, without a kernel."""
 
-from __future__ import annotations
-
 import difflib
 import re
 

@@ -1,7 +1,5 @@
 """Points in time as the Kubernetes API writes them (RFC 3339)."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Literal
 

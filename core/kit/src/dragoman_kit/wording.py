@@ -1,7 +1,5 @@
 """Parts of messages: a shortened list, and the names for "did you mean"."""
 
-from __future__ import annotations
-
 import difflib
 from collections.abc import Iterable, Sequence
 

@@ -1,7 +1,5 @@
 """Lengths of time."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_kit.commands._durations import seconds

@@ -1,7 +1,5 @@
 """Reading manifests: what has a JSON form comes out as JSON would have it, anything else is a clear error."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

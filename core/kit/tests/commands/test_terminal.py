@@ -1,7 +1,5 @@
 """Tables."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_kit.commands.terminal import table

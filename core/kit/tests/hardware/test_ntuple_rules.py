@@ -1,7 +1,5 @@
 """ntuple rules against a model of a driver, because no virtual or emulated NIC has them."""
 
-from __future__ import annotations
-
 import errno
 import struct
 

@@ -1,7 +1,5 @@
 """A returning link is offered to its network daemon. The test plays that part; the lab runs the real ones."""
 
-from __future__ import annotations
-
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor

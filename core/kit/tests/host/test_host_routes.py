@@ -1,7 +1,5 @@
 """The host's routes work while a link is in a pod and are whole afterwards, as iproute2 shows them."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import subprocess

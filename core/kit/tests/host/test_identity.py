@@ -1,7 +1,5 @@
 """What a link is, from what the kernel shows of it."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_hookspecs import ForeignLink

@@ -1,7 +1,5 @@
 """What is remembered of hardware, which has a permanent MAC; no virtual link of a test kernel has one."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_hookspecs import Link

@@ -1,7 +1,5 @@
 """Which links carry the node."""
 
-from __future__ import annotations
-
 import socket
 
 import pytest

@@ -1,7 +1,5 @@
 """The manager base, with links that it finds and links that it makes."""
 
-from __future__ import annotations
-
 import socket
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The watch on links: it hints, merges bursts and ends when told."""
 
-from __future__ import annotations
-
 import itertools
 import threading
 from collections.abc import Callable, Iterator

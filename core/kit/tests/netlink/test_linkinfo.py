@@ -1,7 +1,5 @@
 """Links as the kernel shows them."""
 
-from __future__ import annotations
-
 import socket
 from struct import pack
 

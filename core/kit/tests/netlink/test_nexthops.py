@@ -1,7 +1,5 @@
 """Routes over nexthop objects are routes over their links, also where the kernel shows the object only."""
 
-from __future__ import annotations
-
 import json
 import socket
 import struct

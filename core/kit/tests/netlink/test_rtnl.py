@@ -1,7 +1,5 @@
 """The socket: complete lists, errors as the kernel gives them, nothing left behind, many threads at once."""
 
-from __future__ import annotations
-
 import errno
 import gc
 import socket

@@ -1,7 +1,5 @@
 """Sysctls of one interface, written below any /proc."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """What a pod, or whoever is in it, did to its link does not reach the host, and nothing that lasts becomes another."""
 
-from __future__ import annotations
-
 import errno
 import json
 import socket

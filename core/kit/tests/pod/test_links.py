@@ -1,7 +1,5 @@
 """The way of a link into a pod and back, over real links."""
 
-from __future__ import annotations
-
 import json
 import socket
 from pathlib import Path

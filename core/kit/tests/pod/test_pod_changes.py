@@ -1,7 +1,5 @@
 """The host, and so the next pod, finds a link as the first pod did."""
 
-from __future__ import annotations
-
 import contextlib
 import ctypes
 import json

@@ -1,7 +1,5 @@
 """What the kernel refuses is told in a sentence, and nothing on the way of a link makes a process."""
 
-from __future__ import annotations
-
 import errno
 import os
 import sys

@@ -1,7 +1,5 @@
 """What happens on the host or in the parameters while a link is away does not keep it from its way."""
 
-from __future__ import annotations
-
 import json
 import socket
 from pathlib import Path

@@ -3,8 +3,6 @@
 The *lab*, the tests that run in virtual machines, has the same test cases with dnsmasq as the server.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import select

@@ -1,7 +1,5 @@
 """A ``Cluster`` for the tests of controllers, commands and writers. It needs the extra ``sandbox``."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Iterator

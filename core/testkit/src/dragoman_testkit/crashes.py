@@ -4,8 +4,6 @@ An audit hook (``sys.addaudithook``) counts netlink requests and writes to sysct
 is used up, each further change raises ``SimulatedCrash`` instead of taking effect.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import os

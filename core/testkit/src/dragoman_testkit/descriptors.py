@@ -1,7 +1,5 @@
 """This process's open file descriptors, for leak tests."""
 
-from __future__ import annotations
-
 import contextlib
 import gc
 import os

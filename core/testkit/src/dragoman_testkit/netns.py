@@ -1,7 +1,5 @@
 """Private network namespaces for tests: one to be the host, others to be pods. The machine's own is never touched."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 from collections.abc import Iterator

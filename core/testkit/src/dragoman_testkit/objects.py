@@ -7,8 +7,6 @@ A pod with one link of the dummy manager needs these three::
     pod("web", templates={"nic": "nic"})
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

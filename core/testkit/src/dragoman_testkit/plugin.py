@@ -5,8 +5,6 @@ running them. With ``--user-namespace``, an ordinary user's session runs as root
 (user_namespaces(7)).
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import getpass

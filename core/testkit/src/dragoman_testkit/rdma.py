@@ -4,8 +4,6 @@ In *shared* mode, every network namespace sees all RDMA devices. In *exclusive* 
 is moved into its pod. Tests in virtual machines compare this simulation with the real kernel.
 """
 
-from __future__ import annotations
-
 import itertools
 import shutil
 from dataclasses import dataclass

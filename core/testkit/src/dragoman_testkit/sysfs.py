@@ -1,7 +1,5 @@
 """A sysfs tree of SR-IOV cards in a folder, for hardware that cannot be emulated. Writing to it has no effect."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Waits for a state that another thread, task or process reaches: ``until`` blocks, and ``eventually`` is awaited."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 import time

@@ -1,7 +1,5 @@
 """The embedded API server: what it refuses, drops, applies and streams."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import AsyncIterator

@@ -1,7 +1,5 @@
 """The embedded API server over HTTP: verbs, metadata, preconditions, versions."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import gc

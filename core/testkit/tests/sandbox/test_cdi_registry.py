@@ -1,7 +1,5 @@
 """CDI as runtimes read it."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

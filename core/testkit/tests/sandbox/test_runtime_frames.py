@@ -1,7 +1,5 @@
 """The stand-in takes the frames that a runtime takes, and breaks at the others."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 

@@ -1,7 +1,5 @@
 """The runtime stand-in treats plugins as runtimes do: what is late is dropped, and the pod goes on."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager

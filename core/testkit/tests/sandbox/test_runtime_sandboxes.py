@@ -1,7 +1,5 @@
 """Sandboxes and containers of the runtime stand-in, with real namespaces and processes."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

@@ -1,7 +1,5 @@
 """A network namespace of its own to be the host, with ``lo`` up and two uplinks, for tests that run a node."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """``dragoman sandbox`` as a user runs it, in two terminals."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

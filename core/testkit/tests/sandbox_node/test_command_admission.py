@@ -1,7 +1,5 @@
 """Objects that ``dragoman sandbox apply`` refuses, because an API server would."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

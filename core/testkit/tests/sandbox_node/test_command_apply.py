@@ -1,7 +1,5 @@
 """``dragoman sandbox apply`` of objects that are there: as ``kubectl apply``, it changes what manifests say."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

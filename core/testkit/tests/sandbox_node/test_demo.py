@@ -1,7 +1,5 @@
 """The demo as a person runs it: a process of its own, in namespaces of its own."""
 
-from __future__ import annotations
-
 import socket
 import subprocess
 import sys

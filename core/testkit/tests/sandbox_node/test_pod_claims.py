@@ -1,7 +1,5 @@
 """Claims of pods: from templates, by name, and given back."""
 
-from __future__ import annotations
-
 import pytest
 
 from dragoman_hookspecs import JsonObject

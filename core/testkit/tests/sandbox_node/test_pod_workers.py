@@ -1,7 +1,5 @@
 """Pods on a whole node: real namespaces, real links, and the agent as a process of its own."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from collections.abc import AsyncIterator

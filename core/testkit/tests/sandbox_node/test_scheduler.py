@@ -1,7 +1,5 @@
 """The scheduler of the sandbox over the embedded API server: what it allocates, and with which words it refuses."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -8,8 +8,6 @@ This module has their *descriptors*, the records that tell Dragoman each part's 
 ``dragoman`` command imports this module, so the implementations are imported only when they are created.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from pkgutil import resolve_name
 

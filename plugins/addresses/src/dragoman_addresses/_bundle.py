@@ -1,7 +1,5 @@
 """Adds the AddressPools, AddressBlocks and AddressReservations to the support bundle of ``dragoman gather``."""
 
-from __future__ import annotations
-
 import functools
 
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS

@@ -8,8 +8,6 @@ That command reads manifests from files. This module gives it four things:
 - the *references* from classes and claims to pools, and from pools to namespaces, in which it looks for misspelt names.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface

@@ -7,8 +7,6 @@ A ``request`` is the question to answer. Its ``subject`` is the waiting pod, ``c
 ``objects`` lists the objects of the cluster or of a dump. A *block* is a small part of a pool that a node has claimed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_addresses import ipset

@@ -5,8 +5,6 @@ AddressReservation has it, for a pod that may be recreated. ``ipset`` represents
 the name of their pool's network, and ``on_network(address, "")`` is the bare IP address.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 A class or template may name a pool that is yet to be created, so only allocated claims count.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections import defaultdict
 from collections.abc import Iterator

@@ -5,8 +5,6 @@ A range's *span* reaches from its first usable address to its last. Addresses ar
 them as sorted intervals.
 """
 
-from __future__ import annotations
-
 import bisect
 import functools
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Predicts for ``dragoman config diff`` which AddressPools a change would refuse, and which addresses it would take."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from dragoman_addresses.ipset import IpSet

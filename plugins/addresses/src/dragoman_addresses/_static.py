@@ -6,8 +6,6 @@ knows. So if the pool ``lan`` has had pods on eth1 alone, a claim may have one o
 eth1, but not on eth1. If ``lan`` never had a pod, a claim may have them nowhere.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -8,8 +8,6 @@ A *network* here is an AddressPool's ``spec.network``: the name of a layer 2 net
 the same IP addresses. The default network has the empty name, so ``on_network(address, "")`` is the bare IP address.
 """
 
-from __future__ import annotations
-
 import bisect
 import ipaddress
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """The settings of the pool provider, the CNI provider and the address controller, and the check of a pool's name."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path

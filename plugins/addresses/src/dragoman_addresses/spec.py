@@ -6,8 +6,6 @@ A pool may name its layer 2 *network*, so that separate networks can use the sam
 integer, its *number*, which encodes both the IP address and that name (see ``ipset``). A subnet is a ``range`` of them.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import ipaddress

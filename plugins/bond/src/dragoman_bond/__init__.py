@@ -1,7 +1,5 @@
 """Device manager for bonds that are built inside a pod, over other links of the same claim."""
 
-from __future__ import annotations
-
 from dragoman_bond._manager import Bonds
 from dragoman_bond._parameters import BondParameters, check_with_warnings, own
 from dragoman_bond._settings import BondSettings

@@ -4,8 +4,6 @@ In that mode the kernel takes the MAC when the bond is created, ignores later ch
 member leaves. To set it again, the bond has to leave the mode for a moment.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_bond._parameters import NOT_IN_FORCE, FailOverMac, kernel_number, own

@@ -4,8 +4,6 @@ The kit's ``InPodManager`` implements the hooks, and calls the members "ports". 
 failover needs nothing from this module.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Sequence
 

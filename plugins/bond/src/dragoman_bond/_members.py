@@ -6,8 +6,6 @@ In most modes a bond gives its own MAC to its members (``sets_macs``), which not
 *uplink* is the PF or parent that it depends on. A ``Port`` is a member's allocation together with its link in the pod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface
 

@@ -1,7 +1,5 @@
 """The parameters of a bond, their checks, and their translation into the kernel's bonding options."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Literal, get_args

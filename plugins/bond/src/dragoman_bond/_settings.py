@@ -1,7 +1,5 @@
 """Settings of the bond manager."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman_hookspecs import InvalidConfig

@@ -1,7 +1,5 @@
 """Device manager for veth links whose other end is a port of a bridge on the node."""
 
-from __future__ import annotations
-
 from dragoman_bridge._manager import Bridge
 from dragoman_bridge._parameters import BridgeParameters, check_parameters
 from dragoman_bridge._settings import BridgeEntry, BridgeSettings

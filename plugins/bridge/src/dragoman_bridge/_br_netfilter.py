@@ -1,7 +1,5 @@
 """Reads whether the kernel module br_netfilter passes bridged packets to the node's firewall and NAT rules."""
 
-from __future__ import annotations
-
 import contextlib
 from pathlib import Path
 

@@ -9,8 +9,6 @@ bridges. A *tag* marks a link as ours, and says what it was created for.
 *Our* bridges are those that this manager created. All others are *the node's*, and are never deleted.
 """
 
-from __future__ import annotations
-
 import enum
 import functools
 import threading

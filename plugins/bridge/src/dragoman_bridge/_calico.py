@@ -4,8 +4,6 @@ Calico's default method, ``first-found``, takes the address of the newest link, 
 shows in an annotation of the Node. With VXLAN it also shows in the tunnel, which needs no API server to read.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Iterable, Iterator

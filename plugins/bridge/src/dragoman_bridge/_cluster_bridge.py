@@ -8,8 +8,6 @@ shows which it is, because a cluster network has added its address by then. The 
 the bridge may have lost all addresses when it is needed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from ipaddress import ip_interface
 from typing import Final, Literal
@@ -52,7 +50,7 @@ class ClusterBridge:
     def _stored(self) -> str:
         try:
             boot, _, use = self._path.read_text(errors="replace").partition(" ")
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             return ""
         return use if boot == self._this_boot() else ""
 

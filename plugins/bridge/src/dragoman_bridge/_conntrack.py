@@ -1,7 +1,5 @@
 """Reads from the kernel's connection tracking which connections the node masquerades (nfnetlink_conntrack.h)."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Iterable, Iterator
 from ipaddress import IPv4Address, IPv6Address, ip_address

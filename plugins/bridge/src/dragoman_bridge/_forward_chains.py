@@ -5,8 +5,6 @@ one that names it, or one that accepts all bridged packets. Other ``physdev`` ru
 for the addresses of its pods, do not count.
 """
 
-from __future__ import annotations
-
 import os
 import struct
 from collections import defaultdict

@@ -4,8 +4,6 @@ Ours are marked with a protocol number, and no other is ever deleted. An address
 router of the node is refused.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

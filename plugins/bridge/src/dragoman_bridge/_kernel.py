@@ -1,7 +1,5 @@
 """The rtnetlink requests for bridges and their ports (if_link.h, if_bridge.h). All raise ``OSError``."""
 
-from __future__ import annotations
-
 import errno
 import functools
 import os

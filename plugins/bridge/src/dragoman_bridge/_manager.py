@@ -9,8 +9,6 @@ An *uplink* is a port that leads off the node, such as a NIC. A *tag* is the tex
 *Drift* is a difference between the kernel's state and a claim's parameters.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 from collections.abc import Iterator, Sequence

@@ -6,8 +6,6 @@ the *uplinks*, the ports that lead to the network.
 Each bridge has a file, which an administrator deletes after removing the bridge or its uplinks for good.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
@@ -77,9 +75,9 @@ class NodeBridges:
         try:
             stored = json.loads(self.path(name).read_bytes())
             return NodeBridge(uplinks=tuple(stored["uplinks"]), boot_id=stored["boot_id"])
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             return None
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             return NodeBridge(boot_id=self._this_boot())  # A damaged file still shows that the bridge was there.
 
     def _this_boot(self) -> str:

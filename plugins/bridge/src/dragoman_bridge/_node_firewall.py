@@ -3,8 +3,6 @@
 That can happen while the kernel module br_netfilter passes bridged packets to the node's rules.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import time

@@ -3,8 +3,6 @@
 The node delivers packets for the address to itself, and sends those for the rest of the subnet to the bridge.
 """
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Iterable, Iterator
 from ipaddress import IPv4Interface, IPv4Network, IPv6Interface, IPv6Network, ip_address, ip_network

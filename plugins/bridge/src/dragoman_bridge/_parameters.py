@@ -1,7 +1,5 @@
 """What a claim can ask of its port and of the bridge, and the checks that need no node."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from ipaddress import ip_interface

@@ -5,8 +5,6 @@ Dragoman's and says what it was created for. A port is found by its name, which 
 kernel deletes the two ends together.
 """
 
-from __future__ import annotations
-
 import functools
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Settings of the bridge manager."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 

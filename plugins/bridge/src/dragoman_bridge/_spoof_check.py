@@ -4,8 +4,6 @@ The filter runs before the bridge learns the address, is out of the pod's reach,
 nftables would need cleaning up, and a firewall's reload would flush it. The functions raise ``OSError``.
 """
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import struct

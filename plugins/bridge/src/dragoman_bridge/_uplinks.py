@@ -3,8 +3,6 @@
 The bridge's own carrier does not show that: the kernel keeps it on while any port forwards, also that of a pod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from dragoman_hookspecs import Problem

@@ -6,8 +6,6 @@ node does.
 Every agent and command imports this module, so a command's code is imported only when that command runs.
 """
 
-from __future__ import annotations
-
 import click
 
 from dragoman.cli.lazy import Command, LazyCommand

@@ -6,8 +6,6 @@ Rendered objects have the chart's labels. Values have no header, so they are kno
 that is named after a plugin's settings key is that plugin's section.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator
@@ -124,7 +122,7 @@ def admitted_parameters(body: JsonObject) -> list[str]:
     try:
         # The chart writes this CEL list as JSON.
         return [str(key) for key in list_at(json.loads(text_at(variables, "known", "expression")))]
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return []
 
 

@@ -1,7 +1,5 @@
 """Each command sets up logging; the other tests of the run get theirs back."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator
 

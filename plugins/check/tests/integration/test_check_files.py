@@ -1,7 +1,5 @@
 """``dragoman config check`` on single files of settings and manifests."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

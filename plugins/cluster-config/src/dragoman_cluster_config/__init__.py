@@ -1,7 +1,5 @@
 """Controller that turns each ClusterConfig into the NodeConfigs of the nodes that it selects."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_hookspecs import (

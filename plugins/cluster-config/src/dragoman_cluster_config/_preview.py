@@ -4,8 +4,6 @@ It runs the controller's own planning on the objects before and after the change
 whose NodeConfigs are written from it. A node is *contested* if an older config governs it already.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Final
 

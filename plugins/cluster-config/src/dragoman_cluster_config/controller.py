@@ -4,8 +4,6 @@ It watches nodes and both kinds of config. Each change leads to a new *plan* for
 node which ClusterConfig its NodeConfig is to come from. What differs from the plan is queued for writing.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from collections import Counter

@@ -1,7 +1,5 @@
 """ClusterConfigs, NodeConfigs and nodes as the controller keeps them in memory, and their paths in the API."""
 
-from __future__ import annotations
-
 import functools
 import json
 import sys

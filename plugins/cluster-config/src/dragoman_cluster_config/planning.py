@@ -3,8 +3,6 @@
 A node has at most one such config. There is no I/O here, and a plan takes time linear in the number of nodes.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

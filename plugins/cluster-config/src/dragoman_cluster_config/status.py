@@ -4,8 +4,6 @@ The ``Plan`` says which nodes get their NodeConfig from each config, and which a
 has them. Each agent *answers* in the status of its NodeConfig: it has applied the settings, or has rejected them.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Final, NamedTuple

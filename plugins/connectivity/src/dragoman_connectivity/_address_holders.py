@@ -6,8 +6,6 @@ pod's link that have Cilium's eBPF programs. For a probe that tests broadcasts, 
 confirm its neighbours by broadcast.
 """
 
-from __future__ import annotations
-
 import json
 import threading
 import time

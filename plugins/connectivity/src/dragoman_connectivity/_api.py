@@ -1,7 +1,5 @@
 """The API requests of ``dragoman connectivity``. If RBAC forbids one, the error names the right that the user lacks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass

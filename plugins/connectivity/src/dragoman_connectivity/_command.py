@@ -3,8 +3,6 @@
 Every command imports this module, so ``_run``, which does the work, is imported on use.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Reads what ``dragoman connectivity`` needs to know about a NetworkAttachmentDefinition of Multus."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from dataclasses import dataclass

@@ -9,8 +9,6 @@ In a path's result, ``neighbour`` says whether the next hop answered ARP or neig
 whether it answered a request that the probe broadcast. None means not measured. ``target.via`` is the router, if any.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final

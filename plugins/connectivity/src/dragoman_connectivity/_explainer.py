@@ -3,8 +3,6 @@
 The line says that ``explain`` has sent no packet, and suggests ``dragoman connectivity``, which does send some.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_connectivity._definition import class_name

@@ -12,8 +12,6 @@ probe's own broadcast request for its MAC, and ``passed`` which protocols got th
 ``destination``. A *flow* is one protocol over one IP family.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final

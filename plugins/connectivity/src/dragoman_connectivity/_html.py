@@ -6,8 +6,6 @@ from its row to its column.
 The page has no scripts or outside resources. It is built as a tree of elements, so that names are always escaped.
 """
 
-from __future__ import annotations
-
 import collections
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from importlib import resources

@@ -13,8 +13,6 @@ twice. The symptoms are values of ``State``: ``LOSSY``, ``NO_BROADCAST``, ``UNRE
 ``FILTERED`` (some protocols fail) and ``SMALL`` (large packets are lost).
 """
 
-from __future__ import annotations
-
 import collections
 import math
 from collections.abc import Iterator, Mapping, Sequence

@@ -3,8 +3,6 @@
 These functions block, and raise ``DeviceError`` or ``OSError``.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Final
 

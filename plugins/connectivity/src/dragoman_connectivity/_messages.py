@@ -5,8 +5,6 @@ of its log. So a probe needs no API token, and nothing depends on the network un
 different releases: only add fields, with defaults.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 import msgspec

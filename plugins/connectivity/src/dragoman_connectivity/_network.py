@@ -3,8 +3,6 @@
 It refuses a network that the *probes*, the test pods, cannot test, such as one that gives every pod the same address.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 The Job runs no pods. It owns the other objects, because only a Job can expire by itself.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass

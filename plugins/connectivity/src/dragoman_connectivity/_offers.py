@@ -3,8 +3,6 @@
 The published devices also show some faults before a packet is sent, such as unhealthy devices or a parent's small MTU.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass

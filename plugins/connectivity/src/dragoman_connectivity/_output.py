@@ -5,8 +5,6 @@ is a fault that was located, and a *gap* is something that could not be tested. 
 pod ran. The exit code is 0 only if nothing failed and there is no gap.
 """
 
-from __future__ import annotations
-
 import collections
 import json
 import textwrap

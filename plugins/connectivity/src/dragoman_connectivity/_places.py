@@ -8,8 +8,6 @@ A *path* is one direction from a node to another node or to a gateway. An *obser
 symptom; if so it is *bad*, and its ``severity`` says how bad. Its *legs* are the directions that it measured.
 """
 
-from __future__ import annotations
-
 import enum
 import itertools
 from collections.abc import Iterable, Iterator, Sequence

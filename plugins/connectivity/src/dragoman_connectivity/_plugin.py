@@ -3,8 +3,6 @@
 The agent imports this module too, so the command is imported only when it is registered.
 """
 
-from __future__ import annotations
-
 from dragoman_connectivity._labels import HOLDERS
 from dragoman_hookspecs import (
     Commands,

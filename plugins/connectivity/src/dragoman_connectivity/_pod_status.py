@@ -1,7 +1,5 @@
 """Reads a probe pod's object and events for ``dragoman connectivity``: whether it runs, and if not, why. No I/O."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Final

@@ -3,8 +3,6 @@
 It runs ``dragoman policy check`` as a process, because plugins do not import each other.
 """
 
-from __future__ import annotations
-
 import functools
 import subprocess
 import sys

@@ -6,8 +6,6 @@ A *probe* is the test pod on one node. A *round* is one set of orders with their
 so that an old line in the log is not taken for the reply. A Job owns all objects, so deleting it removes them.
 """
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Parses the argument of ``dragoman connectivity``, which names a Network, a DeviceClass or a Multus definition."""
 
-from __future__ import annotations
-
 import enum
 from typing import NamedTuple
 

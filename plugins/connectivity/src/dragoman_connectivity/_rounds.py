@@ -4,8 +4,6 @@ A *probe* is the test pod on a node, and a *path* is one direction from a probe 
 first round measures a sample. Each follow-up repeats the paths that failed, and adds those that locate a fault.
 """
 
-from __future__ import annotations
-
 import collections
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ A *probe*, the test pod on a node, has its kernel ask for each address by ARP or
 MACs that answer.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import itertools
 import time

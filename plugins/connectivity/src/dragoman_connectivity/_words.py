@@ -1,7 +1,5 @@
 """Words for lists, percentages and counts in the messages of ``dragoman connectivity``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_kit.wording import some

@@ -1,7 +1,5 @@
 """Device manager for dummy links, which are created when a claim is prepared and deleted when it is freed."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman_hookspecs import (

@@ -1,7 +1,5 @@
 """Controller that keeps the EndpointSlices of headless Services which name a network, so cluster DNS resolves them."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import Commands, Context, Controller, NoSettings, RegisterChecks, RunController, hookimpl
 
 __all__ = ["controller", "plugin"]

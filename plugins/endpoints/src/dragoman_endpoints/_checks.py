@@ -7,8 +7,6 @@ Such a Service names the network in the annotation ``dragoman.dev/network``, and
 command looks for that name among the other manifests, and warns if it finds only a similar one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_endpoints import _selector

@@ -9,8 +9,6 @@ class sets it, or has a *rule* for addresses under ``allowed``. Addresses from a
 link are not the tenant's choice, and are published.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 from collections.abc import Iterable, Sequence

@@ -4,8 +4,6 @@ It always watches Services and its own slices, but pods and claims only while th
 queues the Services that it concerns. For each, ``_slices.plan`` computes the slices, and only differences are written.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from http import HTTPStatus

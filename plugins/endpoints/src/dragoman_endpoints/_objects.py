@@ -3,8 +3,6 @@
 That controller writes EndpointSlices with the pods' addresses on an extra network, for Services that ask for them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 

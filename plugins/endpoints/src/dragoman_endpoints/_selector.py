@@ -1,7 +1,5 @@
 """Parses the label selector in a Service's annotation, which has the syntax of ``kubectl -l``."""
 
-from __future__ import annotations
-
 import re
 from typing import Literal
 

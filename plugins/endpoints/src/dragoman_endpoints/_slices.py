@@ -4,8 +4,6 @@ Kubernetes lists only the pods' cluster addresses for a Service. A Service names
 ``Link`` here is one device of a pod with its addresses, as the pod's claim reports it.
 """
 
-from __future__ import annotations
-
 import hashlib
 import itertools
 import json

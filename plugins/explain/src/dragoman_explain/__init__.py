@@ -11,8 +11,6 @@
 This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_explain.command import command

@@ -3,8 +3,6 @@
 A fragment selects many nodes, so no agent reports that its own node lacks the link. Only the whole cluster shows it.
 """
 
-from __future__ import annotations
-
 import fnmatch
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Runs ``dragoman explain`` once its options are parsed: it answers the question and renders the result."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Any

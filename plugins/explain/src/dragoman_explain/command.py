@@ -1,7 +1,5 @@
 """Defines the command ``dragoman explain`` and its options. The work is in ``_main``, which is imported on use."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """``kubectl dragoman …``: kubectl runs ``kubectl-dragoman``, which hands its arguments to ``dragoman``."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

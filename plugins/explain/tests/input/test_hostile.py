@@ -1,7 +1,5 @@
 """Mutated manifests give a result or a clear error, never a traceback."""
 
-from __future__ import annotations
-
 import copy
 from pathlib import Path
 from typing import Any
@@ -124,7 +122,7 @@ def _mutated(changes: list[tuple[tuple[Any, ...], Any]]) -> list[Json]:
         for step in path[:-1]:
             try:
                 at = at[step]
-            except (KeyError, IndexError, TypeError):
+            except KeyError, IndexError, TypeError:
                 break
         else:
             if isinstance(at, dict) or (isinstance(at, list) and path[-1] in range(len(at))):

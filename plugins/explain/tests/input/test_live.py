@@ -1,7 +1,5 @@
 """A cluster is read in the version that it serves, by the rules of its release."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Files show the release by their Nodes, and feature gates by their stored slices."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

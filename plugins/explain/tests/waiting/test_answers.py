@@ -1,7 +1,5 @@
 """What is said of claims that are not stuck, of changes, of many nodes, and with which exit code."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The processes that try nodes, and what becomes of them."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """Kinds of stuck claims and pods: the true reason is named, through the command, over a folder of YAML."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Device manager for macvlan links on configured parent interfaces."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
 from dragoman_kit.managers import STACKED_ATTRIBUTES, StackedParameters, numbered_names
 from dragoman_macvlan.manager import Macvlan

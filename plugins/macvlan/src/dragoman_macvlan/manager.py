@@ -3,8 +3,6 @@
 The kernel chooses a link's MAC at prepare. A link that is restored gets that MAC again, and with it its IPv6 addresses.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

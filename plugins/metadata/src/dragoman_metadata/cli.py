@@ -1,7 +1,5 @@
 """The command ``dragoman-metadata``, which prints a container's device metadata for shell scripts."""
 
-from __future__ import annotations
-
 import argparse
 import errno
 import json

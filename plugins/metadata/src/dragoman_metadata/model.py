@@ -3,8 +3,6 @@
 The kind is DeviceMetadata of metadata.resource.k8s.io (KEP-5304); v1beta1 and v1alpha1 have the same members.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any

@@ -6,8 +6,6 @@ metadata = read_template_claim("nic", "net")
 print(metadata.devices()[0].network_data.interface_name)
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from dragoman_metadata.model import BASE, SUFFIX, DeviceMetadata, Request, relative_path

@@ -5,8 +5,6 @@ the rest is not read. Unknown versions are skipped whatever their shape, and a m
 an error. Values are checked separately, in ``validation``.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Checks device metadata against the API's rules. This is separate from decoding, which accepts invalid values."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -5,8 +5,6 @@ a *stream*: JSON documents with the same content, one for each API version. *Edi
 here the mounts of the files.
 """
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import os
@@ -248,7 +246,7 @@ def _previous(path: Path) -> DeviceMetadata | None:
     """Return what a file holds now, or None if it is missing or damaged."""
     try:
         return decode(path.read_bytes(), str(path))
-    except (FileNotFoundError, MetadataError):
+    except FileNotFoundError, MetadataError:
         return None
 
 

@@ -8,8 +8,6 @@ Only ``_status``, ``_node_tags`` and ``_vf_counter`` run in the agent.
 This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_hookspecs import (

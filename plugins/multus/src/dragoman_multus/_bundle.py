@@ -1,7 +1,5 @@
 """The part of the support bundle that is about Multus's networks."""
 
-from __future__ import annotations
-
 import json
 from typing import Final
 

@@ -10,8 +10,6 @@ A *mention* is any place in a document that asks for networks, such as a chart's
 another program, such as KubeVirt, writes the annotation from it. An *attachment* is one entry of that annotation.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

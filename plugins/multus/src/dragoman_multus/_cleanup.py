@@ -1,7 +1,5 @@
 """``dragoman multus clean``: removes what the controller has written, once Dragoman is uninstalled."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from http import HTTPStatus

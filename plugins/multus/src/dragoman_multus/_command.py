@@ -1,7 +1,5 @@
 """The command line of ``dragoman multus convert`` and ``clean``. ``_migration`` and ``_cleanup`` do the work."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any

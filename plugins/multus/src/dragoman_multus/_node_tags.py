@@ -5,8 +5,6 @@ The link's own device cannot carry the selector, because a NIC or VF may serve a
 selectors, and has room for only 32 attributes. A tag takes nothing from any other network.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 

@@ -6,8 +6,6 @@ applied here only if they are among the checked files.
 The inputs may have the settings of several clusters, so a refusal counts only if all of them agree.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ This module supplies what the chart would install: the API kinds, permissive con
 policy that converts pods. The sandbox finds it through the entry point group ``dragoman.sandbox``.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import JsonObject
 
 _ANY = {key: ["*"] for key in ("parents", "bridges", "devices", "resources", "nvIpamPools", "privileged", "usableBy")}

@@ -12,8 +12,6 @@ The settings offer the device on every node, but only a node with VFs publishes 
 that has any slice by its devices alone, and would take a busy node without VFs for idle.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Device manager that gives pods the host's NICs, as interfaces or through vfio, and its RDMA devices."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
 from dragoman_kit import device_nodes
 from dragoman_netdev.manager import Netdev, _WatchedNetdev

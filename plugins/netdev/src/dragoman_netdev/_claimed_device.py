@@ -4,8 +4,6 @@ The sibling module ``_health`` reads those states and passes them in. What the p
 down or changing its MTU, must not count as an outage, so the health is unknown then.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ The kernel deletes a virtual link together with its pod if the agent does not ta
 shows that the node ever had the link. So each gets a file, which stays until someone recreates the link.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Iterator, Sequence

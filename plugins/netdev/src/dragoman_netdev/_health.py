@@ -6,8 +6,6 @@ A device is *due* when it is new, and again every ``_RENEW_SECONDS``. Nothing ca
 link is read again, the name of its RDMA device is looked up again, and its report is sent even if it is unchanged.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 import time

@@ -5,8 +5,6 @@ Unbinding a kernel driver deletes the NIC's link with its configuration. So the 
 anything changes, has a snapshot of the link, and a NIC whose link the host or a pod uses is not unbound.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from dataclasses import asdict, dataclass

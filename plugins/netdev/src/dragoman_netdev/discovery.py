@@ -7,8 +7,6 @@ A *selector* is an item of the settings that matches links. Selectors with the s
 shows in its attribute ``entry``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path

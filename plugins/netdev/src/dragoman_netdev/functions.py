@@ -5,8 +5,6 @@ These are RDMA devices without a link, and NICs that *rest on vfio*: the host ke
 A *selector* is an item of the settings that chooses devices. Selectors with the same name form an *entry*.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Container, Sequence
 from dataclasses import replace

@@ -10,8 +10,6 @@ A *function* is a PCI function. The module ``functions`` finds those that have n
 rest on vfio and RDMA devices without a link.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What a claim can ask of a NIC besides the common parameters, and which parameters suit which device."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Literal

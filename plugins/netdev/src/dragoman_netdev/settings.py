@@ -3,8 +3,6 @@
 Selectors with the same name form an *entry*. A device shows that name in its attribute ``entry``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path

@@ -6,8 +6,6 @@ three reads a cluster; ``_controller`` applies them to the caches in ``_watches`
 Only ``_pods`` runs on the nodes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 

@@ -4,8 +4,6 @@ Routes go into the class, of which each allocation has a copy, so that pods with
 several ranges of one IP family, a route's gateway depends on the pod's address. Then the pool has the routes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from ipaddress import ip_address, ip_network
 from typing import Final

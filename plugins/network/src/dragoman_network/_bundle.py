@@ -1,7 +1,5 @@
 """Adds the Networks to the support bundle of ``dragoman gather``."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_hookspecs import Cluster, JsonObject

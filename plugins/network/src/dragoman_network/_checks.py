@@ -4,8 +4,6 @@ The command checks the objects that a Network yields by the rules of its manager
 module maps the paths of their errors back to the Network.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import partial

@@ -1,7 +1,5 @@
 """Lets ``dragoman explain`` speak of a pod's Networks, and not of the objects that they yield."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final

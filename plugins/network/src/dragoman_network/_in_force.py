@@ -1,7 +1,5 @@
 """Finds the generated objects that new pods get. After an invalid edit, they are those of the last valid version."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Adds each Network to ``dragoman status``: a row of the table of networks, and a problem if it is not ready."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ This is a node service, and not a link plugin or a writer. So other pods never r
 take the node over.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from ipaddress import ip_interface
 from string import ascii_lowercase, digits

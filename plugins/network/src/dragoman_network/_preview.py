@@ -3,8 +3,6 @@
 The preview of the address provider adds what concerns its ranges.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator
 from functools import cached_property

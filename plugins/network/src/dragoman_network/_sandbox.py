@@ -1,7 +1,5 @@
 """What the Helm chart would install for Networks. ``dragoman sandbox`` finds it through an entry point."""
 
-from __future__ import annotations
-
 KINDS = (
     {
         "group": "dragoman.dev",

@@ -1,7 +1,5 @@
 """A Network's ``spec``. The docstrings of the fields are what ``kubectl explain`` shows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from ipaddress import IPv4Interface, IPv6Interface, ip_address, ip_interface, ip_network

@@ -5,8 +5,6 @@ Each has the label ``DRIVER_LABEL`` and the annotations ``network.dragoman.dev/n
 ``dragoman.dev/origin: network lan``.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ The kernel passes no traffic between a NIC and the links on it. So the node gets
 link", and a route over it to each pod.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import LinkPlugin
 from dragoman_node_access._plugin import TYPE, NodeAccess, NodeAccessParameters
 

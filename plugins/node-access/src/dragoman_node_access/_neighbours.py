@@ -3,8 +3,6 @@
 The functions raise ``OSError``.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from ipaddress import ip_address
 

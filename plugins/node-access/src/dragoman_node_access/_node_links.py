@@ -10,8 +10,6 @@ also lets the node forward only replies from that link, such as a pod's answer t
 *tag* is the text that marks a link as this plugin's, and names its parent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 

@@ -5,8 +5,6 @@ link*, the node's own link of that kind on the parent. Where the administrator h
 serves the pod, the plugin adds nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from ipaddress import ip_address, ip_network

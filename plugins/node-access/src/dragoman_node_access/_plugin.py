@@ -9,8 +9,6 @@ An ``Access`` is what one pod link needs: the node's routes to it, and the node'
 A link whose plan is empty has node access turned off.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field

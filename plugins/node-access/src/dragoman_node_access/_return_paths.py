@@ -8,8 +8,6 @@ the pod gets the rule ``from 192.0.2.7 lookup TABLE``, and in that table ``10.0.
 IPv6 needs nothing, because there the kernel chooses the address that is closest to the pod's. Raises ``OSError``.
 """
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Collection
 from ipaddress import ip_address

@@ -1,7 +1,5 @@
 """Reads the node's routes to its pods' addresses from all routing tables. The functions raise ``OSError``."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass

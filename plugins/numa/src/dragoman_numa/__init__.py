@@ -7,8 +7,6 @@ NUMA node of the resource's real devices. A pod that has a limit of one token is
 A second service warns any pod that is not aligned, with or without tokens.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import Commands, NodeService
 from dragoman_kit.hardware.pci import PCI_BUS_ID
 from dragoman_numa._plugin import NumaCommands, NumaService, create_check

@@ -1,7 +1,5 @@
 """Compares the NUMA nodes of a pod's exclusive CPUs with those of its NICs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path

@@ -3,8 +3,6 @@
 It asks the kubelet's pod-resources socket for the CPUs of each such pod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@ A token is a placeholder device whose only purpose is its NUMA node: the kubelet
 The server's socket is in the kubelet's ``plugins_registry``, where a restarted kubelet finds it by itself.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator

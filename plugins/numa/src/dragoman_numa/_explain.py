@@ -3,8 +3,6 @@
 A token is an extended resource that aligns a pod with a NUMA node. The pod's author may never have written its limit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_hookspecs import Cause, ExplainSubject, JsonObject, ObjectReader

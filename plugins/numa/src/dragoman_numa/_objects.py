@@ -1,7 +1,5 @@
 """Reads the NUMA nodes of devices from ResourceSlices, and the NUMA tokens (extended resources) that a pod asks for."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject

@@ -8,8 +8,6 @@ A thread reads the real devices from the node's ResourceSlices, starts and stops
 which the kubelet does not connect.
 """
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 import threading

@@ -3,8 +3,6 @@
 Every command imports this module, so the others are imported on use.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from dragoman_hookspecs import ApplySettings, Context, NoSettings, RegisterExplainers, hookimpl

@@ -1,7 +1,5 @@
 """The settings of the NUMA plugin, in the section ``pluginConfigs.numa``."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from dragoman_hookspecs import HOST_ONLY, InvalidConfig

@@ -3,8 +3,6 @@
 A reason is a clause for a message, such as "its container app is privileged, ...", or "" if there is none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Set
 
 from dragoman_hookspecs import JsonObject, Link, Record

@@ -1,7 +1,5 @@
 """Reads from a DeviceClass the network names by which a policy can refer to the class's devices."""
 
-from __future__ import annotations
-
 import contextlib
 
 from dragoman_hookspecs import JsonObject

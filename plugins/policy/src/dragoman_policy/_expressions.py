@@ -3,8 +3,6 @@
 nft gives a meaning to many strings, such as ``@x``, ``x*`` and ``sctp``. So never pass text that a user has chosen.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Sequence

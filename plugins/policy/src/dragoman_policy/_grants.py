@@ -8,8 +8,6 @@ A *query* selects a rule's peers by labels. A link is *isolated* in a direction 
 direction; only what a grant allows may then pass. The *far end* is the other party of the link's connection.
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ A policy's annotations say which networks it applies to. In this package, a *net
 for a NetworkAttachmentDefinition, and ``class:name`` for a DeviceClass. A Network's class has its name.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 PLUGIN_TYPE: Final = "policy"

@@ -3,8 +3,6 @@
 They serve to read nftables tables without running ``nft``, and to read the pod's tracked connections and sockets.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import socket

@@ -3,8 +3,6 @@
 Every call raises ``FileNotFoundError`` once the namespace is gone.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -7,8 +7,6 @@ A node and the controller derive a query's id from the policy, each on its own. 
 one set, and a node can never mistake the answer to an edited policy's old query for that to its new one.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import socket
@@ -173,7 +171,7 @@ def read_shard(body: JsonObject) -> Shard | None:
             return None
         excluded = {entry["network"]: _members(entry["members"]) for entry in spec.get(EXCLUDED) or ()}
         return Shard(query=query, index=index, answer=Answer(_members(spec.get("members") or ()), excluded))
-    except (KeyError, TypeError, ValueError, AttributeError):
+    except KeyError, TypeError, ValueError, AttributeError:
         return None
 
 

@@ -3,8 +3,6 @@
 Every ``dragoman`` command imports this module, so an implementation is imported only when it is created.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pkgutil import resolve_name
 

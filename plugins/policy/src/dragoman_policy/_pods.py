@@ -1,7 +1,5 @@
 """Reads a Pod object into a ``PodInfo``, the few facts about it that network policy needs."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Iterator, Mapping
@@ -148,7 +146,7 @@ def _parse_network_status(text: str, namespace: str) -> Iterator[MultusLink]:
     """Yield the extra links in a ``network-status`` annotation, in which the pod's owner can write anything."""
     try:
         entries = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return
 
     for entry in entries if isinstance(entries, list) else ():

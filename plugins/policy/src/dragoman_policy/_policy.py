@@ -7,8 +7,6 @@ A policy *isolates* the pods that it selects in a direction: only what its rules
 pass. Its annotations name the *networks* that it is for, as Multus definitions or as DeviceClasses.
 """
 
-from __future__ import annotations
-
 import contextlib
 import enum
 from collections.abc import Iterator, Mapping, Set

@@ -4,8 +4,6 @@ The kernel's configuration is often unreadable, and does not show whether a modu
 what it misses either, so each probe adds one thing to what has already worked.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Sets of addresses or ports, held as ranges of integers, and their form as nftables sets. Does no I/O."""
 
-from __future__ import annotations
-
 import bisect
 import hashlib
 import json

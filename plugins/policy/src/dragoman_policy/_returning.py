@@ -4,8 +4,6 @@ A refusal applies from a pod's next sandbox. But a lost link is detached and att
 to a link plugin that looks like the pod's start.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from dragoman_hookspecs import Attachment, Context, DetachLink

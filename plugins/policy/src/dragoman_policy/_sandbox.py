@@ -3,8 +3,6 @@
 The sandbox finds this module in the entry point group ``dragoman.sandbox``.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import JsonObject
 
 KINDS = (

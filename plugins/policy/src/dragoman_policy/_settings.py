@@ -1,7 +1,5 @@
 """The settings of the link plugin that enforces policies: the section ``pluginConfigs.policy``."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Literal
 

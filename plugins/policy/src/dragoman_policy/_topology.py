@@ -15,8 +15,6 @@ is physically connected to, so links with different network names can be on one 
 agent gave it to the link, and *autoconfigured* if the pod derived it from an IPv6 router advertisement.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

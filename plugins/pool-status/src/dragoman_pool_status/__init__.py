@@ -3,8 +3,6 @@
 This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman_hookspecs import (

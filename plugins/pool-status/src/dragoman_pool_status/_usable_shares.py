@@ -4,8 +4,6 @@ Kubernetes' own summary also counts the devices that have a ``NoSchedule`` or ``
 the shares of a device that is no longer published from the capacity of the others.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Defines the command ``dragoman pools`` and its options. The module ``show`` does the work."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import click

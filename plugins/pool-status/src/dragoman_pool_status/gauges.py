@@ -1,7 +1,5 @@
 """Renders the status of DRA pools and the controller's counters as Prometheus text (format 0.0.4)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Final, TypeAlias

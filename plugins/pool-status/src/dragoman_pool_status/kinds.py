@@ -1,7 +1,5 @@
 """The API paths of what the pool status controller reads and writes: slices, claims, taint rules and requests."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

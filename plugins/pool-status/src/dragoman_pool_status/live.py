@@ -1,7 +1,5 @@
 """Reads a cluster's slices, claims and taint rules for ``dragoman pools``, page by page to bound memory."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from http import HTTPStatus
 from typing import Final, TypeVar

@@ -1,7 +1,5 @@
 """Reads slices, claims and taint rules for ``dragoman pools -f``, from files and folders of YAML and JSON."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The input of ``dragoman pools``: the Kubernetes objects that it has read from a cluster or from manifests."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from dragoman_allocator.features import Features

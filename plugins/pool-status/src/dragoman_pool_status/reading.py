@@ -1,7 +1,5 @@
 """Decodes a Kubernetes object's JSON into one of the allocator's structs, from which pools are counted."""
 
-from __future__ import annotations
-
 from typing import TypeVar
 
 import msgspec

@@ -7,8 +7,6 @@ The *built-in* kind of request is Kubernetes' own, and the cluster's controller 
 *own* kind is Dragoman's CRD. A pool is *incomplete* while some of its slices are missing.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field

@@ -7,8 +7,6 @@ A *holder* is one claim's use of one device. *Partitions* are devices that draw 
 (KEP-4815). The JSON form follows the status of a ResourcePoolStatusRequest, Kubernetes' API for these counts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

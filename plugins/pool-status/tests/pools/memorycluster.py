@@ -1,7 +1,5 @@
 """An API server in memory, as far as the controller needs one: lists, watches, write-once status, deletion by UID."""
 
-from __future__ import annotations
-
 import copy
 import threading
 from collections.abc import Callable, Sequence

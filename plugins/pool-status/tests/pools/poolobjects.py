@@ -1,7 +1,5 @@
 """Objects of the API as the tests need them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from tests.objects import workloads

@@ -1,7 +1,5 @@
 """Claims whose opaque parameters nest as deep as the API allows: they count as any other."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Link plugin for RDMA jobs: device lists, GID indexes, the traffic class and counters."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import LinkPlugin
 from dragoman_kit.hardware import rdma
 from dragoman_rdma._parameters import TYPE, RdmaParameters, RdmaSettings

@@ -4,8 +4,6 @@ Each counter in sysfs is exported under its driver's name for it. A few totals a
 the same name for all drivers.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

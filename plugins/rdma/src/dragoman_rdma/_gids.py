@@ -4,8 +4,6 @@ A GID is an RDMA port's address. The kernel derives one from each IP address of 
 table in sysfs. An application selects its source address by the index in that table.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Collection, Sequence
 from ipaddress import IPv6Address, ip_interface

@@ -6,8 +6,6 @@ the plugin is not loaded, the plan is deleted all the same. So each device in a 
 the plugin's state folder, which a later sweep writes back.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 
@@ -98,7 +96,7 @@ class Leftovers:
         """Return a change of this boot. A power loss may have damaged the file of an earlier one."""
         try:
             change = msgspec.json.decode(path.read_bytes(), type=_Change)
-        except (FileNotFoundError, msgspec.DecodeError):
+        except FileNotFoundError, msgspec.DecodeError:
             return None
         return change if change.boot_id == self._boot_id else None
 

@@ -1,7 +1,5 @@
 """The parameters and settings of the RDMA link plugin."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Annotated
 

@@ -5,8 +5,6 @@ rdma_cm, and ``trafficClass``, which only NVIDIA's own driver has. The agent sto
 pod, so that the node's values can be restored afterwards.
 """
 
-from __future__ import annotations
-
 import enum
 
 import msgspec

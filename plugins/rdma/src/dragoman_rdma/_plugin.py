@@ -9,8 +9,6 @@ of those values, by which they are restored even if a link's detach could not do
 RDMA devices belong to one network namespace each, and move into the pod with their link.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import msgspec

@@ -1,7 +1,5 @@
 """Finds an RDMA device's ports in sysfs, on the host or in a pod."""
 
-from __future__ import annotations
-
 import contextlib
 import ctypes
 import os

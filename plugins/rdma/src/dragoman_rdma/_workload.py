@@ -1,7 +1,5 @@
 """Describes a claim's RDMA devices to its containers: in variables such as ``NCCL_IB_HCA``, and in metadata."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

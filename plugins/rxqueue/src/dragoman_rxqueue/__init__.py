@@ -1,7 +1,5 @@
 """Device manager that leases RX queues of a NIC to the netkit interfaces of pods."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import DeviceManager
 from dragoman_rxqueue.manager import RxQueues
 from dragoman_rxqueue.settings import RxQueueSettings

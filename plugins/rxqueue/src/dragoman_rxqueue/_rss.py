@@ -3,8 +3,6 @@
 Whatever the NIC puts into a queue that the pod has bound lands in the pod's memory.
 """
 
-from __future__ import annotations
-
 import shlex
 
 from dragoman_hookspecs import Problem

@@ -3,8 +3,6 @@
 A *lease* is a feature of the kernel: it makes a receive queue of a NIC appear as a queue of a virtual interface.
 """
 
-from __future__ import annotations
-
 import errno
 
 from dragoman_hookspecs import DeviceError, Netns

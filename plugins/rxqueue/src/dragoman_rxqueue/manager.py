@@ -8,8 +8,6 @@ Netkit is a kind of virtual link that a pod's network plugin can use instead of 
 spreads a NIC's ordinary traffic over its queues, and should leave out the reserved ones.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from dataclasses import replace

@@ -5,8 +5,6 @@ kernel *leases* a queue to a pod's interface, which then receives that queue's p
 NIC that selectors chose, which does not change when its link is renamed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from pathlib import Path

@@ -5,8 +5,6 @@ and ``inventory`` publishes those. For a claim, ``plan`` records a VF's state, `
 it, and ``verify`` checks it meanwhile.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
 from dragoman_kit import device_nodes
 from dragoman_sriov.manager import Sriov

@@ -1,7 +1,5 @@
 """Prometheus metrics for the traffic of VFs under vfio. They have no link, so only their PF counts their traffic."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, fields
@@ -48,7 +46,7 @@ class Scrape:
         try:
             index = Pf.at(self.kernel.sys, address).link_number("ifindex")
             return {} if index is None else self.kernel.vf_counters(index)
-        except (OSError, DeviceError):
+        except OSError, DeviceError:
             return {}  # the verification reports a PF that is gone
 
 

@@ -1,7 +1,5 @@
 """The setting ``groups``: named groups of VFs, and the default parameters that their claims get."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field

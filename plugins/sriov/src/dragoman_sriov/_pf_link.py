@@ -1,7 +1,5 @@
 """Sets up the link of a PF. A port that only carries VFs is often in no configuration of the host, and boots down."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import Context, DeviceError
 from dragoman_kit.host import bring_up_facing_pods
 from dragoman_kit.netlink import Netlink

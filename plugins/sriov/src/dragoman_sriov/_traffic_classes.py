@@ -6,8 +6,6 @@ new one, which lacks the node's values. So they are recorded before a claim, and
 The ledger stores them inside the snapshot of the VF's interface.
 """
 
-from __future__ import annotations
-
 import contextlib
 
 from dragoman_hookspecs import DeviceError, JsonObject

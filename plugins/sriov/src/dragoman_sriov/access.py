@@ -3,8 +3,6 @@
 Links are looked up by PCI address each time, because udev renames them at any moment.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ A MAC that is set on the PF, the *admin MAC*, forbids an untrusted VF to choose 
 ban. Most drivers show a MAC that the VF chose in the same field, so only the VF's interface tells the two apart.
 """
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import replace
 from pathlib import Path

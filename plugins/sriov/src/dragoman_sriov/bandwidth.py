@@ -3,8 +3,6 @@
 Kubernetes counts bits per second, and drivers take whole Mbit/s.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import Allocation, Capacity, RequestPolicy
 from dragoman_hookspecs.values import bits_per_second
 

@@ -15,8 +15,6 @@ Terms:
 - *Traffic classes* are the QoS settings of the VF's RDMA device, which a rebind wipes.
 """
 
-from __future__ import annotations
-
 import errno
 import re
 from dataclasses import replace

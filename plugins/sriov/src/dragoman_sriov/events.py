@@ -1,7 +1,5 @@
 """Listens to the kernel's link and PCI events, so that the manager rescans when VFs may have changed."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import threading

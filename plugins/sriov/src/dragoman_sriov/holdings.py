@@ -1,7 +1,5 @@
 """The manager's in-memory record of the VFs that claims hold. Scans, provisioning and hooks share it across threads."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterable
 from dataclasses import dataclass, replace

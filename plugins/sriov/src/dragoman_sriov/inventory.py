@@ -7,8 +7,6 @@ is an entry of the settings that offers some VFs under a name. A *holding* is th
 has the VF's state before the claim.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace

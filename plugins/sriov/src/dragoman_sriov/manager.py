@@ -15,8 +15,6 @@ Terms:
 - The *provisioner* gives the PFs the number of VFs that the settings ask for.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """What a claim can ask of a VF, and the checks that need no hardware."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Literal

@@ -3,8 +3,6 @@
 The ledger stores this *plan*, from which ``configure`` restores the VF when the claim ends, also after a crash.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Collection
 from dataclasses import asdict, dataclass, replace

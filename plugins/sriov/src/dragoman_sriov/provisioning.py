@@ -7,8 +7,6 @@ The settings name PFs in two lists: ``ifaces``, and ``groups``, which offer a pa
 are the VFs that claims hold.
 """
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Callable, Iterator, Sequence

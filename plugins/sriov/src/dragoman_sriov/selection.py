@@ -5,8 +5,6 @@ Selectors are applied to the PCI functions that support SR-IOV, so a VF, a repre
 configures whole PFs, and names one or has selectors. A *group* offers some of the VFs of one or more PFs under a name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path

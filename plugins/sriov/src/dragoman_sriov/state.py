@@ -3,8 +3,6 @@
 It has all that a reboot or a rebind can change. Every recovery reads it from the kernel again.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject

@@ -1,7 +1,5 @@
 """Reads physical functions (PFs) and virtual functions (VFs) from sysfs, with a constant number of reads per VF."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ A VF is *lost* if it is gone, recreated or bound to another driver. It has *drif
 its ``plan`` has its state before the claim, and its ``state`` what was prepared.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Mapping
 from dataclasses import fields, replace

@@ -4,8 +4,6 @@ A ``Holding`` is a VF that a claim holds. Its ``plan`` says which VF that is. ``
 setup, and ``state`` is what the manager has noted in that result, such as the driver and the MAC.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from dragoman_hookspecs import AttributeValue, ContainerEdits, Context, Link, Metadata, NetworkData

@@ -1,7 +1,5 @@
 """Device manager for 802.1Q VLAN links on configured parent interfaces."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 

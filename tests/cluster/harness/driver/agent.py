@@ -1,7 +1,5 @@
 """The agent on the node: a process of its own, with its own account, as a pod of it would have."""
 
-from __future__ import annotations
-
 import copy
 import signal
 import sys

@@ -3,8 +3,6 @@
 Their health is what a file says while the agent runs: ``{"lender0": "its cable is out"}``; one not named is healthy.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Runs ``dragoman connectivity`` as the administrator, in a test's namespace."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

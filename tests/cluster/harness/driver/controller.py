@@ -1,7 +1,5 @@
 """``dragoman controller`` on the node: a process of its own with the account that ``deploy/`` ships for it."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import signal

@@ -4,8 +4,6 @@ On cgroup v1 it is below the caller's cgroup. On v2 a cgroup with processes cann
 top of the tree.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 from pathlib import Path

@@ -5,8 +5,6 @@ its process id as this machine sees it, then ``ready``. With ``--lease`` it ends
 with the process that started it, however that ends.
 """
 
-from __future__ import annotations
-
 import ctypes
 import os
 import signal

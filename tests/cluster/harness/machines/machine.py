@@ -1,7 +1,5 @@
 """A machine: private namespaces, a disk, and the programs that run in them."""
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import json

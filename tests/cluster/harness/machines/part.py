@@ -1,7 +1,5 @@
 """One program of a node: started, waited for, paused, killed, started again."""
 
-from __future__ import annotations
-
 import signal
 import subprocess
 from collections import deque

@@ -1,7 +1,5 @@
 """Programs started inside the namespaces of a process, as children of this one, with the ids that this one sees."""
 
-from __future__ import annotations
-
 import contextlib
 import ctypes
 import os

@@ -1,7 +1,5 @@
 """The network between the machines of a cluster."""
 
-from __future__ import annotations
-
 from tests.cluster.harness.machines.machine import Machine
 from tests.cluster.harness.tools import run
 

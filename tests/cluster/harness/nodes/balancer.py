@@ -3,8 +3,6 @@
 HAProxy has the address that a single server would have. The servers listen on the loopback link of the same machine.
 """
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 from functools import partial

@@ -1,7 +1,5 @@
 """A control plane and several nodes on one switch."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """What a cluster of several nodes adds: kube-proxy, CoreDNS, and a pod network that masquerades as kind's does."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Callable, Mapping
 from pathlib import Path

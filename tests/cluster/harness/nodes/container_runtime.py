@@ -1,7 +1,5 @@
 """A node's container runtime: containerd, or CRI-O where ``DRAGOMAN_CRIO_BIN`` names a folder with its programs."""
 
-from __future__ import annotations
-
 import abc
 import json
 import os

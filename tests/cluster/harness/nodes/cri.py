@@ -1,7 +1,5 @@
 """A CRI client, with only the fields that tests need."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Backups and restores of a control plane's etcd, with etcd's own tools."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING

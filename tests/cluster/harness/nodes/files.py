@@ -1,7 +1,5 @@
 """Settings of the node's programs."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A machine with Kubernetes on it: a worker, a control plane, or both, which is a cluster of one."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import signal

@@ -1,7 +1,5 @@
 """The programs of a node, with the words that start them."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Callable, Mapping
 from pathlib import Path

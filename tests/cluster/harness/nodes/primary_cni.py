@@ -4,8 +4,6 @@ The daemons are processes of each node and act as the administrator, so tests se
 are those of the projects' manifests, except where a comment gives a reason.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

@@ -1,7 +1,5 @@
 """A shell in which the commands of docs/start/tutorial.md and docs/workloads/networks.md work on these nodes."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

@@ -1,7 +1,5 @@
 """Builds ``deploy/Dockerfile`` with buildah, on a Debian base from mmdebstrap: no daemon and no image registry."""
 
-from __future__ import annotations
-
 import functools
 import platform
 import re

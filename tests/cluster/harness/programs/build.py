@@ -5,8 +5,6 @@ minute. ``DRAGOMAN_KUBE_VERSION`` names the release; ``DRAGOMAN_KUBE_BIN`` a fol
 ``DRAGOMAN_COREDNS`` a ready CoreDNS, which are then not built.
 """
 
-from __future__ import annotations
-
 import functools
 import json
 import os

@@ -1,7 +1,5 @@
 """What takes long to get is kept outside the checkout, in one folder for each recipe."""
 
-from __future__ import annotations
-
 import fcntl
 import hashlib
 import os

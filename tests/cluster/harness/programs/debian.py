@@ -4,8 +4,6 @@ They come from the archive that this machine's own apt uses, with package lists 
 know nothing of it.
 """
 
-from __future__ import annotations
-
 import os
 import tempfile
 from collections.abc import Mapping, Sequence

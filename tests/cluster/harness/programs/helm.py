@@ -1,7 +1,5 @@
 """The Helm program, and the chart rendered without a cluster."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

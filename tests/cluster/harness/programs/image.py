@@ -1,7 +1,5 @@
 """An image without a registry: one layer with a static busybox, as an OCI archive that containerd imports."""
 
-from __future__ import annotations
-
 import gzip
 import hashlib
 import io

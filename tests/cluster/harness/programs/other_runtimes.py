@@ -1,7 +1,5 @@
 """Runtimes besides those of ``runtime.py``, each fetched or built when a test first needs it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from tests.cluster.harness.programs import cache, debian, runtime, toolchain

@@ -1,7 +1,5 @@
 """Prometheus' test runner for rules and queries, and the kinds of its operator."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """containerd, runc, CNI plugins, etcd and busybox: packages of a newer Debian suite, unpacked and not installed."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The Go that builds programs for the tests: this machine's, or where it has none, or an old one, that of Debian."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

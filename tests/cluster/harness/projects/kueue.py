@@ -1,7 +1,5 @@
 """The real Kueue beside a control plane, built from its published Go module when a test first needs it."""
 
-from __future__ import annotations
-
 import base64
 import json
 import shutil

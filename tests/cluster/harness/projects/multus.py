@@ -1,7 +1,5 @@
 """Multus's objects, and the release with its support for them."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Collection, Iterator, Mapping

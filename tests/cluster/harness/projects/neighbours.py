@@ -3,8 +3,6 @@
 Each is a context manager that works in a thread until the block ends. None needs Multus.
 """
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import copy

@@ -1,7 +1,5 @@
 """Real Multus (the daemon and its shim) and whereabouts on a node, from a folder with their programs."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import signal

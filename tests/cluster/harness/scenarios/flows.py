@@ -1,7 +1,5 @@
 """Network policies, and probes that need no server in the pod."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Random pools on the real node, requests for their status, and what the library and the command say of them."""
 
-from __future__ import annotations
-
 import copy
 import itertools
 import json

@@ -1,7 +1,5 @@
 """Kinds of stuck claims on the real node, each with what puts it right."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 With what it takes to be unkind to them: a pod's sandbox can be held between prepare and attach, or killed under it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

@@ -1,7 +1,5 @@
 """Random devices and claims on the real node: put there, asked of the scheduler, and taken away again."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager

@@ -3,8 +3,6 @@
 The agent's side is its own code for the wire, over services that answer what is written here.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import tempfile

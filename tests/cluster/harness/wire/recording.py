@@ -1,7 +1,5 @@
 """Traffic of a socket, kept frame by frame, and written as a golden file for the tests of the wire."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import socket

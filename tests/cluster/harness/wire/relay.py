@@ -1,7 +1,5 @@
 """A relay between the agent and the runtime's NRI socket, which can lose the runtime without the agent's being told."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import threading

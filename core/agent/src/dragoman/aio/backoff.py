@@ -1,7 +1,5 @@
 """Exponential backoff and jitter."""
 
-from __future__ import annotations
-
 import random
 
 

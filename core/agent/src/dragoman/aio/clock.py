@@ -1,7 +1,5 @@
 """The clock that all timers use, so that tests can run in virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Awaitable

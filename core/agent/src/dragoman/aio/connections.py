@@ -1,7 +1,5 @@
 """Closes an asyncio server and its connections without leaking sockets."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine
 

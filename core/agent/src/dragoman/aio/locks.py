@@ -1,7 +1,5 @@
 """Synchronisation that asyncio lacks: a broadcast event, a readers-writer lock, and locks by key."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from collections.abc import AsyncIterator, Iterable

@@ -1,7 +1,5 @@
 """A variable for asyncio: tasks can wait until its value meets a condition."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Generic, TypeVar

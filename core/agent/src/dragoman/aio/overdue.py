@@ -10,8 +10,6 @@ and does not wait again. Take an import that needs 15 s, with a timeout of 10 s:
 The state belongs to the process, as imports and threads do.
 """
 
-from __future__ import annotations
-
 import contextvars
 import threading
 from collections.abc import Callable, Hashable

@@ -4,8 +4,6 @@ Such a tree has no process group of its own to kill, because it may need the ter
 Each generation is stopped first, so that it cannot start further processes.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal
@@ -44,7 +42,7 @@ def kill_descendants(thread_id: int) -> None:
 def _signal(pid: int, number: int) -> bool:
     try:
         os.kill(pid, number)
-    except (ProcessLookupError, PermissionError):  # it has exited, or changed its user
+    except ProcessLookupError, PermissionError:  # it has exited, or changed its user
         return False
     return True
 

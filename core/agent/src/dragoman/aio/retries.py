@@ -5,8 +5,6 @@ many requests would start over at every 429, and might never finish. So the loop
 and the client the later ones.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from contextlib import contextmanager

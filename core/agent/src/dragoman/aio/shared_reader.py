@@ -1,7 +1,5 @@
 """Lets concurrent callers share one call of an expensive function, such as reading all the host's links."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Generic, TypeVar

@@ -1,7 +1,5 @@
 """Background tasks and their cancellation."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine
 from typing import Any

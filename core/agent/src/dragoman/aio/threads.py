@@ -3,8 +3,6 @@
 ``concurrent.futures`` joins its threads at exit, so one pending call would hold the agent for its whole time-out.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import threading

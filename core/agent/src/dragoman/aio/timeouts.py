@@ -1,7 +1,5 @@
 """Timeouts for slow peers and credential plugins, with a notice to the waiting user."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections.abc import Awaitable, Callable

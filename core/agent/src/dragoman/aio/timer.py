@@ -1,7 +1,5 @@
 """A one-shot timer for a coroutine, where the earliest deadline wins."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 

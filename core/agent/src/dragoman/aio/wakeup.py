@@ -1,7 +1,5 @@
 """An auto-reset event, and a filter for repeated log messages."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterable
 

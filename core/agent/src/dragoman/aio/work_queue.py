@@ -1,7 +1,5 @@
 """A work queue for asyncio in which a key that keeps failing, or hangs, does not delay the others."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine, Hashable
 from typing import Any, Generic, TypeVar

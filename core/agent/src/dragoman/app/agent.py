@@ -9,8 +9,6 @@ ledger and the engine (the reconcile loop over the claims) are recreated each ti
 The *runtime* is the container runtime. ``parts`` holds all components.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

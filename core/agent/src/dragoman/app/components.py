@@ -7,8 +7,6 @@ these through ``ledger`` and ``engine()``. The *gate* holds back or forwards cal
 The parts that only observe are called through ``isolation``, so that an error in one fails no claim.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 What is published also depends on the settings, the Node's labels and the version of the API server.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 

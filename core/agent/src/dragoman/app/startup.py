@@ -5,8 +5,6 @@ created again if the NodeConfig changes their settings. A *section* is one plugi
 *extension* adds entries to the sections, as ConfigFragments do.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import signal

@@ -1,7 +1,5 @@
 """Translates settings into the arguments of the agent's components."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 

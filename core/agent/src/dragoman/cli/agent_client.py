@@ -1,7 +1,5 @@
 """Lets commands call the agent on this node over its control socket, and explains why a call fails."""
 
-from __future__ import annotations
-
 import os
 from typing import Any, TypeVar
 

@@ -3,8 +3,6 @@
 On a node, the agent supplies these rows. Here they are derived from the ResourceSlices and ResourceClaims.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import product

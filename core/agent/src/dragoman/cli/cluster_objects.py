@@ -4,8 +4,6 @@ To save memory, slices and claims stay compressed in the reader. Each view itera
 records.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

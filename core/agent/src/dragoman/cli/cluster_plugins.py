@@ -3,8 +3,6 @@
 The source is the field ``chain`` of each node's NodeReport, in which the agent lists its plugins and their states.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import defaultdict
 from collections.abc import Sequence

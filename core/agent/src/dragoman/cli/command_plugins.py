@@ -8,8 +8,6 @@ work.
 No other kind of plugin is created: the command line must not start a device manager.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ The options ``--kubeconfig`` and ``--context`` win, then the settings, then the 
 a running ``dragoman sandbox`` is used.
 """
 
-from __future__ import annotations
-
 import os
 from contextlib import AbstractContextManager
 from dataclasses import replace

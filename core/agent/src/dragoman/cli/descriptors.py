@@ -4,8 +4,6 @@ A *descriptor* is what a plugin's entry point exports: its kind, settings key an
 needs in order to check settings or parameters.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from importlib.metadata import EntryPoint
 

@@ -1,7 +1,5 @@
 """Prints a command's results in the format that ``-o`` selects: tables for people, JSON and YAML for programs."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import sys

@@ -1,7 +1,5 @@
 """Hints for users who type a command line as for kubectl, such as ``dragoman version``, or in another order."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Sequence
 

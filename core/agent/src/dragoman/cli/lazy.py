@@ -3,8 +3,6 @@
 The table also has each command's line for ``--help``, so that listing the commands imports none of them.
 """
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple

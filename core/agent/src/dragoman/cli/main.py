@@ -1,7 +1,5 @@
 """The ``dragoman`` program: global options, lazily imported commands, one-line errors."""
 
-from __future__ import annotations
-
 import gc
 from collections.abc import Mapping
 from pathlib import Path
@@ -72,7 +70,7 @@ class Program(PluginGroup):
             if hint := hints.for_global_option(error.option_name, list(ctx.meta[_WORDS])):
                 raise click.UsageError(f"{error.message} {printable(hint)}", error.ctx) from None
             raise
-        except (click.ClickException, click.exceptions.Exit, click.Abort, BrokenPipeError):
+        except click.ClickException, click.exceptions.Exit, click.Abort, BrokenPipeError:
             raise
         except Exception as error:
             # An error in writing the output has no file name. It is passed on, for ``main`` to report.

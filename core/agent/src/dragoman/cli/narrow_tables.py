@@ -1,7 +1,5 @@
 """Fits a wide table to the terminal without cutting a value: it leaves out minor columns, and wraps the last ones."""
 
-from __future__ import annotations
-
 import itertools
 import textwrap
 from collections.abc import Collection, Sequence

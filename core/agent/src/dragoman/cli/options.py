@@ -1,7 +1,5 @@
 """The global options ``--config`` and ``--debug``, through which a command finds the settings and the agent."""
 
-from __future__ import annotations
-
 import functools
 import os
 from dataclasses import dataclass

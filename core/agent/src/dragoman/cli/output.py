@@ -1,7 +1,5 @@
 """Turns output that a full or failing disk has cut short into an error."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

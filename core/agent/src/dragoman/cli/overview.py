@@ -1,7 +1,5 @@
 """What ``dragoman --help`` shows below its options: the commands by task, and where to start."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import click

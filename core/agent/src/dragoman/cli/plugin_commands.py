@@ -3,8 +3,6 @@
 The services, such as a connection to the cluster, import their modules only when called, which keeps ``--help`` fast.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from functools import partial
 from typing import Any

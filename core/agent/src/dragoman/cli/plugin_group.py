@@ -1,7 +1,5 @@
 """A click group that has commands of plugins beside its own."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping
 

@@ -4,8 +4,6 @@ A command asks the local agent about this node, and the API server about the clu
 any command. ``Listing`` adds what ``dragoman devices`` and ``dragoman allocations`` share: reading slices and claims.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass

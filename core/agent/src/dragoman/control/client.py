@@ -1,7 +1,5 @@
 """The client of the control socket, for another agent and for the command line."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from pathlib import Path

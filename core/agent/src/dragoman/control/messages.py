@@ -8,8 +8,6 @@ Request: ``{"version": 1, "method": "devices", "params": {}}``. Answer: ``{"vers
 agents of different releases talk to each other here during an update.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -3,8 +3,6 @@
 These are local nodes for trying Dragoman, not pod sandboxes.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shlex

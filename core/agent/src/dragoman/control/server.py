@@ -3,8 +3,6 @@
 It reads requests in the format of ``messages``, and passes each to the handler that is registered for its method.
 """
 
-from __future__ import annotations
-
 import asyncio
 import socket
 import struct
@@ -90,7 +88,7 @@ class ControlServer:
         peer = Peer(reader, writer)
         try:
             await self._serve_requests(reader, writer, peer)
-        except (ConnectionError, asyncio.IncompleteReadError):
+        except ConnectionError, asyncio.IncompleteReadError:
             pass  # The peer may disconnect at any point.
         finally:
             peer.end()

@@ -1,7 +1,5 @@
 """Creates the control socket's file: private, replaced atomically, and removed only by the agent that created it."""
 
-from __future__ import annotations
-
 import os
 import socket
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 It also serves the process's metrics and probes, and reports the plugins' problems as events on the Lease.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import threading

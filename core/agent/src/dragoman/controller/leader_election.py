@@ -6,8 +6,6 @@ whole duration. The leader stops well before that if it cannot renew.
 A controller that has no permission to use Leases runs without an election. The election is then *bypassed*.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

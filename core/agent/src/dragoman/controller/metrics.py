@@ -1,7 +1,5 @@
 """Metrics and readiness of ``dragoman controller``, gathered from its plugins."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 

@@ -12,8 +12,6 @@ each plugin's selectors are applied in this process.
 Besides Kubernetes' event types there is ``SYNCED``, which says that all objects that exist have been delivered.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import queue

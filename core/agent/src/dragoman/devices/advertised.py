@@ -3,8 +3,6 @@
 The publisher asks for all of them, and prepare asks for one by its name. The rules are in ``model.devices``.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace

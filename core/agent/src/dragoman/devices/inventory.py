@@ -7,8 +7,6 @@ rule*: it would take a link that the node or another device needs (see ``host_li
 A *row* is the ledger's entry for a device of a prepared claim. The *topology* is the host's links and their relations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any

@@ -3,8 +3,6 @@
 Publishing needs the labels. The addresses show which host links the node itself uses, so that those are withheld.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Mapping
 

@@ -1,7 +1,5 @@
 """Runs the ``Publisher`` for a node: waits until publishing may begin, and follows the API server's version."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 

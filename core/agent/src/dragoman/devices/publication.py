@@ -8,8 +8,6 @@ the pool's attributes, fits the device to the API's limits, and spreads the resu
 as the partitions of one card. A slice can name the attribute that gives each such device's *partition type*.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

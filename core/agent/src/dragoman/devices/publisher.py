@@ -4,8 +4,6 @@ Changes only request a publication. One background task waits briefly for furthe
 pool, and writes it if it differs from the last one. A failed write is retried with backoff.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import Protocol

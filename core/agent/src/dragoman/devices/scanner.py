@@ -8,8 +8,6 @@ other. A device *takes* a host link if nobody else can use the link while the de
 into a pod. A manager is *degraded* while its list may be stale.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Collection, Mapping, Sequence
 from copy import deepcopy

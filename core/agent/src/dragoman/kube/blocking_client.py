@@ -1,7 +1,5 @@
 """Connects synchronous programs, such as CLI commands, to the API server."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections.abc import Iterator

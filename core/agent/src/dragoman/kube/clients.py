@@ -1,7 +1,5 @@
 """Builds the agent's API server components around one client."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman.aio.clock import Clock

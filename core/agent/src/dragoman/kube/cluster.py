@@ -3,8 +3,6 @@
 Each call is submitted to the client's event loop, and the calling thread waits for the result.
 """
 
-from __future__ import annotations
-
 import asyncio
 import queue
 import threading

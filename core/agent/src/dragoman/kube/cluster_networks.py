@@ -5,8 +5,6 @@ the Service ranges, the pod ranges, and the addresses of the API servers and of 
 claim's parameter ``clusterNetworks``, and are read only when a claim needs them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import ipaddress
 from collections.abc import Callable, Sequence

@@ -6,8 +6,6 @@ Server-side apply sends conditions whole and reads nothing, so the times are kep
 prepare, from own writes, and after a restart from one read before the first write of a claim.
 """
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import Iterable, Mapping
 from typing import Any

@@ -3,8 +3,6 @@
 A repeated event increments the count of the earlier one. The queue is bounded, and drops new events when it is full.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import OrderedDict
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ The agent uses the addresses to find the links that the node needs, such as the 
 does not give those to pods.
 """
 
-from __future__ import annotations
-
 import asyncio
 import ipaddress
 import socket

@@ -1,7 +1,5 @@
 """Run the kubelet's calls to completion, even if their RPC is cancelled."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections.abc import Awaitable, Callable

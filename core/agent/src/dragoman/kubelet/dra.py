@@ -1,7 +1,5 @@
 """The gRPC service through which the kubelet asks the agent to prepare and unprepare claims."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from typing import Any, Final, TypeVar
 

@@ -1,7 +1,5 @@
 """Environment variables for gRPC. This module does not import gRPC, because they must be set first."""
 
-from __future__ import annotations
-
 import os
 from typing import Final
 

@@ -5,8 +5,6 @@ here gRPC binds a hidden name, and the file gets its mode before it is renamed i
 appear once and complete, a stale file of a dead process is replaced, and at the end only our own file is removed.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 The kubelet discovers the driver by its *registration socket*, and then sends claims to the *DRA socket*.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass, field

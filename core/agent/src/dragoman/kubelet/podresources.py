@@ -1,7 +1,5 @@
 """The client of the kubelet's pod-resources socket: which devices belong to a pod."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, Final

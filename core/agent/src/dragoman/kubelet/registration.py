@@ -5,8 +5,6 @@ watches. The kubelet then calls ``GetInfo`` on that socket, and sends its verdic
 A *round* is a series of such attempts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from pathlib import Path

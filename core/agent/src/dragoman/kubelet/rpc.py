@@ -3,8 +3,6 @@
 This replaces generated gRPC code, which would tie the agent to one version of gRPC.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any, TypeAlias
 

@@ -6,8 +6,6 @@ for DRA drivers, because other programs on the node look for them. The DRA socke
 tells it to the kubelet at registration.
 """
 
-from __future__ import annotations
-
 import base64
 import errno
 import hashlib

@@ -7,8 +7,6 @@ The checksum is the last key of the document, ``check``. A document without it i
 later release may write its rows in another way.
 """
 
-from __future__ import annotations
-
 import re
 import zlib
 from collections.abc import Iterable

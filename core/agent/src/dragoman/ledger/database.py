@@ -3,8 +3,6 @@
 On a full disk, a transaction is repeated in the space of the log and of the ``Reserve``.
 """
 
-from __future__ import annotations
-
 import os
 import sqlite3
 from collections.abc import Callable, Iterator, Sequence

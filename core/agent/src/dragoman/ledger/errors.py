@@ -1,7 +1,5 @@
 """Ledger errors, other than illegal transitions."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import DragomanError
 
 

@@ -1,7 +1,5 @@
 """Creates, syncs, renames and removes the ledger's files: SQLite's main file and its companions, such as the WAL."""
 
-from __future__ import annotations
-
 import itertools
 import os
 from pathlib import Path

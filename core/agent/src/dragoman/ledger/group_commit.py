@@ -1,7 +1,5 @@
 """Group commit: all claims that wait for their ledger writes to become durable at the same time share one fsync."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

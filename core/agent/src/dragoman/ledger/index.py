@@ -1,7 +1,5 @@
 """The in-memory copy of a ledger table. It finds rows by their key, and by groups such as "the rows of one claim"."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from typing import Generic, TypeVar
 

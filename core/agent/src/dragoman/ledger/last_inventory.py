@@ -3,8 +3,6 @@
 After a restart a manager whose first scan fails still has the devices that it had: nothing is withdrawn.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import msgspec

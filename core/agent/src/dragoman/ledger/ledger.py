@@ -10,8 +10,6 @@ If the file or some of its rows are lost, the agent *rebuilds* them from the cla
 records that a rebuild is needed, and stores the restored rows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from pathlib import Path

@@ -8,8 +8,6 @@ lies beside the control socket. Because of it, an agent with a wiped or differen
 active agent.
 """
 
-from __future__ import annotations
-
 import fcntl
 import os
 from contextlib import ExitStack, suppress

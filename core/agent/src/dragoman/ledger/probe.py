@@ -4,8 +4,6 @@ A write to the ledger cannot show that. It needs no inode, and SQLite overwrites
 pages, so it succeeds on a full disk on which the claim's other files cannot be created.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import tempfile

@@ -4,8 +4,6 @@ The kubelet removes a pod's volumes only after its claims are unprepared. Withou
 disk could never end.
 """
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

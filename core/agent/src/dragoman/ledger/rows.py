@@ -6,8 +6,6 @@ cannot be read back becomes a ``Damaged``, so that it does not cost the other ro
 There are two tables: *allocations* for prepared devices, and *attachments* for the pods that have them.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass

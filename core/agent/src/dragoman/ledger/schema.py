@@ -9,8 +9,6 @@ number, which older programs refuse.
 A row's key and state are columns. All its other fields are one JSON *document*.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path

@@ -1,7 +1,5 @@
 """One table of the ledger: its rows on disk, their copy in memory, and a check of each change of a row's state."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from typing import Generic, TypeVar

@@ -6,8 +6,6 @@ the link only through the claim's row in the ledger. If the ledger has lost that
 stay until the node reboots, and could keep its VLAN or its parent from other claims.
 """
 
-from __future__ import annotations
-
 import errno
 import time
 from collections.abc import Callable

@@ -28,8 +28,6 @@ There are three special cases:
 Specs need no fsync: a reboot may empty the folder anyway, and recovery rewrites them before a container needs one.
 """
 
-from __future__ import annotations
-
 import hashlib
 import itertools
 import json
@@ -189,7 +187,7 @@ class CdiFolder:
         try:
             (device,) = json.loads(self._path(class_, key).read_bytes())["devices"]
             return dict(device["containerEdits"])
-        except (OSError, ValueError, KeyError):
+        except OSError, ValueError, KeyError:
             return None
 
     def _write(self, class_: str, key: AllocationKey, edits: ContainerEdits) -> None:

@@ -1,7 +1,5 @@
 """Reads and turns off the IPv4 forwarding of a pod's link. Netlink also works where /proc/sys is read-only."""
 
-from __future__ import annotations
-
 import socket
 import struct
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ CRI-O removes a namespace before it reports that the sandbox has stopped. The ke
 links in it, and nothing could be sent from there any more, such as a DHCP release.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Hashable
 

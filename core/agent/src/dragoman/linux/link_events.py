@@ -4,8 +4,6 @@ A socket inside each pod would keep its namespace, and the hardware in it, alive
 the events of every namespace that has an id on the host, and moving a link into one assigns that id.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Callable

@@ -6,8 +6,6 @@ whose manager is missing. Netlink requests block, so they run on threads.
 A namespace's *cookie* identifies it even if its path is reused. A *snapshot* is a link's configuration on the host.
 """
 
-from __future__ import annotations
-
 import fcntl
 import os
 from collections.abc import Callable, Sequence
@@ -88,7 +86,7 @@ class HostLinks:
             try:
                 with netns.opened(namespace) as handle:
                     owner = fcntl.ioctl(handle, _NS_GET_USERNS)
-            except (FileNotFoundError, PermissionError):  # it is gone, or its owner is above the agent's
+            except FileNotFoundError, PermissionError:  # it is gone, or its owner is above the agent's
                 return False
             try:
                 return not os.path.samestat(os.fstat(owner), Path("/proc/self/ns/user").stat())

@@ -4,8 +4,6 @@ The agent needs this ``Topology`` to keep pods from taking the host's links. No 
 *essential*, such as that of the default route. Another used link may be taken only if the settings name it.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from pathlib import Path

@@ -4,8 +4,6 @@ They travel from a plugin or a check to the agent's status and the NodeReport, s
 ``dragoman explain`` need not parse the message. A *cause* is the ``Problem`` with which a plugin reports such facts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from dragoman_hookspecs import Device, Inventory, Problem

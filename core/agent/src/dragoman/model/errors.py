@@ -1,7 +1,5 @@
 """Errors from the API server, the kubelet or another agent, in the form that the rest of the agent handles."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 

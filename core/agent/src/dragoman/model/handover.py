@@ -1,7 +1,5 @@
 """The states through which an agent becomes its node's active one and hands over again, and the legal transitions."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """Names the package of a standard plugin in messages about its absence."""
 
-from __future__ import annotations
-
 from dragoman.standard.plugins import PACKAGES
 
 INSTALL_OR_UNBLOCK = "install the plugin where the agent runs, or remove it from blockedPlugins"

@@ -1,7 +1,5 @@
 """The agent's problems are the kit's ``ReportedProblem``. This module marks those that make it unready."""
 
-from __future__ import annotations
-
 from dragoman_kit.reports import ReportedProblem
 
 

@@ -4,8 +4,6 @@ During an upgrade, two agents run on a node. The *active* one holds the node loc
 *passive* one implements the same interfaces by forwarding the calls to it, all but ``synchronize``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Protocol
 

@@ -4,8 +4,6 @@ The socket, which NRI calls the *trunk*, carries two ttrpc connections (see ``mu
 calls on the other, so this class suits both the plugin and the runtime.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable

@@ -4,8 +4,6 @@ A frame is a connection id and a payload length, 4 bytes each, big-endian, then 
 both ends assume the same ids. Within one id the payloads are a stream of bytes; a frame is not a message.
 """
 
-from __future__ import annotations
-
 import enum
 import math
 import struct

@@ -4,8 +4,6 @@ It connects to the runtime's socket, registers, and lets a ``Session`` answer th
 the runtime closes the connection, replaces its socket, or stops answering probes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import re

@@ -1,7 +1,5 @@
 """Per-sandbox queues for work that may outlast the NRI call that started it."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 

@@ -5,8 +5,6 @@ Each call is decoded and passed to the agent's ``Sandboxes`` service. The runtim
 A container whose devices are not ready is refused, and the kubelet tries again.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections.abc import Awaitable, Callable, Mapping

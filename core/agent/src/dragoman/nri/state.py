@@ -1,7 +1,5 @@
 """The state of the agent's NRI connection to the container runtime, which other parts of the agent read and wait on."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from typing import Any
 

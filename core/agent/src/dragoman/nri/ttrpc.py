@@ -5,8 +5,6 @@ data. Each call has a *stream* of its own, whose id pairs the response with the 
 to be sent as separate items, because the multiplexer that carries them (``mux``) must not join them.
 """
 
-from __future__ import annotations
-
 import enum
 import struct
 from collections.abc import Iterator, Mapping

@@ -4,8 +4,6 @@ A *descriptor* is the object that a plugin's entry point names, such as a ``Devi
 and how to create it. Creating it is left to ``loading``.
 """
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, replace

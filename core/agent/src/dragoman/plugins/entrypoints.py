@@ -1,7 +1,5 @@
 """Finds installed plugins, and checks the API version that they require before anything is imported."""
 
-from __future__ import annotations
-
 import enum
 import functools
 import importlib.metadata

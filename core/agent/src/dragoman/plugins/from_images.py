@@ -3,8 +3,6 @@
 An init container installs or refuses each such plugin, and writes this list (see ``cli.plugin_images``).
 """
 
-from __future__ import annotations
-
 import contextlib
 import sys
 from dataclasses import dataclass

@@ -4,9 +4,8 @@ pluggy finds only some of these errors, and some only when the hook is called. `
 with the class of descriptor whose plugins may implement it. ``KINDS`` has the short name of each such class.
 """
 
-from __future__ import annotations
-
 import inspect
+from annotationlib import Format
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
@@ -133,7 +132,8 @@ def _parameters(method: Callable[..., Any]) -> list[str]:
     so that it matches none of the hook's.
     """
     positional = {inspect.Parameter.POSITIONAL_ONLY, inspect.Parameter.POSITIONAL_OR_KEYWORD}
-    parameters = inspect.signature(method).parameters.values()
+    # An annotation may name what the plugin imports lazily, or only for its type checker.
+    parameters = inspect.signature(method, annotation_format=Format.STRING).parameters.values()
     return [
         parameter.name if parameter.kind in positional and parameter.default is parameter.empty else str(parameter)
         for parameter in parameters

@@ -4,8 +4,6 @@ A *descriptor*, such as a ``DeviceManager``, declares the plugin's kind and its 
 A plugin that hangs, raises or describes itself wrongly is ``Rejected``, and the agent goes on without it.
 """
 
-from __future__ import annotations
-
 import keyword
 import re
 from collections.abc import Callable, Hashable, Iterator, Sequence

@@ -4,8 +4,6 @@ That start must know it before any import: to let a distribution keep its types 
 devices of a manager published whose import hangs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -22,7 +20,7 @@ def load(state_dir: Path) -> dict[str, str]:
     """Return the distribution of each manager type. A missing or damaged file counts as empty."""
     try:
         return msgspec.json.decode((state_dir / _FILE).read_bytes(), type=dict[str, str])
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return {}
 
 

@@ -7,8 +7,6 @@ A *descriptor* is the object that a plugin's entry point names. It declares the 
 and creates the plugin's object. A plugin's *section* is its part of the settings. The *catalog* imports descriptors.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace

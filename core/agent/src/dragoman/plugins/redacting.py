@@ -1,7 +1,5 @@
 """Takes secrets out of what a plugin raises, before it reaches logs, events and status."""
 
-from __future__ import annotations
-
 import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """The plugins' sections of the settings: ``deviceManagerConfigs.<key>`` and ``pluginConfigs.<key>``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any

@@ -3,8 +3,6 @@
 Neither outlives that object's ``stop`` hook.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 

@@ -12,8 +12,6 @@ into the pod or is created there, or an interface that the pod already has (``In
 network namespace by an open file descriptor, so that a detach can enter it even after the runtime has removed its path.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable
 from dataclasses import replace

@@ -7,8 +7,6 @@ A *row* is the ledger's entry for one device of a claim. If the ledger was lost,
 claims' status on the API server, and calls for such a claim wait for it.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass

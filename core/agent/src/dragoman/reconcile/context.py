@@ -5,8 +5,6 @@ The *host-link rule* refuses a device whose host link is needed for something el
 A device's *guard* is the CDI spec without which its containers cannot start.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -142,7 +140,7 @@ class EngineContext:
         """Return a claim, or None if it is gone or replaced. Otherwise raises as ``ClaimSource.read`` does."""
         try:
             return await self.claims.read(ref)
-        except (ClaimNotFound, ClaimReplaced):
+        except ClaimNotFound, ClaimReplaced:
             return None
 
     def is_unused(self, rows: Sequence[AllocationRow]) -> bool:

@@ -8,8 +8,6 @@ is *open* (written) only once the device is attached to its pod. A ledger that i
 from the claims in the API server.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from loguru import logger

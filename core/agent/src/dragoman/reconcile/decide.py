@@ -12,8 +12,6 @@ A *row* is the ledger's entry for one device of a claim. A claim is *orphaned* i
 neither allocated nor in use. In the rules, ``c`` is the ``ClaimState`` and ``d`` a ``DeviceState``.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable, Container
 from dataclasses import dataclass

@@ -8,8 +8,6 @@ A *row* is the ledger's entry for one device of a claim, and its ``target`` is w
 one of several ports of a link in the pod, such as a bond, that works without it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TypeVar

@@ -6,8 +6,6 @@ upgrade two agents run side by side, and the old one hands over to the new one.
 Each claim has a *worker*, which brings the claim's devices to the desired state in reconcile *passes*.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from dragoman.aio.tasks import Work

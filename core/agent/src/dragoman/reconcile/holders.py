@@ -4,8 +4,6 @@ A pod that is deleted without a grace period gives its devices back to the sched
 The successor's prepare then arrives a few seconds too early, and after a failure the kubelet would wait over a minute.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

@@ -10,8 +10,6 @@ its ``target`` is what gets attached. A plugin's *plan* is what its hook ``plan_
 stored in the attachment, and is ``pending`` while the plugin has yet to run for a link that was attached without it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace

@@ -9,8 +9,6 @@ A *row* is the ledger's entry for one device of the claim, and an *attachment* i
 The claim's *files* are its CDI specs and its metadata.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -9,8 +9,6 @@ Such a claim may have been allocated anew since its prepare (see ``model.allocat
 before it passes to the pod. If that fails, the pod gets the devices, and a difference is reported once the read works.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Collection, Iterator
 from contextlib import AbstractContextManager, nullcontext, suppress
@@ -183,7 +181,7 @@ class PodLookup:
             for claim in list(claims):
                 try:
                     await wait_for(context.clock, _READ_TIMEOUT, self._compare(claim, is_retry=is_retry))
-                except (ClaimNotFound, ClaimReplaced):
+                except ClaimNotFound, ClaimReplaced:
                     # The pod is being deleted, or names a newer claim of that name.
                     if not self._has_devices(running, claim.uid):
                         claims.remove(claim)

@@ -7,8 +7,6 @@ A *row* is the ledger's entry for one device of a claim, and an *attachment* its
 The *engine* is the reconcile loop, which brings a claim's devices to the desired state in *passes*.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 The real implementations are in ``dragoman.kube``, ``dragoman.kubelet`` and ``dragoman.linux``. Tests use fakes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from typing import Protocol
 

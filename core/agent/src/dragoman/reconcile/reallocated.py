@@ -4,8 +4,6 @@ Only the kubelet's next prepare or unprepare call ends that state. It can outlas
 another claim needs the device. So it is kept apart from them, in the ledger's table ``meta``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 

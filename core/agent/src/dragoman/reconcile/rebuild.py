@@ -10,8 +10,6 @@ A device whose status was not written yet, or was too large, cannot be rebuilt. 
 and the ledger check reports the pod as ``DeviceNotRecorded``.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

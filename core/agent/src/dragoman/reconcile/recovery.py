@@ -11,8 +11,6 @@ After a reboot every device counts as lost until its manager has recovered it, b
 random MACs differ between boots. CDI specs that have survived are removed or rewritten before the kubelet is answered.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from collections.abc import Coroutine, Iterable, Sequence

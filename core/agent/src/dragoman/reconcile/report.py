@@ -8,8 +8,6 @@ claim, and its ``target`` is what gets attached, such as a link. A device has *d
 parameters. A device is *lost* if it has disappeared and has yet to be restored.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from itertools import groupby
 from typing import Generic, TypeVar

@@ -5,8 +5,6 @@ API server before its containers start (the hook ``report_pod``). If that report
 runtime gets its answer, the work goes on, and only this pod's containers wait.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import contextmanager

@@ -11,8 +11,6 @@ one device of a claim, and an *attachment* its entry for a device in a sandbox. 
 claims a pod uses, so ``PodLookup`` may have to ask the API server.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import Collection, Sequence

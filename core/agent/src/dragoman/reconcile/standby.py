@@ -7,8 +7,6 @@ The address provider marks such addresses as ``shared``, and answers whether a l
 ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod.
 """
 
-from __future__ import annotations
-
 from loguru import logger
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow

@@ -1,7 +1,5 @@
 """The step of a prepare in which address providers may refuse the static addresses that a claim has chosen."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from dragoman.model.allocations.plan import PlannedDevice

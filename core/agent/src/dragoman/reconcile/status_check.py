@@ -4,8 +4,6 @@ A restore undoes the newest writes first. So claims are read from the newest wri
 After an ordinary restart of the API server, a node at rest reads one claim and writes none.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from typing import Final
@@ -50,7 +48,7 @@ class StatusCheck:
         for write in sorted(self._status.written.values(), key=lambda write: write.revision, reverse=True):
             try:
                 claim = await self._claims.read(write.claim)
-            except (ClaimNotFound, ClaimReplaced):
+            except ClaimNotFound, ClaimReplaced:
                 continue
             except DragomanError:
                 self._since = min(self._since, since)  # for the queue's retry

@@ -3,8 +3,6 @@
 The latest status of a claim wins, and failed writes are retried.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping
 from typing import NamedTuple
 

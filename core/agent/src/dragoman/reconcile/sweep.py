@@ -4,8 +4,6 @@ A claim is *orphaned* if its devices are still prepared although the kubelet wil
 ledger's entry for one device of a claim. Each claim has a *worker*, which reconciles it in *passes*.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress

@@ -13,8 +13,6 @@ cannot be written live stays reported, as ``Drifted``. A pod may rename, readdre
 neither. A link that the pod deletes or moves to another namespace is lost.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from contextlib import suppress

@@ -13,8 +13,6 @@ The ``Observer`` remembers what steps have found: ``record_*`` stores a result, 
 look or write again.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace

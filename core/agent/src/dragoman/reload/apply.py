@@ -5,8 +5,6 @@ plugin only refuses that its section was removed, it is disabled and *keeps* the
 still be freed. Any other refusal rolls all plugins back to the settings in force.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import NamedTuple

@@ -12,8 +12,6 @@ Its ``compose`` adds the entries to the node's settings. The result has what was
 ``left_out`` because they conflict with those settings or with an older fragment.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 

@@ -7,8 +7,6 @@ In a ``Sections`` object, ``configured`` returns what the settings have now, and
 sections.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Finds the device managers that the agent serves without for now, because they are loading, starting or recovering."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Loads the plugins that were not ready when the agent started, without a restart or a change of the settings."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 

@@ -8,8 +8,6 @@ An *extension* adds entries to the settings before the plugins get them, as Conf
 the files and the environment. *Raw* settings are merged but not decoded, and a *section* is one plugin's part of them.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Collection, Sequence
 

@@ -6,8 +6,6 @@ The files and the NodeConfig are accepted or rejected separately, so an error in
 NodeConfig from the API server.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 

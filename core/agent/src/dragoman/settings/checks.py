@@ -3,8 +3,6 @@
 The checks in ``rules`` work the same way, so a true result means that the value is invalid.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import fields

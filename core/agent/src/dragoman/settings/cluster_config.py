@@ -1,7 +1,5 @@
 """The spec of a ClusterConfig: a node selector, and the settings for the nodes that it selects."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any

@@ -7,8 +7,6 @@ Settings come in *layers*, such as a file or an environment variable. A ``Stack`
 the result.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any

@@ -4,8 +4,6 @@ The controller takes its settings from its own files and environment, so such a 
 for ``config check``. An agent reports it, and applies the rest of the object.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ A settings class, or the class of a list's items, declares that number as ``devi
 up: two entries with ``count: 3000`` ask for 6,000 devices, and the second is the one that is reported.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Iterator
 from typing import Final

@@ -7,8 +7,6 @@ A *layer* is one source of a node's settings: a file, its NodeConfig or the envi
 part of the settings. ``installed`` are the plugins that can check their sections where this code runs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any

@@ -4,8 +4,6 @@ A plugin's settings may contain the parameters of a link plugin, for example for
 Plugins cannot import each other. So such a field only names its *owner*, as ``metadata={"link_plugin": TYPE}``.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -8,8 +8,6 @@ Below ``deviceManagerConfigs`` and ``pluginConfigs``, the keys and types are tho
 is not installed, a value is JSON if it parses as JSON and text otherwise, and a name in capitals becomes camelCase.
 """
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import functools

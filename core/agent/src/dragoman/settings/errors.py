@@ -1,7 +1,5 @@
 """Errors in settings, with the layer that each came from."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from dragoman_hookspecs import Fault, InvalidConfig

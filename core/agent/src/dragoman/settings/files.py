@@ -5,8 +5,6 @@ There is one *main* file, by default ``/etc/dragoman/settings.yaml``. The files 
 The module ``loading`` merges the layers and checks their keys.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re
@@ -163,7 +161,7 @@ def _conf_d(main: Path) -> list[Path]:
     try:
         # A mounted ConfigMap keeps its data in the hidden folder ..data.
         return sorted(path for path in folder.iterdir() if not path.name.startswith("."))
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return []
     except OSError as error:
         raise SettingsError.of_layer(str(folder), f"cannot be read: {error.strerror}") from None
@@ -188,7 +186,7 @@ def _is_foreign(path: Path) -> bool:
     """Return whether a file seems to be another program's, because none of its keys is or resembles a setting."""
     try:
         document = parse(_content(path), path.name)
-    except (OSError, SettingsError):
+    except OSError, SettingsError:
         return False  # ignoring a damaged file of ours would withdraw its devices
     if not isinstance(document, Mapping):
         return True

@@ -5,8 +5,6 @@ settings class or of one of its fields. ``types_at(hint, path)`` returns the typ
 have, which are several for a union.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import PurePath

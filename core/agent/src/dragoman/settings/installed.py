@@ -4,8 +4,6 @@ A plugin's *descriptor* declares its settings class and its *settings key*. The 
 under that key, in ``deviceManagerConfigs`` for a manager and in ``pluginConfigs`` for any other plugin.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final

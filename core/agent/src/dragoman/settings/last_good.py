@@ -8,8 +8,6 @@ in the text of the files, and the default. If only the files name the folder, it
 ``.settings.yaml.last-good`` beside them.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Callable, Mapping
@@ -173,7 +171,7 @@ def _read(path: Path) -> LastGood | None:
             working=dict(saved["working"]),
             removed=dict(saved["removed"]),
         )
-    except (FileNotFoundError, NotADirectoryError, PermissionError):
+    except FileNotFoundError, NotADirectoryError, PermissionError:
         return None
     except (OSError, ValueError, KeyError, TypeError) as error:
         logger.warning("ignoring the last good settings {}: {}", path, type(error).__name__)

@@ -14,8 +14,6 @@ which remember their layer and which dynaconf does not interpret.
 ``lower`` always refers to the earlier layers. An *entry* is an item of a list in a device manager's settings.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ has read them, so an item is identified by convention: by its ``name``, else by 
 else by all of its values that are neither numbers nor booleans.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -6,8 +6,6 @@ the environment. A ``Source`` reads and merges them. The result, ``Loaded``, als
 A *drop-in* is a further settings file in that folder. An *entry* is an item of a list in a device manager's settings.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import re
 from collections.abc import Callable, Mapping, Sequence

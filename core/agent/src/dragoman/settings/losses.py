@@ -6,8 +6,6 @@ A layer is one source of settings, such as a file. A later layer's list replaces
 *marker* ``dynaconf_merge``. An *entry* is an item of a manager's settings that selects or creates devices.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ The docstring under each field is its description in the CRDs, the JSON schema a
 Checks of single values raise ``InvalidConfig`` with paths relative to the object that holds them.
 """
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields

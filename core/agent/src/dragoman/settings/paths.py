@@ -1,7 +1,5 @@
 """The files on the node that several parts of the agent find through the settings."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from dragoman.settings import Settings

@@ -1,7 +1,5 @@
 """Removes what may be a secret from settings before they go into the log or a support bundle."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Decodes a plugin's section of the settings."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any

@@ -7,8 +7,6 @@ error, because it would silently withdraw the devices that were meant. The names
 with Dragoman, are known even where those are not installed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from dragoman.model.devices.pools import PoolConfig

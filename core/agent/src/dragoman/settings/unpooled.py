@@ -8,8 +8,6 @@ A *layer* is one source of settings, such as a file, and a later one wins. The *
 with Dragoman.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence

@@ -7,8 +7,6 @@ settings, and stands in one of two *parts*: ``deviceManagerConfigs`` or ``plugin
 layers before they are decoded. A *near miss* is an unknown name that closely resembles a known one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace

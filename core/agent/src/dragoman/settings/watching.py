@@ -4,8 +4,6 @@ It polls ``stat`` instead of using inotify. Polling follows every symlink (a mou
 its symlink ``..data``), sees folders that appear later, and works on a node that has run out of inotify instances.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Callable

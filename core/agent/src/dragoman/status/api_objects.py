@@ -3,8 +3,6 @@
 They cover Dragoman's own kinds, its pods and its Lease, and ResourceSlices. Each has only the fields that are used.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 
@@ -211,7 +209,7 @@ class Lease(Record, frozen=True, kw_only=True):
         """What its holder reports; nothing if the annotation is missing or damaged."""
         try:
             return msgspec.json.decode(self.metadata.annotations[PROBLEMS_ANNOTATION], type=tuple[ReportedProblem, ...])
-        except (KeyError, msgspec.MsgspecError):
+        except KeyError, msgspec.MsgspecError:
             return ()
 
 

@@ -11,8 +11,6 @@ The result is a ``NodeChain``, in which a pool whose stop is None has a usable d
 A *decision* is a device together with whether it is published, and in which pool.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, fields, replace
 from typing import Final, NamedTuple

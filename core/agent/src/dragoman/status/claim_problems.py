@@ -6,8 +6,6 @@ The source is the *engine*, the part of the agent that prepares and attaches dev
 whose ``reporter`` holds the claim's current problems and warnings.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

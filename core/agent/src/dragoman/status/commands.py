@@ -1,7 +1,5 @@
 """Answers the commands that ask the running agent, such as ``dragoman status``, on its control socket."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Mapping
 from contextlib import AbstractAsyncContextManager

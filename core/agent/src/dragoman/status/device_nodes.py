@@ -4,8 +4,6 @@ That happens if no container references the claim, or if two claims set the same
 checked once, when it has its devices. Only a pod with device nodes costs a request to the API server.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from http import HTTPStatus

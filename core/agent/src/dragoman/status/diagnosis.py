@@ -5,8 +5,6 @@ A problem's *facts* are its details in a form for programs. A *section* is a plu
 plugin's *settings key*. A *standard* manager is one of Dragoman's own packages.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 

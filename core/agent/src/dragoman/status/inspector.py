@@ -4,8 +4,6 @@ During an upgrade a node has two agents, of which only the *active* one serves i
 says whether and in which pool a device is published.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Protocol

@@ -1,7 +1,5 @@
 """Keeps an error in a part that only observes or reports from failing a claim, or the agent's start."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import ParamSpec, TypeVar

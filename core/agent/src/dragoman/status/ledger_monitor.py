@@ -5,8 +5,6 @@ thread, finds the failure before a pod does. The monitor writes to the ledger on
 write blocks the event loop while the disk stalls.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from contextlib import suppress

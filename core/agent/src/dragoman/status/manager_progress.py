@@ -9,8 +9,6 @@ as files, and a list in a later layer replaces that of an earlier one. A *standa
 packages, whose names are known even if they are not installed. A *decision* says whether a device is published.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

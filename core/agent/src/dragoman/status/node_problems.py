@@ -1,7 +1,5 @@
 """Collects the problems that checks have found on this node, and logs each when it first appears."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 
 from loguru import logger

@@ -1,7 +1,5 @@
 """Finds environment variables that two claims of one container set differently. The runtime keeps only one value."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 

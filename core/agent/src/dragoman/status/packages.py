@@ -3,8 +3,6 @@
 Installers add and remove entries in a folder of ``sys.path``, so metadata is read only after such a folder has changed.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import importlib.metadata
@@ -62,7 +60,7 @@ def changed_packages(running: Mapping[str, str]) -> list[ReportedProblem]:
 def _version(name: str) -> str:
     try:
         return importlib.metadata.version(name) or ""
-    except (importlib.metadata.PackageNotFoundError, OSError, ValueError):
+    except importlib.metadata.PackageNotFoundError, OSError, ValueError:
         return ""
 
 

@@ -4,8 +4,6 @@ Each pair of a pod and a service has a background task, for which no claim waits
 none, and costs no call on a plugin's thread.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 A problem's *reason* is a short name for its kind, such as ``EmptyPool``. Many problems can have the same reason.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from typing import Final, NamedTuple

@@ -4,8 +4,6 @@ Such a table row is a *view*. In the code, ``row`` is the ledger's entry for one
 its entry for a device in a pod, and a *decision* says whether a device is published.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from dragoman.devices.publication import Decision, Intended

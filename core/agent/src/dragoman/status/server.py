@@ -4,8 +4,6 @@ Connections are accepted on the event loop, so an idle server costs nothing and 
 Each is then answered in a thread.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

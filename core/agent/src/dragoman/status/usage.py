@@ -1,7 +1,5 @@
 """Computes how full devices and pools are, for the commands' views of a node and of the cluster, and for metrics."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from dragoman.status.views import Amount, DeviceView, PoolUsage

@@ -4,8 +4,6 @@ It runs in the agent, which has the mounts and credentials for all four, and cha
 for each device of each claim.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ Their JSON is a documented interface. Fields have defaults and unknown keys are 
 the answers of the previous release and of a broken agent.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from dragoman.model.allocations.states import AllocationState, AttachmentState

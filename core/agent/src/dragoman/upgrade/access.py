@@ -3,8 +3,6 @@
 The checks only ask whether the access exists, and do not use it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re

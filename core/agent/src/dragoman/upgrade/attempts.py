@@ -4,8 +4,6 @@ In a *takeover*, the new agent of an upgrade takes the node from the old one. If
 by exiting. Without a pause, the node would keep changing hands.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 The *baseline* is what the old agent reports about itself. A problem that both agents have does not block an upgrade.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 

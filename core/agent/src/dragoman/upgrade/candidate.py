@@ -4,8 +4,6 @@ They cover its driver name, folders, rights and the container runtime, and chang
 ``old`` is the old agent's ``Baseline``: its own report on its settings, problems and devices.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 from collections.abc import Iterator, Mapping, Sequence

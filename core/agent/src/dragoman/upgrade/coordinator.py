@@ -9,8 +9,6 @@ The *node lock* is a file lock that all agents of a node share. The *control soc
 active agent takes commands and forwarded calls. The *runtime* is the container runtime.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any, Protocol

@@ -5,8 +5,6 @@ During an upgrade two agents run on a node, and either may get a call. Only the 
 the seconds within which the container runtime needs the answer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, TypeVar

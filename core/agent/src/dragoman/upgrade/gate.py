@@ -4,8 +4,6 @@ It is open while this agent is the node's active one. A handover to another agen
 waits for the operations that are still running.
 """
 
-from __future__ import annotations
-
 import asyncio
 import enum
 from collections.abc import AsyncIterator

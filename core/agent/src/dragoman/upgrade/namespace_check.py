@@ -8,8 +8,6 @@ namespaces are not compared, because each container has its own.
 A namespace is identified by its *cookie*, a number that the kernel does not reuse until the next boot.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress

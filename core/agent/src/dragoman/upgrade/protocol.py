@@ -7,8 +7,6 @@ while it lives. If the connection closes, the old agent takes the lock back.
 2. ``serving`` reports that the new agent has recovered the devices and owns the control socket.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping
 from pathlib import Path

@@ -11,8 +11,6 @@ here, wait, or are forwarded. ``LocalServices`` takes the calls that the other a
 ``budget`` is the seconds within which the container runtime needs the answer.
 """
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
 from typing import TypeVar

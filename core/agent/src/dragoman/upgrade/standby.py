@@ -11,8 +11,6 @@ unready, which is such a change and needs no permission to write. Both the old a
 because the other one may be of a release that lacks this module.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from http import HTTPStatus
 from typing import Final

@@ -4,8 +4,6 @@ The new agent asks how the old one serves the node, with the command line's meth
 (parameter ``problems``) it reports why it does not take over, until one of them exits.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Callable, Mapping, Sequence

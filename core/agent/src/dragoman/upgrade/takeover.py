@@ -9,8 +9,6 @@ stay ready for as long as the new one is in doubt. Giving the node back means ex
 state the plugins are in; the restarted agent waits before it tries again.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import faulthandler

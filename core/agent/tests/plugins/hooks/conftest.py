@@ -1,7 +1,5 @@
 """A scripted device manager and writer, and gates that block a hook."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections.abc import AsyncIterator, Callable, Iterator

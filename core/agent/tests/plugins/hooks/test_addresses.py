@@ -1,7 +1,5 @@
 """Which leases an address provider is shown when a rebuild of the ledger ends."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Start with retries, stop in reverse, and other settings while the agent runs."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The hook facade returns results, propagates declared errors and reports plugin bugs."""
 
-from __future__ import annotations
-
 import threading
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Hook timeouts: what is reported, which calls wait, and which are unaffected."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

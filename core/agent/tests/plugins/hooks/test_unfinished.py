@@ -1,7 +1,5 @@
 """Timed-out calls that are still running are listed by name."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Watch hooks: their reports reach the event loop, and they are started again when they end."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from queue import Queue

@@ -7,8 +7,6 @@ This module sums them up for the pod as a whole, and for each container.
 ``Amounts`` are quantities by resource name. ``lists.charge`` and ``lists.charge_all`` add to their first argument.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 

@@ -4,8 +4,6 @@ Such a device must report in the claim's status that it is ready before the pod 
 device reports a failure, or after a timeout.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import Final
 

@@ -9,8 +9,6 @@ follows 1.38. The first finds a result's device in the ResourceSlices with ``Dev
 there is none. The second uses ``ChargingDevices``, which returns None instead, also for a device without charges.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 Of all the API server's defaults for pods, this is the only one that changes what a pod takes from a node.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ A device can declare in ``nodeAllocatableResources`` that it takes some of the n
 searches the slices as the scheduler does before Kubernetes 1.38, and ``ChargingDevices`` as 1.38 does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_allocator.allocation.node_match import selector_matches

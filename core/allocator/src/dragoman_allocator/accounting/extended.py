@@ -6,8 +6,6 @@ resource. Ordinary init containers end before later containers start, so they *b
 sidecar is an init container that keeps running, and so needs devices of its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
 from typing import Final

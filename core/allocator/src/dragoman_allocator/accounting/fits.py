@@ -7,8 +7,6 @@ the pod-level resources in the pod's own ``spec.resources`` (KEP-2837).
 ``Amounts`` are quantities by resource name. ``footprint`` adds them up for a pod, and ``lists.read`` parses them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import partial
 from typing import Final

@@ -10,8 +10,6 @@ That is separate from the pod's own ``spec.overhead``. ``Amounts`` are quantitie
 ``lists`` change their first argument in place: ``add`` and ``charge`` add to it, and ``raise_to`` takes the maximum.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from dragoman_allocator import quantity

@@ -1,7 +1,5 @@
 """Read, add and compare resource lists: maps such as ``{"cpu": "500m"}`` in requests, limits and ``allocatable``."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, TypeAlias
 

@@ -1,7 +1,5 @@
 """Find a pod's ResourceClaims as the scheduler does: by name, or through the pod's status if they have a template."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from dragoman_allocator.errors import AllocatorError

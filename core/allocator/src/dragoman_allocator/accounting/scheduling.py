@@ -9,8 +9,6 @@ pod's *charges*. The *extended claim* is the one that the scheduler generates fo
 extended resource, such as ``example.com/nic: 2``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime

@@ -8,8 +8,6 @@ searches the node's devices, and builds each claim's ``status.allocation`` from 
 them. An ``Observer`` is an optional callback that is told why each device was rejected.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import cache

@@ -5,8 +5,6 @@ The attribute is either published by the driver, or derived by a CEL expression 
 KEP-6080). An ``Attribute`` is the API's struct, with one optional field for each type of value and of list.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Final, Literal
 

@@ -8,8 +8,6 @@ computed once per device.
 whether the feature DRAConsumableCapacity is on, and ``rules.fixed`` whether the release is 1.37 or later.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from dragoman_allocator._qualified import full_name, spellings

@@ -1,7 +1,5 @@
 """The checks that a device must pass to be allocated, in order, and an observer for failures."""
 
-from __future__ import annotations
-
 from enum import Enum
 from typing import Protocol
 

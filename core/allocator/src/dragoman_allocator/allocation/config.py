@@ -4,8 +4,6 @@ The entries of the requests' classes come first, then those of the claim itself.
 it applies, and an entry without a list applies to all. A *target* is a request, or the subrequest chosen for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from msgspec.structs import replace

@@ -6,8 +6,6 @@ backtracks. Each kind has one class for single values, and one for the sets that
 A value is a pair of the attribute's type and its content, or ``UNKNOWN`` if the attribute has no supported type.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Protocol
 

@@ -5,8 +5,6 @@ related to the agent's ledger, subtracts both the devices that are already alloc
 has taken. Amounts are integers in units of 1n, a billionth.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from dragoman_allocator.allocation.devices import DeviceRecord

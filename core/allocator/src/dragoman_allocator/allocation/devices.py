@@ -7,8 +7,6 @@ such as its taints, and link the device to the record of who uses it.
 Kubernetes 1.37 or later. *Upstream* is Kubernetes' own allocator. Amounts are integers in units of 1n, a billionth.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 from typing import Protocol

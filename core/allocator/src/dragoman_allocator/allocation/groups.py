@@ -5,8 +5,6 @@ DRADeviceCompatibilityGroups, such devices can be allocated at the same time onl
 if none of them declares any. The search calls ``take`` for each device that it tries, and ``give`` to undo that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from dragoman_allocator.allocation.devices import DeviceRecord

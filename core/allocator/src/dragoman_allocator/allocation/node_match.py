@@ -3,8 +3,6 @@
 Node selectors (core/v1 NodeSelector) are evaluated as the scheduler evaluates node affinity.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from dragoman_allocator.allocation.node_selectors import integer, problem

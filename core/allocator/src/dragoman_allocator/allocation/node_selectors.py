@@ -4,8 +4,6 @@ The messages are those of ``k8s.io/component-helpers/scheduling/corev1/nodeaffin
 the messages for one part of the selector, whose field path is ``at``.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Sequence

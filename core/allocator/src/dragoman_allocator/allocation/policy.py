@@ -10,8 +10,6 @@ default, and either a list of valid values or a range with a step.
 ``rules.fixed`` means 1.37 or later, which reports an overflow instead of wrapping around.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from dragoman_allocator.allocation.rules import Rules

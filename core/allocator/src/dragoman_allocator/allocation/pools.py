@@ -12,8 +12,6 @@ declares. They may also declare *compatibility groups*, and can then be used tog
 The *ledgers* here track what is left of a pool's counters, and which compatibility groups are in use.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from enum import Enum

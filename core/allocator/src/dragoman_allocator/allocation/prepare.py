@@ -12,8 +12,6 @@ devices than a claim can hold. The order of the checks decides which error is re
 - An *observer* is an optional callback that is told of every rejected device, and of the ``Check`` that it failed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import partial
 

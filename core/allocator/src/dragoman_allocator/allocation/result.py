@@ -10,8 +10,6 @@ access that takes no share of the device.
 which one to imitate, and which features are on.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Sequence
 

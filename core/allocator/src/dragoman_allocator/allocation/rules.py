@@ -5,8 +5,6 @@ features, for example in the order in which they try devices. This library has o
 ``Rules`` to behave like the selected one.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import IntEnum
 from typing import Self

@@ -27,8 +27,6 @@ A ``Check`` names the reason for which a device is rejected. ``Rules`` has the s
 Kubernetes release and feature gates.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Each expression is compiled on first use, and its result is cached per device for the lifetime of the allocator.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import msgspec

@@ -1,7 +1,5 @@
 """Decide which taints a device has, from its driver or from DeviceTaintRules, and which are tolerated (KEP-5055)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from dragoman_allocator.objects import DeviceTaint, DeviceTaintRule, DeviceToleration, ResourceSlice

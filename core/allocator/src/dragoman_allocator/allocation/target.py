@@ -4,8 +4,6 @@ A ``ClaimPlan`` has one ``RequestPlan`` per request. That has one ``Target``, or
 alternatives (``firstAvailable``).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
 

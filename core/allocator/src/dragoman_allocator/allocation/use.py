@@ -5,8 +5,6 @@ for new allocations, which takes and returns devices as it goes. The two kinds o
 are integers in units of 1n, a billionth.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Protocol
 

@@ -8,8 +8,6 @@ capacity that it asks for. A ``Check`` names the reason for which a device is re
 reason to an optional *observer*, which collects explanations.
 """
 
-from __future__ import annotations
-
 from dragoman_allocator.allocation.capacity import Amounts, Demand
 from dragoman_allocator.allocation.checks import Check
 from dragoman_allocator.allocation.devices import DeviceRecord

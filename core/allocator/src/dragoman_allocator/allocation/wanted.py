@@ -4,8 +4,6 @@ They decide which devices are candidates for the request. The subclass ``Target`
 allocation needs, such as the number of devices.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

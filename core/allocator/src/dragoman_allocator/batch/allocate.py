@@ -4,8 +4,6 @@ A *batch line* is one line of input to the command ``dragoman-allocator batch``:
 ``Explainer`` runs the allocation, and adds the reasons if it fails.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Self, TypeVar

@@ -3,8 +3,6 @@
 The input ``line`` is a JSON object with the nodes, the claims, and the cluster's other objects (the ``World``).
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 

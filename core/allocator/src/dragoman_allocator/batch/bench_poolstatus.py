@@ -3,8 +3,6 @@
 The input ``line`` is a JSON object with the cluster's objects (the ``World``). Decoding it is not measured.
 """
 
-from __future__ import annotations
-
 import time
 
 from dragoman_allocator.batch.line import Line

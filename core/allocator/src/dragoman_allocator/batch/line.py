@@ -3,8 +3,6 @@
 A field, also called a *member*, is decoded only when it is asked for, so that large lists go straight into structs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, Final, TypeVar
 

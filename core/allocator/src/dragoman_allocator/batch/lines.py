@@ -3,8 +3,6 @@
 A callback runs before each read that would block, so that the caller can flush its output while no input waits.
 """
 
-from __future__ import annotations
-
 import os
 import select
 from collections.abc import Callable, Iterator

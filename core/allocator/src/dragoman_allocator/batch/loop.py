@@ -3,8 +3,6 @@
 The line's ``kind`` selects the function that answers it. An error in one line never ends the loop.
 """
 
-from __future__ import annotations
-
 from typing import BinaryIO
 
 import msgspec

@@ -5,8 +5,6 @@ trial runs the scheduler's steps PreFilter, Filter and Reserve. A claim's device
 memory, which is then *charged* to the pod: added to its requests and limits.
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Final, TypeVar
 

@@ -3,8 +3,6 @@
 A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any, Final, Self
 

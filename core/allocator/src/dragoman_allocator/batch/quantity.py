@@ -3,8 +3,6 @@
 A *batch line* is one line of input to the command ``dragoman-allocator batch``: a JSON object with one question.
 """
 
-from __future__ import annotations
-
 from dragoman_allocator._saturating import parser, text_parser
 from dragoman_allocator.batch.line import Line
 from dragoman_allocator.features import Features

@@ -1,7 +1,5 @@
 """The timeout that ``dragoman-allocator batch`` sets for a search for devices. The library itself has no clock."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from typing import Final

@@ -10,8 +10,6 @@ evaluation, exactly what cel-go would count: 1 per step, plus the cost of readin
 An ``Optional`` wraps a value that may be absent. An empty one holds ``MISSING``, and ``NONE`` is such an empty one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import TypeAlias

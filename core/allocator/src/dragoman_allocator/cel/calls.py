@@ -8,8 +8,6 @@ An *overload* is one signature of a function. A *price* computes a call's cost f
 ``Optional`` is CEL's optional value; an empty one holds ``MISSING``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

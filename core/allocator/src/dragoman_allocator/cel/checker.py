@@ -12,8 +12,6 @@ A name with a leading dot, such as ``.device``, always refers to a declaration a
 ``Select`` with ``test`` set is ``has(a.b)``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final

@@ -12,8 +12,6 @@ function. A ``Fold`` is the loop into which a macro such as ``all`` expands: it 
 evaluates ``condition`` and ``step`` for each element of ``range``, and yields ``result``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Final

@@ -11,8 +11,6 @@ Most private functions here are prices, or build one. Every price takes the over
 and names with underscores those that it ignores. ``PRICES``, at the end, shows which CEL function each one is for.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from math import ceil

@@ -9,8 +9,6 @@ argument is the value before the dot. An *overload* is one signature of a functi
 ``list_slice``. ``price_of``, at the end, looks a call up in the three tables.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import ceil
 from typing import Final, TypeAlias

@@ -6,8 +6,6 @@ becomes an ``Attribute``. That is the API's struct, with one optional field for 
 ``Map``, ``Named`` and ``Domains`` are CEL maps. An ``Optional`` is CEL's optional value, and ``MISSING`` is no value.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial

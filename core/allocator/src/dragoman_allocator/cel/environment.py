@@ -8,8 +8,6 @@ closures. These run on a ``Frame``, which holds the device, the variables of loo
 Kubernetes limits that cost, and ``work`` is this library's own limit on time and memory.
 """
 
-from __future__ import annotations
-
 from functools import cache, lru_cache
 from typing import Final
 

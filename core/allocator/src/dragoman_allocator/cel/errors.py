@@ -1,7 +1,5 @@
 """The exceptions of the CEL package: an expression does not compile, or its evaluation ends in an error."""
 
-from __future__ import annotations
-
 from dragoman_allocator.errors import AllocatorError, InvalidInput
 
 

@@ -8,8 +8,6 @@ whether to go on, ``step`` yields the next accumulator, and ``result`` the value
 slot holds ``MISSING`` until it is first read.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_allocator.cel.attributes import Evaluate

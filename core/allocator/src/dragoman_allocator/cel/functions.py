@@ -5,8 +5,6 @@ overloads, written with ``function`` and ``method``. An overload usually has its
 implementation serves the whole function, or the function is an operator that the evaluator handles itself.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any, TypeAlias

@@ -1,7 +1,5 @@
 """Split the text of a CEL expression into tokens for the parser, as CEL's grammar defines them."""
 
-from __future__ import annotations
-
 import re
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Convert the text of a CEL literal to its value: numbers within 64 bits, and strings and bytes with their escapes."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -9,8 +9,6 @@ For example, ``items.all(x, x > 0)`` becomes a loop whose accumulator ``@result`
 it is not false (``condition``), each element replaces it with ``@result && x > 0`` (``step``).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Final, TypeAlias
 

@@ -9,8 +9,6 @@ that a loop is building, and is extended in place. A ``Sum`` is the result of ar
 stands for no value. ``no_such_overload()`` is CEL's error for operands of unsuitable types.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import copysign, inf, isnan, nan
 from typing import Final

@@ -10,8 +10,6 @@ member and primary. ``at`` is an offset in the text, for error messages. A ``?``
 ``{?k: v}`` is CEL's *optional* syntax, for a value that may be missing. An ``escaped`` token is a name in backquotes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from typing import Any, Final, TypeVar
 

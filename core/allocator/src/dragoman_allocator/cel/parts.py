@@ -10,8 +10,6 @@ An ``_Operand`` is a run of tokens while it is being split. The result is a tree
 blame is returned as a ``Part``. Their field ``program`` is CEL source text.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -13,8 +13,6 @@ which Kubernetes limits. A chain starts at a *root*, such as a variable, and rea
 are calls with names such as ``_[_]``, in which ``_`` stands for an operand.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final

@@ -13,8 +13,6 @@ For example, ``!(device.attributes["d"].type != "vf")`` becomes one test: the va
 ``("attributes", "d", "type")`` equals ``"vf"``.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

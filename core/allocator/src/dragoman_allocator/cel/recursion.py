@@ -3,8 +3,6 @@
 cel-go accepts expressions that are nested 250 levels deep, and each level takes several Python calls here.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from typing import Final, TypeVar

@@ -6,8 +6,6 @@ classes, so a pattern is translated first. Compiled patterns are cached up to a 
 Calls of ``work`` count towards a limit on an evaluation's time and memory.
 """
 
-from __future__ import annotations
-
 import re
 import threading
 from typing import Any, Final

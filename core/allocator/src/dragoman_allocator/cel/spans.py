@@ -3,8 +3,6 @@
 As in cel-go, which Kubernetes uses, the numbers are unsigned and have 64 bits. They stop at ``LARGEST``.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from math import ceil
 from typing import Final

@@ -3,8 +3,6 @@
 ``parser`` builds the tree, ``checker`` adds types and overloads to it, and ``plan`` turns it into closures.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Any
 

@@ -3,8 +3,6 @@
 Both are integers of nanoseconds. Calls of ``work`` count towards a limit on an evaluation's time and memory.
 """
 
-from __future__ import annotations
-
 import re
 from calendar import monthrange
 from datetime import UTC, date, datetime, timedelta, tzinfo
@@ -186,7 +184,7 @@ def _zone(name: str) -> tzinfo:
     work.elements(_LOOKING_UP)
     try:
         return ZoneInfo(name)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
+    except ZoneInfoNotFoundError, ValueError, OSError:
         raise EvaluationError(f"unknown time zone {name}") from None
 
 

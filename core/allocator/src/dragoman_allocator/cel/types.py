@@ -4,8 +4,6 @@ A type is a kind, a name and parameters: ``list(int)``, ``map(string, dyn)``, ``
 that CEL itself prints.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from dataclasses import dataclass

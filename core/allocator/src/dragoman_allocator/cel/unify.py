@@ -8,8 +8,6 @@ A *type parameter*, or variable, is a placeholder such as the ``A`` in ``list<A>
 which type it stands for. ``dyn`` is the type of a value that is known only at run time, and fits every type.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from dragoman_allocator.cel.types import DYN, Kind, Type, param

@@ -4,8 +4,6 @@ That covers constant regular expressions, durations, timestamps and format strin
 elements have different types.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Any, Final
 

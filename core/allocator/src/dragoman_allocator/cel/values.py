@@ -5,8 +5,6 @@ own, because an int64, a uint64 and a bool must never be mistaken for one anothe
 type; ``KINDS`` has the table. *Upstream* is cel-go, the implementation that Kubernetes uses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, Final, TypeAlias
 

@@ -5,8 +5,6 @@ The cost of many calls does not grow with the data that they build or read. Kube
 evaluation is aborted when that is used up.
 """
 
-from __future__ import annotations
-
 import threading
 from typing import Final
 

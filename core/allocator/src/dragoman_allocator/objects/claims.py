@@ -1,7 +1,5 @@
 """Structs for ResourceClaim and ResourceClaimTemplate: what a pod asks for, and what was allocated to it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec import field

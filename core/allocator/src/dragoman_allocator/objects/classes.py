@@ -1,7 +1,5 @@
 """Structs for the objects that an administrator writes: DeviceClass and DeviceTaintRule."""
 
-from __future__ import annotations
-
 from dragoman_allocator.objects.claims import ClaimConfig, DeviceSelector
 from dragoman_allocator.objects.meta import Metadata, Struct
 from dragoman_allocator.objects.slices import DeviceTaint

@@ -1,7 +1,5 @@
 """The base class of the API structs, and the parts that several kinds share: metadata, conditions, node selectors."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Annotated, Any, TypeAlias, dataclass_transform
 
 import msgspec

@@ -1,7 +1,5 @@
 """Structs for Pod and Node, with only the fields that claims, eviction and node-allocatable accounting need."""
 
-from __future__ import annotations
-
 from dragoman_allocator.objects.meta import Metadata, RawQuantity, Struct
 
 Resources = dict[str, RawQuantity]

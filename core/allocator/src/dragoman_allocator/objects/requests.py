@@ -1,7 +1,5 @@
 """Structs for ResourcePoolStatusRequest (v1alpha3, as of 1.37), with which a user asks how many devices are free."""
 
-from __future__ import annotations
-
 from dragoman_allocator.objects.meta import Condition, Int32, Metadata, RawQuantity, Struct
 
 

@@ -1,7 +1,5 @@
 """Structs for ResourceSlice, in which a driver publishes its devices."""
 
-from __future__ import annotations
-
 from msgspec import field
 
 from dragoman_allocator.objects.meta import Int64, Metadata, NodeSelector, RawQuantity, Struct

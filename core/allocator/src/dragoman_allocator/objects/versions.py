@@ -1,7 +1,5 @@
 """Determine which Kubernetes release's rules apply to a cluster, from the versions of its API server and kubelets."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from typing import Final

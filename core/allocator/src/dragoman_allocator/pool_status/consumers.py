@@ -1,7 +1,5 @@
 """Determine whether a pod for which a claim is reserved still needs it, or has finished, gone or been replaced."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from dragoman_allocator.objects import Pod

@@ -4,8 +4,6 @@ Only the slices of each pool's newest generation are kept, whichever nodes they 
 which fewer fields are decoded, and ``AnySlice`` is a slice with either kind of device.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 

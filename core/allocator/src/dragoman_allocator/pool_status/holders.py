@@ -1,7 +1,5 @@
 """List the claims, and the pods behind them, that hold the devices of each pool."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ most of a slice and are needed for few devices, so they stay JSON text until the
 ``resource.k8s.io/v1`` and v1beta2. For v1beta1, use ``dragoman_allocator.decode`` and the full structs.
 """
 
-from __future__ import annotations
-
 from typing import Any, Final, TypeAlias, TypeVar
 
 import msgspec
@@ -37,7 +35,7 @@ _capacity: Final = msgspec.json.Decoder(dict[str, Capacity] | None, float_hook=B
 def _read(decoder: msgspec.json.Decoder[_Read], json: Raw, what: str) -> _Read:
     try:
         return decoder.decode(json)
-    except (msgspec.MsgspecError, RecursionError, ValueError):
+    except msgspec.MsgspecError, RecursionError, ValueError:
         pass  # Take the slow path, which accepts nulls and reports errors.
     kind: Any = decoder.type
     try:

@@ -10,8 +10,6 @@ A device's *cost* is what it consumes of the counters, and the *baseline* is wha
 ``NoView`` means that the summary cannot be computed; its text becomes the pool's ``validationError``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container, Iterator, Sequence
 from dataclasses import dataclass, field
 

@@ -4,8 +4,6 @@ The summary is part of the status of a ResourcePoolStatusRequest from Kubernetes
 the pool's allocated devices, and the amounts that their shares consume.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 from typing import Final

@@ -9,8 +9,6 @@ A device is *unavailable* if a taint, of its driver or of a DeviceTaintRule, kee
 as 1.37 are Kubernetes releases, and *upstream* is Kubernetes' own code.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta

@@ -3,8 +3,6 @@
 A taint comes from the driver or from a DeviceTaintRule. A ``LeanDevice`` is a device of which fewer fields are decoded.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Final
 

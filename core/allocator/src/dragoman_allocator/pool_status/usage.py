@@ -1,7 +1,5 @@
 """Add up, per pool, which devices and how much capacity the allocated claims use."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Container, Iterable
 from dataclasses import dataclass, field

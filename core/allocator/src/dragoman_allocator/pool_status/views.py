@@ -1,7 +1,5 @@
 """The size limit and the error of a pool's two optional summaries (*views*) in a ResourcePoolStatusRequest's status."""
 
-from __future__ import annotations
-
 from typing import Final
 
 MAX_ENTRIES: Final = 32

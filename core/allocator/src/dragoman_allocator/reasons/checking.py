@@ -15,8 +15,6 @@ such an error in a check that comes after a failed one, so this module ignores i
 - *Counters* are amounts of a pool from which overlapping devices draw, such as the partitions of one card.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 

@@ -9,8 +9,6 @@ devices it wants (``wanted``, None for all), how many fit, how many are ``missin
 the checks that the device fails. ``Values`` looks up the attributes of the devices that fit.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Convert ``NodeReasons``, the explanation of why claims do not fit on a node, to plain JSON values for programs."""
 
-from __future__ import annotations
-
 from dragoman_allocator.allocation import Check
 from dragoman_allocator.objects.meta import JsonObject
 from dragoman_allocator.reasons import words

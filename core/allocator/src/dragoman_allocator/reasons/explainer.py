@@ -12,8 +12,6 @@ If the allocator's search fails, the explainer goes through these steps:
 The last three steps run *trials*: further searches with changed claims, which share a budget of search steps.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace

@@ -5,8 +5,6 @@ of a pool from which overlapping devices draw, such as the partitions of one car
 numbers, so the details come from the cluster's original objects.
 """
 
-from __future__ import annotations
-
 import bisect
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@
 per device, which has a ``Finding`` per failed check.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum

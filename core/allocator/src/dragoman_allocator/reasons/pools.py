@@ -5,8 +5,6 @@ Such a pool is *incomplete* (some of its slices are missing), *invalid* (its sli
 cluster's slices by pool.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_allocator.allocation.node_match import node_matches

@@ -4,8 +4,6 @@ The candidates come from the *findings*, the checks that devices failed, and fro
 requests and constraints that does not fit. Only the changes that a trial allocation confirms are reported.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 

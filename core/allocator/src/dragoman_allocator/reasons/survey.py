@@ -6,8 +6,6 @@ mean that the request does not ask for such a device, for example a false select
 unavailable.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator
 

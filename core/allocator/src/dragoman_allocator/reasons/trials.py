@@ -5,8 +5,6 @@ Such trials show which requests and constraints conflict, and which change would
 The library has no clock, so all trials for one node share a budget of search steps.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import Enum, auto
 from typing import TypeAlias

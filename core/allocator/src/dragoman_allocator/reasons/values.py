@@ -4,8 +4,6 @@
 ``findings`` fits that request. A ``Value`` is a pair of a type and a value or set of values, or else ``UNKNOWN``.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress

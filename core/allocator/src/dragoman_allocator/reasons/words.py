@@ -5,8 +5,6 @@ fitting. A *tally* counts the rejected devices per check. An error with ``everyw
 aborts scheduling on all nodes; it is then the whole explanation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from dragoman_allocator.allocation import Check, DeviceId

@@ -13,8 +13,6 @@ The steps are those of the API server:
    same path, type and *origin*, which is the name of the rule.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, field
 

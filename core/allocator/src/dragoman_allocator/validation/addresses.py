@@ -1,7 +1,5 @@
 """Validate the IP addresses that drivers report in a claim's status (``networkData.ips``), which have CIDR form."""
 
-from __future__ import annotations
-
 import re
 from ipaddress import IPv4Address, IPv6Address, ip_address
 from typing import Final

@@ -4,8 +4,6 @@ A device's ``bindingConditions`` must all be true before the scheduler binds the
 ``bindingFailureConditions`` becomes true, the scheduler gives up.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator.objects.meta import JsonObject

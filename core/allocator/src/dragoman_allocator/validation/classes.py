@@ -6,8 +6,6 @@ Kubernetes has some rules twice: as handwritten code, like those here, and gener
 ``covered`` marks an error that is dropped if the generated rule reports it too. Its *origin* is that rule's name.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator import names

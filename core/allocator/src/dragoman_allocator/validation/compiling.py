@@ -4,8 +4,6 @@ Kubernetes accepts more in an expression that is already stored than in a *new* 
 feature gates provide. Validation compiles every expression as a new one.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Final
 

@@ -5,8 +5,6 @@ if a declared rule reports it too. An error's *origin* is the name of that rule.
 wrong with a name, and ``complaints`` turns those texts into errors.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator import names

@@ -19,8 +19,6 @@ The arguments of a ``Field`` are:
 Of the fields in a struct's ``union``, exactly one must be set. The first field of ``alone`` excludes the others.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import lru_cache

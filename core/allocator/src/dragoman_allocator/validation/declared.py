@@ -11,8 +11,6 @@ Objects are plain JSON values, in which a ``Map`` is a map of the API, and any o
 two values as the API server does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any

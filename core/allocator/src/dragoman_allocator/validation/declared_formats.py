@@ -5,8 +5,6 @@ of the rule that found it. Messages and origins are those of ``k8s.io/apimachine
 ``names`` returns what is wrong with a name, and ``complaints`` turns those texts into errors.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from dataclasses import replace

@@ -9,8 +9,6 @@ Devices are plain JSON values. Each check takes a value and its path, and return
 checks a list's length and each of its items, and ``formats.unique`` also rejects duplicates.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

@@ -3,8 +3,6 @@
 Types and wording are those of ``k8s.io/apimachinery/pkg/util/validation/field``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from dataclasses import field as member

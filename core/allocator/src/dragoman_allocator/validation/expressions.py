@@ -1,7 +1,5 @@
 """Validate the CEL expressions of selectors and derived attributes: length, compilation and estimated cost."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final, Protocol
 

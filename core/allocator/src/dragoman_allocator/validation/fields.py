@@ -5,8 +5,6 @@ value means. It reads as in Go's ``k8s.io/api``: ``*`` may be missing, ``[]`` is
 ``map[K]V`` a map. A struct without ``*`` is always present.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 V1: Final = """

@@ -8,8 +8,6 @@ A check takes a value and its path, and returns the errors. A function of ``name
 and ``complaints`` turns those texts into errors.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 from typing import Any, Final

@@ -8,8 +8,6 @@ one is a list or map that is not empty. Helpers come in pairs, such as ``_partit
 feature, and ``_drop_partitions``, which removes its fields.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Final

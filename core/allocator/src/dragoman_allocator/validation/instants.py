@@ -1,7 +1,5 @@
 """Parse timestamps for validation as the API server's ``metav1.Time`` does, with the errors of Go's ``time.Parse``."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime
 from typing import Final, Self

@@ -5,8 +5,6 @@ workloads' pod templates. To the API server's errors it adds hints for misspelt 
 template of a custom resource, callers use ``completed`` and then ``pod_problems``.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, Final

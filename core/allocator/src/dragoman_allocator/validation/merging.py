@@ -5,8 +5,6 @@ Many rules exist in both forms. The declared error then replaces the handwritten
 as ``covered`` and both have the same type, path and *origin*, which is the name of the rule.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Final

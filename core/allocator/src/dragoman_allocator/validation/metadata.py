@@ -8,8 +8,6 @@ with a name, and ``complaints`` turns those texts into errors. Kubernetes also g
 types. An error's ``origin`` is the name of the generated rule that reports the same problem.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -4,8 +4,6 @@ Each check takes a plain JSON value and its path, and returns the errors. A func
 with a name, and ``complaints`` turns those texts into errors.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator import names

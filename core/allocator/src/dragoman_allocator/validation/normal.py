@@ -5,8 +5,6 @@ object's kind, its version, and its ``value`` as plain dicts and lists. Only v1b
 device's fields are under ``basic``, and a request's fields are not under ``exactly``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, Final
 

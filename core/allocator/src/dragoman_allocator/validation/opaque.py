@@ -1,7 +1,5 @@
 """Validate the JSON whose content only a driver understands: opaque parameters, and device data in a claim's status."""
 
-from __future__ import annotations
-
 import json
 from math import isinf
 from typing import Final

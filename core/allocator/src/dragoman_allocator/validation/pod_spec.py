@@ -3,8 +3,6 @@
 ``manifests`` uses this for pods and pod templates. ``FIELDS`` lists a pod's field names, to find misspelt ones.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from typing import Final
 

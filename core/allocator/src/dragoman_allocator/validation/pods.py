@@ -5,8 +5,6 @@ The pod is plain JSON in which each quantity is already parsed. The many other r
 do with claims, and are not checked.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator import names

@@ -8,8 +8,6 @@ A quantity's ``decimal`` is its mantissa and its power of ten. With the feature 
 that has a fraction is checked in thousandths (``millis``). Any other range is checked in whole numbers (``units``).
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import Final
 

@@ -13,8 +13,6 @@ is a word such as ``struct``, ``list`` or ``pointer``, and ``of`` is the type of
 The version ``CORE`` stands for Kubernetes' core API ``v1``, as opposed to ``resource.k8s.io/v1``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field

@@ -8,8 +8,6 @@ A ``Schema`` has the ``Type`` of each field of each struct. A type's ``kind`` is
 ``pointer``, and ``of`` is the type of its elements or of what it points to.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any
@@ -34,7 +32,7 @@ def repeated(text: bytes, kind: str, types: Schema) -> list[str]:
 
     try:
         document = json.loads(text, object_pairs_hook=members)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return []  # it does not decode as the API either
     if not has_duplicates:
         return []

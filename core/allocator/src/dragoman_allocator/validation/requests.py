@@ -8,8 +8,6 @@ limits their estimated cost. Each check takes a plain JSON value and its path, a
 ``formats.repeated`` does only that, with ``by_rule=False`` if no generated rule does the same.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Final, Self

@@ -7,8 +7,6 @@
 ``formats.repeated`` does only that, with ``by_rule=False`` if no declared rule does the same.
 """
 
-from __future__ import annotations
-
 from typing import Any, Final
 
 from dragoman_allocator.features import Features

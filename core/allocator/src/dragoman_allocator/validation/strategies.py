@@ -8,8 +8,6 @@ Throughout, ``new`` is the object in the request, and ``old`` is the stored one,
 values. The *subresource* ``status`` is the separate endpoint through which only an object's status is updated.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass

@@ -4,8 +4,6 @@
 ``covered`` marks an error that is dropped if a generated rule reports it too.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator import names

@@ -4,8 +4,6 @@ The schema is text, in which a struct's name is followed by indented ``field:typ
 pointer, ``[]T`` a list and ``map[K]T`` a map. ``V1`` has all structs, and the other texts have what differs from it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 The field may be misspelt, or belong at another level. These guesses are added to the messages for the author.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from difflib import get_close_matches

@@ -1,7 +1,5 @@
 """Timeouts on the command line."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_hookspecs.values import DURATION

@@ -1,7 +1,5 @@
 """Wording for the errors of commands whose input files hold no Kubernetes objects."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 

@@ -4,8 +4,6 @@ As dicts, objects take about seven times the size of their JSON. Those of a page
 they take a small fraction of it. Several plugins can thus go through all claims, which the API server sends only once.
 """
 
-from __future__ import annotations
-
 import contextlib
 import marshal
 import zlib

@@ -1,7 +1,5 @@
 """The kinds of objects that several plugins read, and their API paths."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_hookspecs import ObjectKind, api_path

@@ -1,7 +1,5 @@
 """Options for a plugin's command that reads a cluster or manifests. They are named like those of kubectl."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

@@ -1,7 +1,5 @@
 """Reads Kubernetes objects for a ``dragoman`` command, with the rights of the command's user."""
 
-from __future__ import annotations
-
 import functools
 import weakref
 from collections.abc import Callable, Hashable, Mapping, Sequence

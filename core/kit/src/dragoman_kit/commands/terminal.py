@@ -1,7 +1,5 @@
 """Terminal output of commands: tables, a status line for slow work, and escaping of untrusted text."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Decides when the DeviceClass of a new or edited network is written, so that waiting pods are placed well."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Writes Kubernetes events on behalf of a controller."""
 
-from __future__ import annotations
-
 import hashlib
 import time
 from collections.abc import Mapping

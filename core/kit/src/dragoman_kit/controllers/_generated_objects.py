@@ -4,8 +4,6 @@ An object is *outdated* if its network was deleted or no longer yields it. Runni
 again after a reboot, so those stay until no claim needs them. For the same reason they have no owner reference.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from http import HTTPStatus

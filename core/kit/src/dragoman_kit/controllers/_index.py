@@ -1,7 +1,5 @@
 """Finds the objects in an informer's cache by something other than their names, such as pods by their node."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Hashable, Iterable
 from typing import Generic, TypeVar

@@ -1,7 +1,5 @@
 """A cache of one collection of Kubernetes objects, such as all pods, kept current by ``Cluster.watch``."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Container, Sequence
 from http import HTTPStatus

@@ -6,8 +6,6 @@ all releases obey, and which any controller overwrites when it wants the fragmen
 of a fragment, so the selector is narrowed again only when half of its nodes no longer need the fragment.
 """
 
-from __future__ import annotations
-
 from collections.abc import Set
 from http import HTTPStatus
 from typing import Final

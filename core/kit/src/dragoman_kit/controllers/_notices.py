@@ -1,7 +1,5 @@
 """Writes warning events about problems that last, and repeats them for as long as they do."""
 
-from __future__ import annotations
-
 import logging
 import math
 import time

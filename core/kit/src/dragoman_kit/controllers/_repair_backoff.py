@@ -4,8 +4,6 @@ Without a pause, the two would *fight* in an endless loop. The caller passes the
 use this.
 """
 
-from __future__ import annotations
-
 import math
 from typing import Final
 

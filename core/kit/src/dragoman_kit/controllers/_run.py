@@ -1,7 +1,5 @@
 """Runs the informers and work queues of one controller."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack

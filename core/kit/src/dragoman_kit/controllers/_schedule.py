@@ -4,8 +4,6 @@ A *key* names a piece of work, such as an object to reconcile. An attempt is a *
 failed, and otherwise a *first attempt*. Retries run one at a time, so failing keys cannot crowd out the others.
 """
 
-from __future__ import annotations
-
 import heapq
 import itertools
 import math

@@ -1,7 +1,5 @@
 """The work queue of controllers, on threads."""
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

@@ -1,7 +1,5 @@
 """The reader's error, and names of JSON types for messages."""
 
-from __future__ import annotations
-
 from typing import Final
 
 _TYPE_NAMES: Final = {

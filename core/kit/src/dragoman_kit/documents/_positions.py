@@ -5,8 +5,6 @@ The readers keep no positions, so the text is parsed again when an error needs o
 offset N of a string.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cached_property, lru_cache
@@ -61,7 +59,7 @@ class Positions:
         """The root node of each document. Empty for JSON that is not also YAML, such as JSON Lines."""
         try:
             return list(yaml.compose_all(self._text, Loader=getattr(yaml, "CBaseLoader", yaml.BaseLoader)))
-        except (yaml.YAMLError, DocumentError, RecursionError):
+        except yaml.YAMLError, DocumentError, RecursionError:
             return []
 
 
@@ -129,7 +127,7 @@ def _embedded(text: str) -> Any:
     try:
         is_json = text.lstrip().startswith(("{", "["))
         return yaml.compose(text.replace("\t", " "), Loader=yaml.BaseLoader) if is_json else None
-    except (yaml.YAMLError, RecursionError):
+    except yaml.YAMLError, RecursionError:
         return None
 
 

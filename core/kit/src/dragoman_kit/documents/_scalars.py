@@ -3,8 +3,6 @@
 PyYAML's own rules would read the PCI address ``0000:03:00.1`` as a base-60 number and ``2026-01-01`` as a date.
 """
 
-from __future__ import annotations
-
 import contextlib
 import math
 import re

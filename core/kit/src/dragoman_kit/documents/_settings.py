@@ -1,7 +1,5 @@
 """Reads settings files, which people type and paste: YAML, JSON or TOML."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 import unicodedata

@@ -7,8 +7,6 @@ An *anchor* (``&a``) names a value, and an *alias* (``*a``) repeats it. Nested a
 document, so the depth and the number of values that aliases add are limited.
 """
 
-from __future__ import annotations
-
 import codecs
 import re
 from collections.abc import Callable, Iterator

@@ -11,8 +11,6 @@ table. *ntuple rules* steer single flows to a queue. Most settings are reached t
 ones through ethtool's generic netlink *family*.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import importlib

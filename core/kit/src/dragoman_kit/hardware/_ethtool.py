@@ -7,8 +7,6 @@ The four kinds of setting are called *groups* here. A call takes a command and 3
 the kernel has filled them in. Features and private flags are bits, whose names the driver lists in a *string set*.
 """
 
-from __future__ import annotations
-
 import array
 import contextlib
 import dataclasses

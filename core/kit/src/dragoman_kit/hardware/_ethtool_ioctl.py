@@ -1,7 +1,5 @@
 """The ioctls of one link's driver, whose structures (ethtool.h) are handled as words of 32 bits."""
 
-from __future__ import annotations
-
 import array
 import fcntl
 import struct

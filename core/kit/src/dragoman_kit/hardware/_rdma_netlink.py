@@ -1,7 +1,5 @@
 """Requests to the kernel's RDMA subsystem, as ``rdma dev`` and ``rdma link`` make them. They raise ``OSError``."""
 
-from __future__ import annotations
-
 import errno
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a manager of SR-IOV VFs needs from the kernel besides links. ``dragoman_testkit.sriov`` simulates it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path

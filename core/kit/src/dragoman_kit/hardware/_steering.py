@@ -8,8 +8,6 @@ These settings are recorded before a link goes into a pod, and restored afterwar
 ``write`` takes it and changes only what differs. All raise ``OSError``.
 """
 
-from __future__ import annotations
-
 import errno
 import itertools
 import struct

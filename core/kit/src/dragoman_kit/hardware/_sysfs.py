@@ -1,7 +1,5 @@
 """The hardware behind a link, in sysfs. It stays visible there while the link is in another network namespace."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from dragoman_hookspecs import JsonObject

@@ -9,8 +9,6 @@ binding a driver creates a device that has neither, and a move to another namesp
 binds or moves a device reads the values first (a *snapshot*), and restores them afterwards.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import logging

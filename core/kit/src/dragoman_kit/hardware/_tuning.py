@@ -7,8 +7,6 @@ and autonegotiation, with bit masks of the supported and the advertised modes.
 Each ``read`` returns JSON with only what can be configured, and each ``write`` takes that JSON. All raise ``OSError``.
 """
 
-from __future__ import annotations
-
 import contextlib
 import struct
 from collections.abc import Mapping, Sequence

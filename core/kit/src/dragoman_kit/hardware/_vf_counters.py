@@ -1,7 +1,5 @@
 """The traffic that a PF counts for each of its VFs: what ``ip -s link show PF`` prints."""
 
-from __future__ import annotations
-
 import sys
 from dataclasses import dataclass
 

@@ -5,8 +5,6 @@
 
 # ruff: noqa: PTH115, PTH119, PTH123, PTH207, PTH208 - pathlib would double the cost of scanning a thousand functions
 
-from __future__ import annotations
-
 import glob
 import os
 import re
@@ -141,7 +139,7 @@ def _link_names(path: str) -> list[str]:
 def _optional(path: str) -> str:
     try:
         return _value(path)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return ""
 
 
@@ -164,6 +162,6 @@ def _link_target(path: str) -> str | None:
 def _numa_node(path: str) -> int | None:
     try:
         node = int(_value(f"{path}/numa_node"))
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         return None
     return node if node >= 0 else None

@@ -4,8 +4,6 @@ A function keeps no trace of its previous driver: store ``binding`` durably befo
 sysfs is written; a simulation passes its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path

@@ -4,8 +4,6 @@ A lease makes a queue of a physical NIC appear as an extra queue of a netkit int
 with that interface. All functions act in the calling thread's network namespace and raise ``OSError``.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 from dataclasses import dataclass

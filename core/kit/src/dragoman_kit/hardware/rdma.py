@@ -11,8 +11,6 @@ In this module, a device's ``parent`` is its hardware, and its *nodes* are its c
 Programs do RDMA through the ``uverbs`` node. A *record* is what the ledger has stored about one prepared device.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 from collections.abc import Collection, Iterable, Sequence

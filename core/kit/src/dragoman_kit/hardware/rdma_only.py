@@ -5,8 +5,6 @@ must move into its pod. A device's ``parent`` is its PCI address, and its ``node
 *record* is what the ledger has stored about one prepared device.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The settings that a PF enforces on each of its VFs: what ``ip link set PF vf N …`` changes (ip-link(8))."""
 
-from __future__ import annotations
-
 import errno
 import time
 from collections.abc import Callable, Iterator, Mapping

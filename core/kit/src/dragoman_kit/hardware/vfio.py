@@ -5,8 +5,6 @@ The variables are those of the SR-IOV device plugin, so that applications that w
 also checks that vfio can use a function, and that the claim's parameters make sense without a kernel link.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Container, Iterable, Iterator

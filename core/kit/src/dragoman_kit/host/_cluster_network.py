@@ -1,7 +1,5 @@
 """Recognizes the links on which the cluster's network carries other pods' traffic. Functions raise ``OSError``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping
 

@@ -7,8 +7,6 @@ Routes, addresses and rules are dictionaries with the kernel's netlink fields; `
 is one of the ways of a multipath route. A *nexthop object* is a hop that exists on its own, and that routes name by ID.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import socket
 from collections.abc import Iterable, Sequence

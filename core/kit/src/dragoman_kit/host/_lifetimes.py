@@ -9,8 +9,6 @@ in ``cacheinfo``: ``ifa_valid`` until it is removed, and ``ifa_preferred`` until
 has them in ``expires``.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import math
 import socket

@@ -9,8 +9,6 @@ bringing the link up. If no daemon brings it up, the link is restored as usual f
 state before it left the host.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import logging
 import socket

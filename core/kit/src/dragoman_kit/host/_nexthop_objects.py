@@ -6,8 +6,6 @@ and deletes empty groups with their routes. A group's other members keep working
 link moves into a pod.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import logging

@@ -1,7 +1,5 @@
 """Host links that share a network with pods, such as a bridge or a PF."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError

@@ -5,8 +5,6 @@ one subnet and the first returns from a pod, the host would keep using the secon
 link leaves, and ``restore`` brings it back.
 """
 
-from __future__ import annotations
-
 import contextlib
 import socket
 from collections.abc import Iterable, Sequence

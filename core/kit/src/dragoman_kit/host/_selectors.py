@@ -1,7 +1,5 @@
 """Selectors, with which settings choose host links whose names differ between nodes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, fields

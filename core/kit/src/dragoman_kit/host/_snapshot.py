@@ -4,8 +4,6 @@ A ``Link`` names a prepared link, and has its *identity*, such as its PCI addres
 kernel lists it. A link that Dragoman created has a *tag* in its alias.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import HostPaths, Link
 from dragoman_kit import hardware, netns
 from dragoman_kit.hardware import _driver_settings, _ethtool

@@ -4,8 +4,6 @@ A host can have very many addresses and routes. So the *view*, this process's ca
 matter, and only their addresses and routes are decoded.
 """
 
-from __future__ import annotations
-
 import errno
 from collections.abc import Collection
 from dataclasses import dataclass

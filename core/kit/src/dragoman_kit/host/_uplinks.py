@@ -10,8 +10,6 @@ All functions look at the calling thread's namespace. If the kernel cannot be re
 ``DumpInterrupted``; they never return an empty result instead, which would make every link look free.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import socket
 from collections.abc import Iterable, Iterator, Mapping, Sequence

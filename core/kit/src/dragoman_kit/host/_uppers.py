@@ -4,8 +4,6 @@ A link is *foreign* if Dragoman did not create it. Dragoman's links have a tag i
 name until they get one. A link's ``lower`` is the index of the link that it is stacked on.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_kit.host import _view, identity, tags

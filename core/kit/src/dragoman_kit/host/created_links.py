@@ -7,8 +7,6 @@ between, the next attempt recognises it by that name. No attempt follows if the 
 also deletes all such links.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Collection, Iterable
 

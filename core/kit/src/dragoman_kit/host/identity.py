@@ -4,8 +4,6 @@ An identity is a prefixed string: ``tag:…``, ``pci:0000:03:00.1``, ``mac:02:00
 netvsc link whose VF has the same MAC. It survives a rename, a new interface index and a move to another namespace.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_hookspecs import ForeignLink, LinkMissing

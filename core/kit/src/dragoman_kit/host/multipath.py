@@ -16,8 +16,6 @@ source address, and a hop's ``hops`` is its weight minus one. Below, ``present``
 ``recorded`` the route in the snapshot, and ``known`` the hops of ``recorded``.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import ipaddress

@@ -7,8 +7,6 @@ the source to itself, which leaves it unchanged.
 
 # ruff: noqa: SLF001  # an exemption's fields are private to this module
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import logging

@@ -3,8 +3,6 @@
 An *entry* is one item of a manager's setting ``ifaces``. It chooses its links by one name or by selectors.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

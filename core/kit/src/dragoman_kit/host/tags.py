@@ -4,8 +4,6 @@ A *tag* says which manager created a link, and for which allocation. It is store
 tell its own links from all others, whatever their names and namespaces.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 

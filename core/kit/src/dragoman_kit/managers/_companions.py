@@ -7,8 +7,6 @@ IPoIB is IP over InfiniBand. A *record* is what the ledger has stored about one 
 the link. In *exclusive* RDMA mode, an RDMA device is visible in one namespace only; in shared mode it need not move.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace

@@ -7,8 +7,6 @@ A link's *identity*, such as its PCI address, finds it under any name. ``Compani
 with the link, such as its RDMA device.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 

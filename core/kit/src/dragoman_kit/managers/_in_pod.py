@@ -4,8 +4,6 @@ A *port* is a link that is a member of such a link, which is then the port's *ma
 other devices of its claim. A *record* is what the ledger has stored about one prepared device.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace

@@ -13,8 +13,6 @@ manager makes the host match them again. A *complete* recovery has all prepared 
 deletes the created links that are left over.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial

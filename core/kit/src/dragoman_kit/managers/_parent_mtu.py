@@ -8,8 +8,6 @@ one that the parent has had since the link was last seen. The MTU to return to, 
 ``Attached.state``. A dip that begins and ends while no agent runs leaves no such evidence, and is only reported.
 """
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import socket

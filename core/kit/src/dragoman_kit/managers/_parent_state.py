@@ -5,8 +5,6 @@ its NUMA node, and with the parameter ``parentRdma`` the containers get the pare
 can change both, so the manager reads them again when it recovers or verifies a device.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property

@@ -9,8 +9,6 @@ A *tag* is a text in a link's alias that says whose link it is. A new link has a
 its tag. A *record* is what the ledger has stored about one prepared device.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Collection, Iterable, Mapping

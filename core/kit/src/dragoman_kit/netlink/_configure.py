@@ -4,8 +4,6 @@ Each is described by an *entry*: a dict with the fields and attributes of its ne
 built from a claim's parameters, or come from a link's snapshot, the record of its state on the host.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import ipaddress

@@ -7,8 +7,6 @@ Classic tc filters need nothing: the kernel drops them with the link's queueing 
 calling thread must be in the link's namespace.
 """
 
-from __future__ import annotations
-
 import array
 import contextlib
 import ctypes

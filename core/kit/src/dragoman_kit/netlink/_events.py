@@ -1,7 +1,5 @@
 """Watches the kernel's link events, so that a manager can scan for devices again when a link changes."""
 
-from __future__ import annotations
-
 import sys
 import threading
 import time

@@ -1,7 +1,5 @@
 """Generic netlink: requests to one family, such as ``netdev`` or ``ethtool``, encoded by pyroute2's message classes."""
 
-from __future__ import annotations
-
 import errno
 import functools
 import importlib

@@ -3,8 +3,6 @@
 The errno alone proves nothing: EOPNOTSUPP and ENOENT have many causes. So this goes by the kernel's own explanation.
 """
 
-from __future__ import annotations
-
 import socket
 
 from dragoman_kit.netlink.wire import Entry

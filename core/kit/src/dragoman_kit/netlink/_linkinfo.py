@@ -4,8 +4,6 @@ Hundreds of links are listed at a time, and pyroute2 takes half a millisecond to
 attributes in use are passed to pyroute2, and the results are cached, because links have most values in common.
 """
 
-from __future__ import annotations
-
 import functools
 import struct
 from collections.abc import Mapping, Sequence

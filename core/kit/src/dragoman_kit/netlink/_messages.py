@@ -6,8 +6,6 @@ by a function that chooses a class for each value. ``test_pyroute2.py`` shows ea
 """
 
 # mypy: allow-subclassing-any
-from __future__ import annotations
-
 import re
 from typing import Any
 

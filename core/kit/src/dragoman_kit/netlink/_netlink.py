@@ -3,8 +3,6 @@
 All but links are passed as an ``Entry``: a dictionary with the fields and attributes of the netlink message.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import socket

@@ -6,8 +6,6 @@ A *nexthop object* (ip-nexthop(8)) is a link and a gateway, or a group of such o
 Routes and hops are dicts with the kernel's netlink fields, of which ``oif`` is the link's index.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import struct
 from collections.abc import Mapping, Sequence

@@ -5,8 +5,6 @@ and the rule ends if the comparison fails. Most public functions here return the
 is the concatenation of its parts. The docstring of such a function is that part as the program ``nft`` writes it.
 """
 
-from __future__ import annotations
-
 import os
 import struct
 from typing import NamedTuple

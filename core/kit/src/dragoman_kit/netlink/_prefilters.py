@@ -3,8 +3,6 @@
 A node may have a hundred thousand routes, and decoding one takes a hundred times longer than any of these.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import socket
 import sys

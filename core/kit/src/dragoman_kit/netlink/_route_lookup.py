@@ -1,7 +1,5 @@
 """Asks the kernel which route a packet would take, as ``ip route get`` does."""
 
-from __future__ import annotations
-
 import errno
 import socket
 

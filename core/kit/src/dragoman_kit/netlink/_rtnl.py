@@ -9,8 +9,6 @@ for each handle, take sequence numbers from a pool that can run out, and fork to
 none of that, costs a tenth of the time, and lets an interrupted dump be seen.
 """
 
-from __future__ import annotations
-
 import errno
 import itertools
 import os

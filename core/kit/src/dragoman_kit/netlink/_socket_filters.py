@@ -1,7 +1,5 @@
 """Classic BPF programs, with which the kernel drops what a socket's reader would ignore."""
 
-from __future__ import annotations
-
 import ctypes
 import socket
 import struct

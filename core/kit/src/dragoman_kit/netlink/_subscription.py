@@ -1,7 +1,5 @@
 """A socket for the kernel's events, which reports when some were lost."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import socket

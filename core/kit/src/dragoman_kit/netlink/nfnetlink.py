@@ -1,7 +1,5 @@
 """Messages to and from netfilter (nfnetlink.h), which serves nftables and connection tracking."""
 
-from __future__ import annotations
-
 import socket
 import struct
 

@@ -7,8 +7,6 @@ set, and cannot quote every name.
 ``OSError``, which is ``FileNotFoundError`` if something named does not exist.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Framing of netlink attributes (netlink(7)): length, type and value, padded to four bytes."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Collection
 from typing import NamedTuple

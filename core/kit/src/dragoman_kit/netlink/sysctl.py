@@ -4,8 +4,6 @@
 entered the pod's namespace, through whatever ``/proc`` the host settings name.
 """
 
-from __future__ import annotations
-
 import functools
 import os
 import time

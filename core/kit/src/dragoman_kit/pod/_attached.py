@@ -8,8 +8,6 @@ A *record* is what the ledger has stored about one prepared device. It has the l
 address, its MAC, or the tag that Dragoman put into the alias of a created link.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Reads the IPv6 addresses that a pod's kernel forms from router advertisements, so that they can be reported."""
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import os

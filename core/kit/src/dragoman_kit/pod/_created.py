@@ -3,8 +3,6 @@
 The link is recognized by the *tag* in its alias, which names its manager and its allocation.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 They come from the link's snapshot, which was taken before the link left the host.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from dragoman_hookspecs import Parameters

@@ -4,8 +4,6 @@ A socket inside a pod would keep its namespace, and the hardware in it, alive. S
 link, and the kernel's events supply the rest. A *record* is what the ledger has stored about one prepared device.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import socket

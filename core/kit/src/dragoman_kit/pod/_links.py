@@ -7,8 +7,6 @@ These functions run in the calling thread's namespace, the host's. ``snapshot`` 
 address, finds the link under any name.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import logging

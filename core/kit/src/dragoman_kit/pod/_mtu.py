@@ -1,7 +1,5 @@
 """Reads and sets the MTU of an attached link. Its workload may change that, and so may the kernel."""
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import os

@@ -4,8 +4,6 @@ This is for a link that must send nothing by itself. Sysctls are not enough for 
 MLD reports and neighbour advertisements.
 """
 
-from __future__ import annotations
-
 import contextlib
 
 from dragoman_hookspecs import Netns

@@ -3,8 +3,6 @@
 The functions work on an Ethernet link in the namespace ``target``. Addresses may have a prefix length.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import ipaddress

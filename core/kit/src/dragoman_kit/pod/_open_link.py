@@ -4,8 +4,6 @@ The link's *identity*, such as its PCI address, finds it under any name. Its *sn
 before it left the host.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 

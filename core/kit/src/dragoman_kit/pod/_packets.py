@@ -1,7 +1,5 @@
 """Packet sockets (packet(7)), for ARP, NDP and DHCP on a link that has no address yet."""
 
-from __future__ import annotations
-
 import errno
 import select
 import socket

@@ -8,8 +8,6 @@ is the pod's ``eth0``. With *source routing*, the link gets a routing table of i
 the link's addresses. A route whose ``dst_len`` (prefix length) is 0 is a default route.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import socket

@@ -5,8 +5,6 @@ created has the identity ``tag:…``, after the tag in its alias. ``outside`` is
 ``inside`` one in the pod.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import logging

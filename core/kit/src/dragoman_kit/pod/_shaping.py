@@ -5,8 +5,6 @@ straight back, and are limited as they leave it. The kernel drops a link's queue
 namespace, so they are added after the move and need no removal. ``inside`` is a netlink handle in the pod.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import socket

@@ -4,8 +4,6 @@ When a link or its DHCP lease returns, Dragoman *withholds* its default route if
 may belong to a VPN. That is a problem only if no working route replaces the withheld one.
 """
 
-from __future__ import annotations
-
 import socket
 
 from dragoman_hookspecs import DeviceError, Problem, Record
@@ -33,7 +31,7 @@ def route_problems(record: Record) -> tuple[Problem, ...]:
         with netns.opened(record.netns) as handle, Netlink.inside(handle) as inside:
             link = inside.link(interface)
             families = withholding.missed_families(inside, link.index) if link else []
-    except (OSError, DeviceError):  # What one pod does must not stop the verification of all others.
+    except OSError, DeviceError:  # What one pod does must not stop the verification of all others.
         return ()
     if not families:
         return ()

@@ -8,8 +8,6 @@ Stored settings must load all the same. So the field's class, or one around it, 
 nothing. For example, the selector ``{drivers: [ice], macs: []}`` is read as one that matches no link.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Encodes dataclasses as JSON values."""
 
-from __future__ import annotations
-
 import dataclasses
 import enum
 import json

@@ -1,7 +1,5 @@
 """Finds the parts of a Python value that JSON cannot represent."""
 
-from __future__ import annotations
-
 import datetime as dt
 import math
 from collections.abc import Iterable, Iterator

@@ -3,8 +3,6 @@
 ``hint`` is the type that the data was validated against. A path is a sequence of keys and list indexes.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple

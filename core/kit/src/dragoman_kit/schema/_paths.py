@@ -1,7 +1,5 @@
 """Formats the paths of errors, and suggests keys for a misspelt one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_kit.wording import similar_names

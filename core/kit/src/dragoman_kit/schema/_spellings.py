@@ -3,8 +3,6 @@
 ``dragoman_hookspecs.values`` defines the *formats*: which spellings a kind of value has. A *hint* is a type annotation.
 """
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import functools

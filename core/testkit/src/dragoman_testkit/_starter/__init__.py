@@ -1,7 +1,5 @@
 """The command ``dragoman new-plugin``, which creates a plugin project from one of the guides' examples."""
 
-from __future__ import annotations
-
 import shlex
 from pathlib import Path
 

@@ -4,8 +4,6 @@ The examples are working projects without placeholders, so that the guides show 
 ``templates`` has a symbolic link to each, which hatchling replaces with the files in a wheel or an sdist.
 """
 
-from __future__ import annotations
-
 import keyword
 import re
 from dataclasses import dataclass

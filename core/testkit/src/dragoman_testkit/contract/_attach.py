@@ -1,7 +1,5 @@
 """Contract tests for attach and detach."""
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import threading

@@ -3,8 +3,6 @@
 Only changes made with ``dragoman_kit``, the library for plugins, or by writing to sysctls and sysfs are noticed.
 """
 
-from __future__ import annotations
-
 import itertools
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Contract tests for metadata, container edits and watches."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable
 from pathlib import Path

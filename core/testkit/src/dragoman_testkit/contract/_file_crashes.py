@@ -1,7 +1,5 @@
 """Extends the simulated crashes of ``dragoman_testkit.crashes`` to changes of ordinary files."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import os

@@ -7,8 +7,6 @@ A *record* is what the ledger stores about a device, and ``bench`` calls the man
 plugin's author overrides the ``simulate_*`` and ``observe_device`` methods, and a test that lacks one is skipped.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from pathlib import Path
 

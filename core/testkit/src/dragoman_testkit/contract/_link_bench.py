@@ -3,8 +3,6 @@
 The functions at the end act as a minimal device manager, which moves a veth link into a pod and back.
 """
 
-from __future__ import annotations
-
 import contextlib
 import time
 import uuid

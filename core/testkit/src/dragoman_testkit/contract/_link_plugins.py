@@ -8,8 +8,6 @@ of a link into its pod. A *repair* runs them again on a link that is in its pod.
 it calls the hooks and moves the links. Its ``verify`` returns a text for each link, which is "" if nothing differs.
 """
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import inspect

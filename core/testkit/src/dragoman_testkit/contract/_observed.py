@@ -6,8 +6,6 @@ hardware without the manager, and returns an ``ObservedDevice``. ``assert_descri
 A ``Bench`` calls the hooks of one manager, as the agent would.
 """
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Collection, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Contract tests for prepare and free."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

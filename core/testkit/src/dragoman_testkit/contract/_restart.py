@@ -1,7 +1,5 @@
 """Contract tests for recovery after a restart."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Calls a writer's hooks as the agent does, and shows the result as a container would get it."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """The claims of the writers' contract suite, one for each kind of device, as the agent describes them."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The contract suite for writers."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 from collections.abc import Callable, Iterator, Sequence

@@ -9,8 +9,6 @@ A *source* is what a claim names in ``addressFrom``, such as an address pool. A 
 that one device of a claim has got.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 from collections.abc import Callable, Iterator, Sequence

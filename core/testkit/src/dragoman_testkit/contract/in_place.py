@@ -2,8 +2,6 @@
 
 # ruff: noqa: D102 - a test's name says what it shows
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -4,8 +4,6 @@ The contract suite for managers uses them to check that the hooks ``device_metad
 same for a prepared device, whatever the manager's settings are now.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Mapping
 from dataclasses import fields, is_dataclass, replace

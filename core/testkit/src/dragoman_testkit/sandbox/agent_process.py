@@ -1,7 +1,5 @@
 """Runs the real agent as a child process of the sandbox, and queries it over its control socket."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

@@ -5,8 +5,6 @@ define cannot be used. The code follows the CDI specification 1.1 and the behavi
 with the agent's writer, so that it can check what the agent writes.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import stat

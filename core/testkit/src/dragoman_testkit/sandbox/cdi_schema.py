@@ -3,8 +3,6 @@
 A schema here is a type, a list with one schema for all items, or a dictionary from keys to schemas.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

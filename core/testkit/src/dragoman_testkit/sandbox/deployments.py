@@ -3,8 +3,6 @@
 It creates pods named NAME-0, NAME-1 and so on, and replaces all of them when the template changes.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import uuid

@@ -1,7 +1,5 @@
 """Creates protobuf message classes at run time, without protoc, for the few that only fakes and tests need."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ The process re-executes itself under ``unshare``: directly if it is root, and ot
 where the system allows that.
 """
 
-from __future__ import annotations
-
 import ctypes
 import os
 import socket

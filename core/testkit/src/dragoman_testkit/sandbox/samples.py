@@ -1,7 +1,5 @@
 """Sample settings and Kubernetes objects for the sandbox and its demo, as a user would write them in YAML."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

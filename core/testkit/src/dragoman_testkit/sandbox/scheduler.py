@@ -1,7 +1,5 @@
 """A scheduler for the sandbox's single node. It allocates claims with the allocator library, in the fake API server."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Runs a temporary stream server, on TCP or a Unix socket, for tests that script the other end of a connection."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator

@@ -6,8 +6,6 @@
 ``IGB`` is checked against an emulated card in the lab. The other profiles follow the sources of Linux 6.12.
 """
 
-from __future__ import annotations
-
 from dragoman_testkit.sriov._card import SimulatedCard
 from dragoman_testkit.sriov._profiles import BNXT, ICE, IGB, INFINIBAND, INFINIBAND_WITHOUT_IPOIB, MLX5, Profile
 

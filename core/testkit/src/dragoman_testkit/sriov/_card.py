@@ -4,8 +4,6 @@ Links are real veth links, and sysfs is an ordinary folder. No thread runs in th
 folder up to date with the links.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import itertools

@@ -1,7 +1,5 @@
 """One PCI function, a PF or a VF, of ``SimulatedCard``: its folder in sysfs, its link and its RDMA device."""
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil

@@ -1,7 +1,5 @@
 """What differs between the drivers that ``SimulatedCard`` can stand in for."""
 
-from __future__ import annotations
-
 import errno
 from collections.abc import Callable
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ Its value is ``NETWORK``, the name of an entry in ``pluginConfigs.cniIpam.networ
 it can also choose that plugin's pools: ``NETWORK/TYPE/POOL[,POOL]``.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject, rules

@@ -3,8 +3,6 @@
 Such a plugin waits for the network, which can take longer than a hook may. The link stays up meanwhile.
 """
 
-from __future__ import annotations
-
 import threading
 
 from dragoman_addresses.cni.journal import Journal

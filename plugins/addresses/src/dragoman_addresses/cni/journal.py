@@ -5,8 +5,6 @@ file for each lease, with the ``Invocation``: all that the plugin is called with
 removed after DEL.
 """
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import json

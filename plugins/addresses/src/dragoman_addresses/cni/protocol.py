@@ -4,8 +4,6 @@ Such a plugin is a program. Its command ADD assigns addresses, and DEL releases 
 environment and its configuration as JSON on stdin, and prints its result as JSON.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import json
@@ -174,6 +172,6 @@ def _reason(output: bytes, errors: bytes, code: int) -> str:
     try:
         error = json.loads(output)
         return "; ".join(filter(None, (error["msg"], error.get("details"))))
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         text = " ".join((errors or output).decode(errors="replace").split())
         return text or f"exit code {code}"

@@ -10,8 +10,6 @@ value of ``addressFrom.cni``, which ``Source`` parses. That names a *network*, a
 NVIDIA's IPAM plugin nv-ipam it can also choose among that plugin's *pools*, as in ``NAME/ippool/POOL``.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from fnmatch import fnmatchcase
 

@@ -7,8 +7,6 @@ A *block* is a small part of a pool that one node has claimed. A pool is *refuse
 older one.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from http import HTTPStatus

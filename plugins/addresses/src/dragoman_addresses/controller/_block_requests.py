@@ -8,8 +8,6 @@ An AddressBlock is a small part of a pool that one node has claimed. There are t
 A request can wrongly seem due while a claim's status lags. So it is written only if it is still due a moment later.
 """
 
-from __future__ import annotations
-
 import logging
 from http import HTTPStatus
 from typing import NamedTuple

@@ -17,8 +17,6 @@ Pools with different network names may still be on one *wire*, or physical netwo
 a link.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections import defaultdict
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence

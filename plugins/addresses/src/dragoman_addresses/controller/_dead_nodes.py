@@ -15,8 +15,6 @@ The controller sees a claim's addresses, its ``usages``, in the claim's status. 
 the claim lists its node as ``unreported``, and may have any address of its pools.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Collection, Iterable, Sequence
 from http import HTTPStatus

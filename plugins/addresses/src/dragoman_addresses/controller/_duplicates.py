@@ -4,8 +4,6 @@
 A ``Usage`` is one address of one pod's device.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 

@@ -7,8 +7,6 @@ A reservation is named after its IPAMClaim's UID. After a restore from a backup 
 copies the *restored* reservation to the new name. That copy is its *successor*.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from http import HTTPStatus
 

@@ -10,8 +10,6 @@ A restored reservation is a *fresh copy* until its first write. That write gives
 has its addresses again. ``taken_over()`` returns the reservation without that label.
 """
 
-from __future__ import annotations
-
 from dragoman_addresses.controller._watches import BlockRecord, Watches
 from dragoman_addresses.pool._pods import find_pod, has_pod
 from dragoman_addresses.pool._reservations import Reservation

@@ -11,8 +11,6 @@ networks, or from no pool. Whether those collide depends on the ``Wiring``, whic
 lead to which networks. So a claim in one segment can change the result of a mixed segment elsewhere.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Callable, Iterable, Iterator

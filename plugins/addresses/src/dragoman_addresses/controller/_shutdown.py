@@ -11,8 +11,6 @@ Fencing operators lift the taint as soon as those pods are gone, even if the mac
 down counts as such until its kubelet reports again. That is kept in memory: a controller that restarts frees less.
 """
 
-from __future__ import annotations
-
 import math
 from typing import NamedTuple
 

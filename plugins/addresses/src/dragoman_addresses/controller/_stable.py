@@ -12,8 +12,6 @@ A *restored* reservation was recreated from a backup, and no pod has had its add
 The caches only say where to look. Whatever would free an address is first confirmed with the API server.
 """
 
-from __future__ import annotations
-
 import time
 from collections import defaultdict
 from typing import NamedTuple

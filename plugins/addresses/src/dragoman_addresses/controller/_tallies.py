@@ -10,8 +10,6 @@ An address is *reserved* if a host, or a claim with another source of addresses,
 A pool may share its ranges with the IPAM plugin whereabouts, which lists the addresses in use in IPPool objects.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

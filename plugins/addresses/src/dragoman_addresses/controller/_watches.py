@@ -8,8 +8,6 @@ Addresses are integers, see ``ipset``. Such an integer encodes the IP address an
 the pool gives in ``spec.network``, so that separate networks can use the same IP addresses.
 """
 
-from __future__ import annotations
-
 import logging
 from collections import defaultdict
 from collections.abc import Callable

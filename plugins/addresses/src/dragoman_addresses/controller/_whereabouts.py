@@ -5,8 +5,6 @@ pool's counts include what whereabouts has assigned. It also keeps an entry ther
 reservation keeps for a pod across restarts, so that whereabouts does not assign it while no node holds it.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterable
 

@@ -6,8 +6,6 @@ static or DHCP address on some link can be on a pool's network.
 A ``Usage`` is one address of one device, with its node and its ``Link``: the host link and the VLAN, 0 if untagged.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Iterable
 from typing import TypeVar

@@ -1,7 +1,5 @@
 """Starts the address controller: creates its parts, and runs their work queues on one set of informers."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterable
 from contextlib import closing

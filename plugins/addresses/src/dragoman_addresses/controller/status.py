@@ -4,8 +4,6 @@ A *block* is a small part of the pool that one node has claimed. An address is *
 another source of addresses, already uses it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, dataclass
 from typing import NamedTuple

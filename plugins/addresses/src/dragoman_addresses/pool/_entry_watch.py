@@ -9,8 +9,6 @@ API server.
 The records are of two kinds: an *entry* in an IPPool object, and a *reservation* (OverlappingRangeIPReservation).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import TypeVar

@@ -8,8 +8,6 @@ This module names that reservation, and warns on the pod if the guest's addresse
 that a guest leaves is the *source*, and the new one the *target*.
 """
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import json

@@ -7,8 +7,6 @@ and the device's place in the claim.
 The reservation's *holder* is the node and pod that have the addresses now.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from typing import NamedTuple

@@ -10,8 +10,6 @@ spells its network and subnet, so what it stands for never changes. Such a list 
 watch still shows every new IPPool.
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -52,7 +50,7 @@ class IpPool:
         try:
             subnet = ipset.parse(str(ipaddress.ip_network(body["spec"]["range"], strict=False)))
             entries = {subnet.start + int(key): entry for key, entry in body["spec"]["allocations"].items()}
-        except (AttributeError, KeyError, TypeError, ValueError):
+        except AttributeError, KeyError, TypeError, ValueError:
             return cls(body, "", range(0), {})  # whereabouts cannot use it either
         prefix = body["metadata"]["name"].removesuffix(range_name(body["spec"]["range"]))
         return cls(body, prefix.removesuffix("-"), subnet, entries)

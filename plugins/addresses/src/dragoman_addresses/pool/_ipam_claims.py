@@ -12,8 +12,6 @@ A reservation's *holder* is the node and pod that have its addresses now. A migr
 the *source* and the *target*. An ``Identity`` says which reservation a device uses.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Sequence
 from http import HTTPStatus

@@ -6,8 +6,6 @@ on every network. Skipping one too many costs an address; assigning one twice br
 Addresses are integers that also encode the name of the pool's layer 2 network, ``pool.network`` (see ``ipset``).
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterable, Sequence
 from itertools import takewhile

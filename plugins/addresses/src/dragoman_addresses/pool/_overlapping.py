@@ -14,8 +14,6 @@ twice if the reservation does not count: whereabouts has ``enable_overlapping_ra
 deleted or may not be created, or it is in another namespace than whereabouts uses.
 """
 
-from __future__ import annotations
-
 import contextlib
 import math
 import time

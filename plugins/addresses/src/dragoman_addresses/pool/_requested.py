@@ -4,8 +4,6 @@ Such an address may be in another node's *block*, the part of the pool which tha
 asked to return the address, and the claim waits. Addresses are integers, see ``ipset``.
 """
 
-from __future__ import annotations
-
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._waiting import AddressUnavailable

@@ -15,8 +15,6 @@ manifest. It gets a label at its next write, and keeps that until a pod has the 
 be missing, and the addresses may be somebody else's.
 """
 
-from __future__ import annotations
-
 import contextlib
 import secrets
 from collections.abc import Sequence

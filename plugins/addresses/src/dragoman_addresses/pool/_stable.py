@@ -12,8 +12,6 @@ repairs those that a restore of etcd has changed.
 Addresses are integers, see ``ipset``. A *restored* reservation was recreated from a backup's manifest.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import deque

@@ -1,7 +1,5 @@
 """Refuses, on a node, the static addresses that belong to an AddressPool. The rule is in ``_static``."""
 
-from __future__ import annotations
-
 import math
 import socket
 import threading
@@ -62,6 +60,6 @@ def _valid_pools(cluster: Cluster) -> list[Pool]:
 def _has_link(name: str) -> bool:
     try:
         socket.if_nametoindex(name)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
     return True

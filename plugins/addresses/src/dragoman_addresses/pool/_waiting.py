@@ -7,8 +7,6 @@ Addresses are integers. Of a pool's ``Subnet``, ``network`` is the whole subnet,
 configured start and end, and ``usable`` what may be assigned.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 import time

@@ -3,8 +3,6 @@
 The provider uses this to warn a virtual machine whose addresses would not survive a migration.
 """
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

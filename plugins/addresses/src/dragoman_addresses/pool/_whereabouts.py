@@ -11,8 +11,6 @@ OverlappingRangeIPReservation. Addresses are integers that also encode the name 
 whereabouts knows no such names, so its objects are compared with *plain* addresses, from which the name is removed.
 """
 
-from __future__ import annotations
-
 import random
 import time
 from collections.abc import Callable, Collection, Iterable, Sequence

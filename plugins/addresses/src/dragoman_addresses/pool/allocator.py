@@ -7,8 +7,6 @@ Addresses are integers, see ``ipset``. ``block.network`` is a block's range of t
 name of the pool's layer 2 network. A block is *wanted* if another node has asked for its free addresses.
 """
 
-from __future__ import annotations
-
 import functools
 import math
 from collections.abc import Callable, Iterable, Mapping

@@ -16,8 +16,6 @@ encode the name of the pool's layer 2 network, if it has one. That is called a *
 A node's block has no owner reference, because pods can outlive their Node object. The controller frees such blocks.
 """
 
-from __future__ import annotations
-
 import enum
 import hashlib
 import itertools
@@ -273,7 +271,7 @@ def network_of(body: JsonObject) -> range:
     """Return the addresses of an AddressBlock object; none if it is malformed, so that it cannot stop every node."""
     try:
         network = ipset.parse(body["spec"]["cidr"])
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return range(0)
     return network if network.stop - network.start <= SEGMENT else range(0)
 

@@ -11,8 +11,6 @@ If a node must learn something between its own reads, the controller writes that
 (``controller._block_requests``). Addresses stay unique even with an outdated pool, because the blocks ensure that.
 """
 
-from __future__ import annotations
-
 import queue
 import time
 from collections.abc import Callable, Collection, Iterable

@@ -10,8 +10,6 @@ whereabouts, the thread also keeps the node's *entries* in whereabouts' list of 
 An address is *contested* if a pod here has it, but its block was lost and another node or a reservation has claimed it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import threading

@@ -4,8 +4,6 @@ If the source, such as an AddressPool, is among the checked files, its provider 
 check then finds a source that refuses the request, and a route whose gateway no such address could reach.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 

@@ -6,8 +6,6 @@ checks. Errors are reported at the path in the values. The chart's rendered Conf
 Values may be in a values file, or inside an object such as a Flux HelmRelease. A *layer* is one source of settings.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field

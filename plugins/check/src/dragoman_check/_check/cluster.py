@@ -1,7 +1,5 @@
 """Reads the objects that ``dragoman config check --cluster`` checks, as one dump."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 from typing import Final

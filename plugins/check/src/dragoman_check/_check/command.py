@@ -1,7 +1,5 @@
 """The options and output of ``dragoman config check``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import asdict
 from pathlib import Path

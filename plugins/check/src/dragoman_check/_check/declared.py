@@ -4,8 +4,6 @@ Such a plugin need not be installed where ``config check`` runs. Knowing its nam
 name, or the plugin's parameters, as a typing error.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Final
 

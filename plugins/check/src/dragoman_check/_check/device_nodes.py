@@ -3,8 +3,6 @@
 Manifests only partly show whether a device has such nodes, so this is judged from the selectors and parameters.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from dragoman.cli.parameter_check.requests import Request

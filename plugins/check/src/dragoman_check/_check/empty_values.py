@@ -1,7 +1,5 @@
 """Finds the empty values among the chart's own values that allow a tenant more than a value would."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

@@ -8,8 +8,6 @@ program, and is skipped unless it looks like ours. An agent's settings are one *
 folder ``conf.d`` beside it. A *manifest* is one parsed document of a file, with its position.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The results of ``dragoman config check`` as records, for ``-o json`` and ``-o yaml``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Literal

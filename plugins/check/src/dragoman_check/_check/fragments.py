@@ -4,8 +4,6 @@ Each fragment is checked alone. Then the fragments that would meet on one node a
 agent would do it with ``compose``, which returns the fragments that it has to leave out, with the reasons.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ The generated objects join the input, so that pods, claims and other pools are c
 their findings at the source. A dump also has the *stored* versions, which contribute their age and status.
 """
 
-from __future__ import annotations
-
 from functools import cached_property
 
 from dragoman.settings.installed import Installed

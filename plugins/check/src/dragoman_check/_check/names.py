@@ -4,8 +4,6 @@ Kubernetes takes a misspelt driver or device manager for someone else's, so that
 other names become references, which the module ``references`` looks up in the input.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Turns the problems in NodeReports into warnings. They show what only a node knows, such as the state of its NICs."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 

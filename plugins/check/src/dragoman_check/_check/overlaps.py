@@ -4,8 +4,6 @@ Each condition of a selector is about one label. So selectors are compared label
 they mention, one that they do not, and the label's absence.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple

@@ -5,8 +5,6 @@ and the lists of custom resources, as a whole. So an error in a scalar or list o
 may be completed by the object that is patched.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterable, Iterator
 from dataclasses import replace

@@ -4,8 +4,6 @@ A plugin registers a check for an API version and kind, for all workloads, or fo
 pattern. A *header* here is such a pair of API version and kind.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

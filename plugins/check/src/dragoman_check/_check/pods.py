@@ -8,8 +8,6 @@ In the functions below, ``keys`` maps the names in a pod's ``resourceClaims`` to
 they refer to, and ``claims`` has what is known about each of those.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -7,8 +7,6 @@ A *kind* here is any sort of name: a Kubernetes kind, or a name from the setting
 a named item of a list in a manager's settings. A *place* is the file or object at which a warning is reported.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

@@ -3,8 +3,6 @@
 A limit such as ``example.com/nic: 2`` asks for devices of the class that has this ``extendedResourceName``.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Collects the errors, warnings and notes of one run of ``dragoman config check``, each with its file and object."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 

@@ -11,8 +11,6 @@ The agent's own code does the merging, and returns a ``Report``. Its ``verdict.l
 if they cannot be loaded. A ``Files`` holds the parsed files of one node, and a ``Source`` adds the environment to them.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 from collections.abc import Callable, Iterator, Sequence

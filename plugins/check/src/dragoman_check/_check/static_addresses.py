@@ -3,8 +3,6 @@
 A node knows where each device is connected. Here that is known only from a claim's status, or from its selectors.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 It recognizes those that only look like ours, and sums up everything that was skipped in one note.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

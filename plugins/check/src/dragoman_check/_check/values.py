@@ -4,8 +4,6 @@ These are texts with invisible characters, unquoted texts that kubectl reads as 
 no Kubernetes quantities.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Collection, Iterator

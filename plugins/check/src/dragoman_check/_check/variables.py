@@ -3,8 +3,6 @@
 In a repository, ``dragoman config check`` reports such a value as not checked instead of as an error.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any, Final

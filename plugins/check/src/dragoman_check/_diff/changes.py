@@ -8,8 +8,6 @@ A ``Merged`` is one node's settings. Its ``loaded`` is the result of merging the
 what the ConfigFragments add to that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """The options, output and exit codes of ``dragoman config diff``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Final

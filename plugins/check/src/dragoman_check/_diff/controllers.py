@@ -3,8 +3,6 @@
 For example, a changed ClusterConfig reaches the nodes only as the NodeConfigs that its controller writes.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Any
 

@@ -16,8 +16,6 @@ Everything else is left open: a ``Fate`` lists each form that the device may hav
 forms, that result is certain even though the pool is not.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields, replace

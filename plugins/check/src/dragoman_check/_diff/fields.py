@@ -3,8 +3,6 @@
 What the API server adds, drops or respells, such as a default or the notation of a quantity, is no difference.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Iterator

@@ -7,8 +7,6 @@ A *release* is an installation of Dragoman's Helm chart. Its *parts* are the Con
 DaemonSet and the controller's Deployment. A node's *layers* are its NodeConfig and the fragments that select it.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 

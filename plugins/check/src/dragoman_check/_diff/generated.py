@@ -3,8 +3,6 @@
 Only the controllers' previews see these objects, so that the output names the sources alone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -3,8 +3,6 @@
 The scheduler does not compare the two, so such a pod gets a node and then does not start.
 """
 
-from __future__ import annotations
-
 import functools
 import json
 from collections import defaultdict

@@ -4,8 +4,6 @@ All nodes share the chart's files and environment, and differ only in their Node
 the settings are merged once for each group of alike nodes, with the agent's own functions.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ A release has the settings that all nodes share: the main file in its ConfigMap,
 Its *parts* are that ConfigMap, the agents' DaemonSet and the controller's Deployment.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace

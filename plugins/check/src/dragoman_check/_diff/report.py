@@ -3,8 +3,6 @@
 A *layer* is one source of settings, such as a file or the NodeConfig. An *entry* is an item in a manager's settings.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

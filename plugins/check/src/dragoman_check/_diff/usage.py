@@ -7,8 +7,6 @@ A ``Transition`` predicts each device's fate under a node's new settings: the *f
 as with another ``pool`` attribute, and whether it may be withdrawn.
 """
 
-from __future__ import annotations
-
 import functools
 import json
 import sys
@@ -58,7 +56,7 @@ class Classes:
     def _holds(self, expressions: Sequence[str], device: Device) -> bool:
         try:
             return all(self._compile(expression).evaluate(self._driver, device) for expression in expressions)
-        except (CompileError, EvaluationError):
+        except CompileError, EvaluationError:
             return False
 
 

@@ -7,8 +7,6 @@ So the chart puts a checksum of each section of its values on the ConfigMap. A s
 a change with an unknown effect.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_check import _chart as chart

@@ -4,8 +4,6 @@ The command writes an ``Order`` into an annotation of the pod, which appears in 
 targets, and prints a ``Reply`` as one line of its log. All the while it answers the other probes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import signal
 import sys

@@ -5,8 +5,6 @@ largest packet and the loss. A check gives up after a number of tries and not af
 does not make it fail. Only probes answer UDP, so a target without that protocol is a gateway.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import statistics

@@ -5,8 +5,6 @@ for each sender, and reports the total in its answer to any unmarked packet. So 
 there from the loss on the way back.
 """
 
-from __future__ import annotations
-
 import asyncio
 import collections
 import contextlib

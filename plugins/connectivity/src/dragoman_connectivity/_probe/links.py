@@ -1,7 +1,5 @@
 """Reads the probe pod's link on the network under test, with its addresses and routes, from the kernel."""
 
-from __future__ import annotations
-
 import asyncio
 import ipaddress
 import socket

@@ -7,8 +7,6 @@ would reach each other even if broadcasts passed in only one direction. The agen
 each neighbour at once and by broadcast. An entry then becomes reachable only when this pod's own broadcast is answered.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import ipaddress

@@ -1,7 +1,5 @@
 """Opens a probe's ICMP, UDP and TCP sockets, which are bound to the link on the network under test."""
 
-from __future__ import annotations
-
 import socket
 import struct
 from typing import Final

@@ -6,8 +6,6 @@ A *subject* is the pod, claim or template that ``dragoman explain`` was asked ab
 what stops it, and ``held`` its allocated claims. ``request.unmatched`` names its classes that match no device.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

@@ -12,8 +12,6 @@ a check that a device fails, and a *foreign* device is one outside the request's
 devices that pass all checks. Its ``causes`` and ``tally`` both count the other devices by check.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final

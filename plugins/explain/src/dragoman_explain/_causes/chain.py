@@ -16,8 +16,6 @@ would do, and its ``causes`` counts the others by the check that they fail. ``MA
 attributes that name a device's manager, its device pool, and the entry of the settings from which it comes.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace

@@ -5,8 +5,6 @@ class reaches a pod only with a new allocation. To learn whether a change is suc
 the claim twice: with the copy, and with the class as it is now.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

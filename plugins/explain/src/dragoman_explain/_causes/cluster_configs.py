@@ -3,8 +3,6 @@
 An agent never sees such a config, so its NodeReport cannot mention it.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass

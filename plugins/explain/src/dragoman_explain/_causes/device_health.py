@@ -7,8 +7,6 @@ in which ``short`` lists the requests that lack devices. A *finding* is one of t
 fails, and a *remedy* is a change that would make the request fit.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 A report is about one *subject*: the pod, claim or template that the user asks ``dragoman explain`` about.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from dragoman_explain._model.cluster_state import FINISHED, ClusterState

@@ -4,8 +4,6 @@ The report arrives with the allocator's verdict, such as "no device matches". A 
 do. Causes come first from the plugins' *explainer* functions, and then from the other modules of this package.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace

@@ -8,8 +8,6 @@ A ``Read`` is one thing that a selector reads: its ``path``, such as ``("attribu
 that it is ``expected`` to have.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass

@@ -6,8 +6,6 @@ it *stops*. A ClusterConfig is *rejected* if it is invalid or conflicts with ano
 force on all its nodes, for any reason.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace

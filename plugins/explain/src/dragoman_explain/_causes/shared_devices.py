@@ -1,7 +1,5 @@
 """Says why a limit of several devices does not fit a shared one that has room for many links."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from dataclasses import replace
 

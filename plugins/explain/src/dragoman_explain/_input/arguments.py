@@ -6,8 +6,6 @@ An object of an unknown kind may have a field that only looks like a pod spec. S
 because the object's controller may add to it.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ The *store* has the objects that ``dragoman explain`` has already read, from the
 need nothing beyond it, so the cluster is asked only on demand.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from dragoman_explain._model.store import CLUSTER, PLURALS, Key, Store

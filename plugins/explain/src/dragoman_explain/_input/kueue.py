@@ -5,8 +5,6 @@ its queue has quota for it. Until then a job stays suspended, and a pod is *gate
 makes the scheduler ignore it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace

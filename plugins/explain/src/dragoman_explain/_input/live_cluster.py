@@ -6,8 +6,6 @@ The *store* holds the objects as JSON, and records how complete they are. A *sub
 about. A *tenant* is a user who may read only some namespaces.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Reads Kubernetes objects into the store from the files on the command line."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from pathlib import Path

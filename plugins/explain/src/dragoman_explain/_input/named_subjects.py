@@ -7,8 +7,6 @@ A *subject* is a pod, claim or workload that the user asks about. ``Live`` reads
 *store*. An object is *hidden* if the user may not read it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from dragoman_allocator.accounting.extended import IMPLICIT

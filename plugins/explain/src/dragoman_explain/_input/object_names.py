@@ -1,7 +1,5 @@
 """Parses object names on the command line: ``claim/NAME``, ``claim NAME``, ``pod/NAMESPACE/NAME`` or a file."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from os.path import exists

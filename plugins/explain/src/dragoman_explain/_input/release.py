@@ -3,8 +3,6 @@
 They come from the options, from the API server, or from what the objects of a dump reveal.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from typing import Final

@@ -1,7 +1,5 @@
 """Saves memory in large clusters by keeping equal parts of objects only once, such as the attributes of devices."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 

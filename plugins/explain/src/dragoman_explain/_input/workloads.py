@@ -4,8 +4,6 @@ The pods are found by their own owner references and labels. So a dump need not 
 be allowed to read it. The *store* has the objects that ``dragoman explain`` has read, from a cluster or from files.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

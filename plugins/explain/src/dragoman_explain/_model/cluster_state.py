@@ -5,8 +5,6 @@ or template that the user asks about. The state is not constant: a subject that 
 the next subject finds them in use.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

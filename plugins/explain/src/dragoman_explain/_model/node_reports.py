@@ -1,7 +1,5 @@
 """Reads the NodeReports, in which agents report their nodes' state, once for all subjects."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import ObjectReader
 from dragoman_kit.commands.kinds import NODE_REPORTS
 from dragoman_kit.commands.reader import once_per_reader

@@ -4,8 +4,6 @@ A message may mention a generated object, such as a claim that was created from 
 that name with a *title*, which names what the user wrote. A ``Phrase`` allows this without parsing the sentence.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Self

@@ -3,8 +3,6 @@
 ``_running`` fills them in, and ``_output`` renders them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final, NamedTuple

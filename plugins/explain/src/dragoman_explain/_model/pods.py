@@ -1,7 +1,5 @@
 """Typed records for the parts of pods, events and priority classes that ``explain`` needs beyond the allocator's."""
 
-from __future__ import annotations
-
 from msgspec import field
 
 from dragoman_allocator.objects import Metadata, NodeSelector, Struct

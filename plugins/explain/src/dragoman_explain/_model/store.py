@@ -4,8 +4,6 @@ It also records what could not be read, so that a hidden object is never reporte
 An object is *hidden* if the user may not read it. A *subject* is a pod, claim or template that the user asks about.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import datetime

@@ -8,8 +8,6 @@ An AddressPool's ``spec`` has ``ranges``. Each range has a subnet (``cidr``), an
 to a part of that subnet (``start`` and ``end``).
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence

@@ -4,8 +4,6 @@ These settings come from the parameters, or else from the device. An *offer* is 
 has no parameters. ``offers`` finds the devices that the claim could get today, and ``changes`` does the comparison.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import cache, lru_cache

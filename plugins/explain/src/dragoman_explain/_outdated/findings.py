@@ -3,8 +3,6 @@
 A ``Survey`` finds those pods. It returns each outdated link with its changes, such as another VLAN or gateway.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Final

@@ -3,8 +3,6 @@
 Only what the cluster's objects show is found. The VLANs that a device offers, for example, are known only to its node.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple

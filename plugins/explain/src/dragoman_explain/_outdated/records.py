@@ -5,8 +5,6 @@ would get another subnet, gateway, VLAN, parent or MTU, for example because the 
 is what the running pod has, as its claim's status shows it. A ``Change`` is one difference to what a new pod would get.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final, NamedTuple

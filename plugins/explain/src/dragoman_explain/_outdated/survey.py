@@ -6,8 +6,6 @@ that a new claim would be offered on that node. If no address pool is known, the
 pod would get.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence

@@ -3,8 +3,6 @@
 A ``Fact`` is a line that a plugin adds to the answer. It may name the interface that it is about.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_explain._model.pod_network import CLUSTER_LINK, DefaultRoute, Link, Running

@@ -1,7 +1,5 @@
 """Renders reports as JSON or YAML, for programs. Optional members are left out when they are empty."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 from typing import Any

@@ -10,8 +10,6 @@ plugin has already added a cause with the same reason to the report.
 A problem that names no pod becomes only a note.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final

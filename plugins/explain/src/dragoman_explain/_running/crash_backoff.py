@@ -5,8 +5,6 @@ includes the attempts which are refused because the pod's devices are not attach
 once the container has run for ten minutes. A *refusal* below is the pod's event about such a refused attempt.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final

@@ -4,8 +4,6 @@ Any DRA driver may report a link's name and addresses in the claim's ``status.de
 status data there, such as the manager and the routes; a ``ReportedDevice`` is that data for one device.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Reads from a running pod's events when its devices were down."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_explain._model.pods import Event

@@ -5,8 +5,6 @@ reply leaves by that link instead, and the connection may time out. With Calico 
 which come from the node's own address.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 from typing import Final

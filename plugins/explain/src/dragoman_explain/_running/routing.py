@@ -5,8 +5,6 @@ pod's first interface, from the cluster's own network; the others are *extra* li
 they are unknown, as for another driver's device. A class is *generated* if a plugin has created it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 from collections.abc import Collection, Iterator, Sequence

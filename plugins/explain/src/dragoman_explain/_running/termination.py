@@ -4,8 +4,6 @@ The kubelet stops the pod's containers, and then has each driver release the cla
 succeeds, the kubelet neither changes the pod's status nor writes an event, so only the agent's report shows the cause.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from dragoman_explain._model.cluster_state import FINISHED, ClusterState

@@ -6,8 +6,6 @@ what the agent on the pod's node says about itself and its claims. A *cause* is 
 created it, as for a Multus definition.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import cache

@@ -3,8 +3,6 @@
 That covers their devices and nodes, pending binding conditions, evictions, and devices that are in no slice.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_allocator.accounting import Claims

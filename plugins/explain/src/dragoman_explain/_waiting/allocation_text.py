@@ -1,7 +1,5 @@
 """Words node selectors and allocated devices for a report, and why a selector rules out a node."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from dragoman_allocator.allocation.node_match import selector_matches

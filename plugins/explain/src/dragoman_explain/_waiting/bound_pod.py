@@ -1,7 +1,5 @@
 """Finds why the kubelet cannot use a claim for a pod that already has a node."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -4,8 +4,6 @@ A container gets a claim's device nodes only if it lists that claim under ``reso
 which device nodes a device would have, so ``dragoman explain`` can warn before the pod runs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_allocator.allocation.target import claim_name

@@ -1,7 +1,5 @@
 """Words the first line of an answer. The detailed and the brief form of a report share these phrases."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from dragoman_explain._model.phrases import Phrase, joined

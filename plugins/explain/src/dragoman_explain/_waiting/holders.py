@@ -5,8 +5,6 @@ the subjects in turn, and ``cluster.planned`` has the claims that it has allocat
 change that the allocator suggests; one of the kind ``release`` names a claim to free.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -5,8 +5,6 @@ come *nearest* to fitting. A device's *findings* are the checks that it fails. I
 request's class. Its *holders* are the claims that have it now.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

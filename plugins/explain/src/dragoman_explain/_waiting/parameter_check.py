@@ -4,8 +4,6 @@ Two findings are only notes, and do not make a subject stuck. One is a misspelt 
 starts without those parameters. The other is a link plugin that is missing here, because the nodes may have it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

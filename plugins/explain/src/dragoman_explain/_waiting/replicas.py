@@ -5,8 +5,6 @@ suppose that two fit. The first is tried on all nodes. The second is tried again
 and where the first did not fit. The third is stuck, and the other 97 get its report without a trial.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -7,8 +7,6 @@ A *subject* is the pod, claim or template that the user asks about. ``store.refu
 list that kind in the whole cluster. A *remedy* is a change that would make the subject fit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ A *subject* is a pod, claim or template that the user asks ``dragoman explain`` 
 the cluster's state is changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

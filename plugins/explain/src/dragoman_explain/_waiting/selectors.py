@@ -5,8 +5,6 @@ devices for which it is false or fails. A device must pass the selectors of the 
 Only the devices that came furthest in that order are explained.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple

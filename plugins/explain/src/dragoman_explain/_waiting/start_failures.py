@@ -4,8 +4,6 @@ Texts are built as a ``Phrase``: a ``str`` that remembers which objects it menti
 the name of a generated claim or device with what the user wrote.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass

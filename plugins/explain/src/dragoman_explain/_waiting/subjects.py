@@ -7,8 +7,6 @@ A pod is *bound* once it has a node. To *try* a subject on a node is to run the 
 obstacle is added to ``Subject.blocked``. After most obstacles the nodes are still tried, but not after ``stop``.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Iterator
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ The scheduler treats its timeout on one node as an error of the whole attempt, a
 A slow node shows only that the scheduler may time out. The pod's condition PodScheduled shows whether it has.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import replace

@@ -6,8 +6,6 @@ only the older one. They conflict over addresses, which are given as intervals (
 A conflict's message goes to a tenant, so it reveals nothing of another definition but its name.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass

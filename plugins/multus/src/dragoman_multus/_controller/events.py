@@ -1,7 +1,5 @@
 """Writes Kubernetes events about definitions and pods, and fits messages to their size limit."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from typing import Final

@@ -1,7 +1,5 @@
 """The controller's entry point: connects the caches to the reconcilers of definitions and templates, and runs them."""
 
-from __future__ import annotations
-
 from dragoman_hookspecs import Context, RunController
 from dragoman_kit import controllers
 from dragoman_multus._controller.networks import Networks

@@ -6,8 +6,6 @@ remembers a claim for an hour after it has created it, even if it is deleted. Th
 claim (``awaited_claim``), so the replacement takes the same name.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable
 from http import HTTPStatus

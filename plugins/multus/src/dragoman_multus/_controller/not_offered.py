@@ -5,8 +5,6 @@ problem for each entry of the settings whose devices the node does not publish. 
 reports a problem for the network's entry, or it lacks the link that the definition names as its parent.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ the controller has either a ``Request``, which is the claim with notes on it, or
 warning event that is still to be written.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Final
 

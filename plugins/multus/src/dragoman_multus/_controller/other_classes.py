@@ -8,8 +8,6 @@ driver. With the counting device, the first selector would fail and abort schedu
 that device in place of a VF.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_allocator.cel import CompileError, Environment, EvaluationError
@@ -37,6 +35,6 @@ def first_disturbed(classes: Iterable[JsonObject], driver: str) -> str:
         try:
             if all(environment.compile(expression).evaluate(driver, counter) for expression in expressions):
                 return name
-        except (CompileError, EvaluationError):
+        except CompileError, EvaluationError:
             return name
     return ""

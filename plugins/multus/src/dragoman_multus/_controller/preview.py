@@ -4,8 +4,6 @@ An evaluated definition has a ``network`` if Dragoman serves it. A ``Consequence
 ``device_class``, the command can find the pods that would be affected.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_hookspecs import Consequence, PreviewChange

@@ -7,8 +7,6 @@ and the counting of VFs, by which the scheduler quickly rejects a node with too 
 has the reason why the pod must wait.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections import defaultdict

@@ -3,8 +3,6 @@
 A class selects devices by their attribute ``entry``, the name of the item in the agents' settings that offers them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_hookspecs import JsonObject

@@ -3,8 +3,6 @@
 A namespace's *rule* has lists of what its Multus definitions may use, such as parents and VLANs.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Mapping, Sequence

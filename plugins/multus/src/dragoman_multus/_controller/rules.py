@@ -4,8 +4,6 @@ A ``NamespaceRule`` lists the parents, VLANs, subnets and privileges that the na
 violation knows the entries that the rule lacks, so that the refusal can show the rule that would allow the network.
 """
 
-from __future__ import annotations
-
 import glob
 import re
 from collections import defaultdict

@@ -3,8 +3,6 @@
 The chart writes them from its values under ``multus``. The fields' docstrings become the reference of the settings.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final, Literal

@@ -1,7 +1,5 @@
 """Reports on a NetworkAttachmentDefinition whether it is ready, refused or left to Multus, by annotation and events."""
 
-from __future__ import annotations
-
 import dataclasses
 import json
 import time

@@ -5,8 +5,6 @@ derived from the annotation. This module creates that template, replaces it and 
 definition changes, and deletes it once it is unused. It also writes the warning events (``Notice``) about those pods.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager

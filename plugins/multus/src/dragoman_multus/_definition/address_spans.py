@@ -7,8 +7,6 @@ The first functions are interval arithmetic. The last four return the addresses 
 get from the AddressPool that is generated for its IPAM ranges, its gateways, and its static addresses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 The errors name the definition's keys, so that its author sees what to change.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Final

@@ -4,8 +4,6 @@ Such a bond joins interfaces that the pod has already, its *members*. With ``fai
 MAC of its active member. In the other modes, the bond has a MAC of its own and gives it to members.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from dragoman_multus._definition.network import Network

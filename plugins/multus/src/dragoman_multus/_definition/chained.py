@@ -6,8 +6,6 @@ notes on those keys, and returns the changed network.
 sbr is the plugin for source-based routing.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace

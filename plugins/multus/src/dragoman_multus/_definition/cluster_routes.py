@@ -9,8 +9,6 @@ own, and ``confineRoutes`` keeps all of its routes there. ``network.ipam.pools``
 nv-ipam, whose routes are unknown here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from ipaddress import collapse_addresses, ip_network

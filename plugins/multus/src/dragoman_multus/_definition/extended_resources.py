@@ -9,8 +9,6 @@ records an error for a key that is set, ``drop`` records a note, ``finish`` note
 ``findings.check()`` raises the errors. ``label`` makes a name from its first argument and a hash of all of them.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ It needs a cluster's objects: the ConfigFragments say which entries belong to de
 the devices of those entries.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections import defaultdict
@@ -131,5 +129,5 @@ def _expressions(holder: JsonObject) -> tuple[str, ...]:
 def _selects(environment: Environment, expressions: Sequence[str], published: _Published) -> bool:
     try:
         return all(environment.compile(text).evaluate(published.driver, published.device) for text in expressions)
-    except (CompileError, EvaluationError):
+    except CompileError, EvaluationError:
         return False  # the scheduler allocates nothing through a selector that fails

@@ -5,8 +5,6 @@ AddressPool has the addresses. A network with a node selector also gets a class 
 that only the selected nodes offer, so that a pod which claims it runs on one of them (``_node_tags``).
 """
 
-from __future__ import annotations
-
 from ipaddress import ip_network
 
 from dragoman_hookspecs import JsonObject

@@ -9,8 +9,6 @@ an invalid value and record the error, while ``raw`` returns the value as writte
 The ranges of host-local and whereabouts later become an AddressPool, so they must fit what a pool can do.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace

@@ -8,8 +8,6 @@ The keys are read through ``Fields``, which collects errors and notes for the de
 error for a key that is set, and ``drop`` records a note that it has no effect.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Mapping

@@ -4,8 +4,6 @@ The kernel passes no traffic between a parent and its macvlan or ipvlan links, s
 there. The link plugin gives the node a way to them.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from dragoman_hookspecs import InvalidConfig

@@ -3,8 +3,6 @@
 Its pools do not become AddressPools. Agents call the plugin instead, because only its daemon knows what is free.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

@@ -7,8 +7,6 @@ That fails while Multus may still run in the cluster. Dragoman's admission polic
 from Multus, and the webhook, which runs later, no longer finds it. The last two functions explain this to the user.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from typing import ClassVar, Final
 

@@ -5,8 +5,6 @@ IPAM plugin assigns addresses. A type that Dragoman cannot translate in its role
 plugin in the place of the main one, or *foreign*: a plugin for which the network has to stay with Multus.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 

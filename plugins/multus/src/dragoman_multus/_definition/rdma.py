@@ -3,8 +3,6 @@
 A traffic class that cannot be honoured is an error, because the pod's packets would miss the lossless queue.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import JsonObject
 from dragoman_multus._json.go_json import Fields, shown
 

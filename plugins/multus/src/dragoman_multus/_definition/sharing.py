@@ -11,8 +11,6 @@ trunk's device only if the administrator declares that the trunk carries this VL
 Untagged networks keep their device, which also works on a bridge that cannot filter VLANs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """Turns a SriovNetwork or SriovIBNetwork into the definition that the SR-IOV operator would generate from it."""
 
-from __future__ import annotations
-
 import json
 
 from dragoman_hookspecs import InvalidConfig, JsonObject

@@ -3,8 +3,6 @@
 ``Sysctl`` parses the name of a sysctl. A *leaf* is the last part of such a name, such as ``rp_filter``.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

@@ -3,8 +3,6 @@
 A mistake then shows on the definition, and not later on a pod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface
 

@@ -6,8 +6,6 @@ that is wrong, and a ``Fact`` for what is only worth knowing. Each module here c
 A *converted* pod is one whose networks annotation the chart's admission policy has replaced with a claim.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import RegisterExplainers
 from dragoman_multus._explain.ineffective import explain_annotation
 from dragoman_multus._explain.offers import explain_offers

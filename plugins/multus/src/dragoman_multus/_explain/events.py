@@ -1,7 +1,5 @@
 """Finds the events of the object that ``dragoman explain`` is asked about."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from dragoman_hookspecs import ExplainSubject, JsonObject, ObjectReader

@@ -6,8 +6,6 @@ A ``Cause`` is a problem with advice, and a ``Fact`` is information only. ``requ
 ``request.stuck`` is whether it cannot get its devices, and ``request.workload`` is its owner, such as "Job report".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

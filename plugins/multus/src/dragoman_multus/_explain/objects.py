@@ -1,7 +1,5 @@
 """Looks up a NetworkAttachmentDefinition by its name for the explainers, as stored or translated."""
 
-from __future__ import annotations
-
 import contextlib
 
 from dragoman_hookspecs import InvalidConfig, JsonObject, ObjectReader

@@ -6,8 +6,6 @@ A ``Cause`` is a problem with advice. ``NodeCauses`` is what one node's NodeRepo
 has a second class, its *tag class*, which selects a placeholder device on the nodes that have the label.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_hookspecs import Cause, ExplainSubject

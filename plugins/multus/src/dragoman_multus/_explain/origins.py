@@ -5,8 +5,6 @@ An ``Origin`` gives one object such a text. A pod is *converted* if admission ha
 claim from a generated template.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_hookspecs import ExplainSubject, JsonObject, Origin

@@ -4,8 +4,6 @@ A pod is *converted* when admission replaces its networks annotation with a clai
 must then create. A ``Cause`` is a problem with advice, and a ``Fact`` is information only.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

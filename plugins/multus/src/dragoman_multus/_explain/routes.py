@@ -4,8 +4,6 @@ A ``Cause`` is a problem with advice, and a ``Fact`` is information only. A pod 
 devices. A ``ReportedDevice`` is a device as the pod's claim shows it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from ipaddress import ip_address, ip_interface
 

@@ -3,8 +3,6 @@
 Conflicts are found between *footprints*. A footprint is what a definition occupies: its parent link and addresses.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Sequence
 

@@ -6,8 +6,6 @@ if the claim does not ask for that count, or if a node passes the count and then
 these notes do not expire.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field

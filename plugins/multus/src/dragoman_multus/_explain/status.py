@@ -4,8 +4,6 @@ A ``NetworkSummary`` is one line of the command's table of networks, and a ``Cau
 host link with VLANs, such as bond0. The networks on its VLANs can share one device, which speeds up scheduling.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence, Set
 

@@ -1,7 +1,5 @@
 """Adds to ``dragoman explain`` that a pod's sandbox fails on the sysctl of a link which arrives later."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -5,8 +5,6 @@ claim. An unconverted pod starts without an error. It has no claim, so neither t
 it, and only a command can report it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections import defaultdict

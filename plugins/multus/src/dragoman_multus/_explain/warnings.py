@@ -4,8 +4,6 @@ Conflicts between definitions are worked out again here. Warnings on how admissi
 its networks annotation with a claim, are read from the controller's events.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -4,8 +4,6 @@ The runtime decodes a configuration into a map and encodes it again, and the plu
 last of two equal keys wins, keys match in any case, ``null`` is the same as no key, and ``1500.0`` is an integer.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import json
 import re

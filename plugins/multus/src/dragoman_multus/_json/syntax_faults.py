@@ -3,8 +3,6 @@
 People write this JSON into YAML strings, where no editor checks it, and often leave a template's variable in it.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

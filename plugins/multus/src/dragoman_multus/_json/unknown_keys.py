@@ -5,8 +5,6 @@ A key is suspect only if it resembles one that is read in its place, or names so
 does for macvlan. Then its author has probably asked for something that the pod does not get.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass

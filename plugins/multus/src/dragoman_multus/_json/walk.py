@@ -1,7 +1,5 @@
 """Finds objects in a manifest whose kind, and so whose structure, is unknown."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Reads the objects of a live cluster that concern Multus, for the report of ``dragoman multus convert``."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Iterator, Sequence
 from typing import Final

@@ -8,8 +8,6 @@ the device plugin's ConfigMap defines it, and it becomes a ConfigFragment. An *e
 converted, and a *note* only informs the user.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial

@@ -4,8 +4,6 @@ The two programs are found by their own configuration, in a cluster (``Survey`` 
 A ``Row`` is one item of a cluster's report. Nothing here blocks a move from Multus to Dragoman.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Sequence

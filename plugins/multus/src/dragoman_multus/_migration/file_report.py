@@ -7,8 +7,6 @@ document can: its *errors* prevent that, and its *doubts* are what the files lea
 namespace that the files do not show, and is printed as a placeholder.
 """
 
-from __future__ import annotations
-
 import json
 import os.path
 from collections import Counter, defaultdict

@@ -10,8 +10,6 @@ A ``Mention`` is a place in a document that asks for networks, and an ``Attachme
 ``unrendered`` finds a template's variable in a text.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import re

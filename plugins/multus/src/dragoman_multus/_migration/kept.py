@@ -9,8 +9,6 @@ workloads then keep their annotation, so their other definitions stay too, and s
 namespace that is not written matches any, and so does a name that is a variable.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

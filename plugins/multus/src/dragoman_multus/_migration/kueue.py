@@ -8,8 +8,6 @@ A *mapping* is one entry of ``deviceClassMappings`` in Kueue's configuration. Th
 A *NUMA token* is an extended resource that a converted pod may get to keep its CPUs near its VFs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace

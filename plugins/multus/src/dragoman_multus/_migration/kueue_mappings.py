@@ -3,8 +3,6 @@
 Kueue does not start if the mappings exceed its limits, so classes that do not fit are only reported.
 """
 
-from __future__ import annotations
-
 import itertools
 import re
 from collections.abc import Iterable, Sequence

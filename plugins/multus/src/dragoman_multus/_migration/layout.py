@@ -5,8 +5,6 @@ starts at the repository's root, which the input does not name. The root is take
 file in which the path exists.
 """
 
-from __future__ import annotations
-
 import os.path
 from collections import defaultdict
 from collections.abc import Iterator

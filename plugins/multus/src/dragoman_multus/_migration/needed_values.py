@@ -4,8 +4,6 @@ Mainly that is ``multus.rules``. A namespace's *rule* lists the parents, VLANs a
 use, and in ``usable_by`` the other namespaces that may use those definitions.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 

@@ -5,8 +5,6 @@ The flags may stand in the container's arguments, in variables, or in a shell sc
 The workload may come from a file, so any part of it may be malformed.
 """
 
-from __future__ import annotations
-
 import enum
 import posixpath
 import re

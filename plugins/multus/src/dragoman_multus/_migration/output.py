@@ -5,8 +5,6 @@ for each input object. A cluster's report consists of ``Row`` records: one for e
 for each other program that the move to Dragoman affects.
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 import textwrap

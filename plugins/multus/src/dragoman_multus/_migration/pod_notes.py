@@ -4,8 +4,6 @@ They depend on when the links arrive, or on who allocates them. Each function in
 docs/reference/multus.md has the same list. The pod may come from a file, so any part of it may be malformed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 Dragoman enforces such policies as they are. So a policy only gets a note, and the ``apiVersion`` that is served.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@ They cover the daemon's flags and custom rules, and the CRD, in a cluster or in 
 A ``Row`` is one item of a cluster's migration report. A CRD *prunes* if the API server drops unknown keys of a policy.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import Final

@@ -4,8 +4,6 @@
 docs/migrate/migrating-from-multus.md and docs/migrate/policy-differences.md have the same facts.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_multus._pod.admission import REQUEST_ANNOTATION

@@ -4,8 +4,6 @@ Each becomes a ``Row`` of the migration report, with its text from ``program_adv
 A ``Survey`` lists the cluster's objects by kind. A row's errors block the move, and its notes do not.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

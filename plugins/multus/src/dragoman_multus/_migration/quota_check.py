@@ -4,8 +4,6 @@ Under Multus, a ResourceQuota counts the pods' limits for an extended resource s
 *replacement* is a further quota that counts the devices of each network's DeviceClass.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Reads the files of ``convert -f``: objects, and also values files, patches and templates that may name a network."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path

@@ -1,7 +1,5 @@
 """``Row``, one finding in the report that ``dragoman multus convert`` prints for a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

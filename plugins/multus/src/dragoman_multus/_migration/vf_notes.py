@@ -1,7 +1,5 @@
 """Notes for a definition whose VFs need something of the node or of the pods that the conversion does not provide."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_hookspecs import Fault

@@ -19,8 +19,6 @@ The limits that it loses are those in the chart value ``multus.resources``. They
 because a tenant could name a GPU resource there, and every converted pod would lose its limit for GPUs.
 """
 
-from __future__ import annotations
-
 import copy
 import re
 import string

@@ -4,8 +4,6 @@ Each entry is read through ``Fields``, whose getters record an error in ``Findin
 run reports all mistakes. ``refuse`` records an error for a key that is set, and ``finish`` notes the unread keys.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values

@@ -5,8 +5,6 @@ lists interface names in ``link.members``. The bond's parameter ``members`` gets
 This module also checks that the members can be bonded, and asks the scheduler for VFs of different PFs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import ClassVar, Final, NamedTuple

@@ -8,8 +8,6 @@ Problems are collected in ``Findings``. An *error* refuses the pod, and is ``Uns
 the annotation. A *note* only informs the user, and a *warning* is a note about a probable mistake.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from ipaddress import IPv4Interface, IPv6Interface, ip_network

@@ -8,8 +8,6 @@ An *attachment* is one entry of the pod's networks annotation. Its ``network`` i
 that is not among the checked files.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Warns of what a virtual machine would lose in a live migration, which KubeVirt starts by itself at every drain."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from dragoman_hookspecs import Fault

@@ -5,8 +5,6 @@ A Multus definition allows this with ``allowPersistentIPs`` (``KEY``). KubeVirt'
 A translated network lists that key in ``accepts`` if it supports it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from dragoman_hookspecs import Fault, JsonObject

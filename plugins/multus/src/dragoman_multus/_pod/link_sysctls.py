@@ -6,8 +6,6 @@ annotation. ``parameters`` then turns them into the claim's parameters. A pod ma
 (``FOR_PODS``), and none that the network's definition sets itself (``is_fixed``).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Longhorn needs Multus. Converting a pod to a claim replaces its ``nodeName`` by 
 backing image pod whose ``nodeName`` is empty.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

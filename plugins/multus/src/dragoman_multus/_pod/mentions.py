@@ -9,8 +9,6 @@ that is a template cannot be parsed, and nothing here renders it. Then a regular
 and the text after the key is taken as the value.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

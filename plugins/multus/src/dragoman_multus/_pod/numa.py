@@ -4,8 +4,6 @@ The kubelet aligns a pod's CPUs with the VFs of a device plugin, but not with th
 resource of the numa plugin, which a container asks for in place of the VF's resource so that it stays aligned.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ When the pod is *converted*, a claim replaces its networks annotation and that l
 count the pod. A replacement quota counts the devices of each network's DeviceClass instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Final

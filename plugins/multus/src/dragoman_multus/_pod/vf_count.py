@@ -13,8 +13,6 @@ An extended resource of the node would not do: admission does not know a definit
 taken back, and the kubelet fails pods whose resource is missing when it starts.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -5,8 +5,6 @@ resources. Errors and notes are collected in ``Findings``. The paths that ``nest
 in ``metadata.annotations.``. The first functions only recognize requests for networks, also misspelt ones.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence

@@ -3,8 +3,6 @@
 ``entries`` reads the links from the pod's namespace, and ``annotation`` sends them to the API server.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman_hookspecs import Context, ReportPod, Writer, hookimpl

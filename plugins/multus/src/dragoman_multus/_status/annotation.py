@@ -4,8 +4,6 @@ The agent builds entries for eth0 and for the pod's devices (``entries.of_pod``)
 Multus has attached, their entries are copied from the annotation that Multus wrote.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 from collections.abc import Collection
@@ -74,7 +72,7 @@ def _entries_for(interfaces: Collection[str], annotation: str | None) -> list[Js
     """Return the entries of a stored annotation that are about these interfaces. Malformed parts are left out."""
     try:
         stored = json.loads(annotation or "[]")
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return []
     if not isinstance(stored, list):
         return []

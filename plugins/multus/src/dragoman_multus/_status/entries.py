@@ -3,8 +3,6 @@
 The Network Plumbing Working Group's specification defines the entries.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

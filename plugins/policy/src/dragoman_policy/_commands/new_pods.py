@@ -3,8 +3,6 @@
 The findings are warnings, because a manifest shows neither the kind of a link nor what a webhook will change.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Iterator, Sequence

@@ -7,8 +7,6 @@ peers with a *query*. The controller publishes their addresses in PeerSet object
 its *shards*.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field

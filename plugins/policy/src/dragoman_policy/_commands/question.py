@@ -7,8 +7,6 @@ An *endpoint* is one link of a pod. An *end* is one address of such a link, or o
 namespace of the pods and networks for which the user names none.
 """
 
-from __future__ import annotations
-
 import itertools
 import re
 from collections.abc import Iterator, Sequence

@@ -3,8 +3,6 @@
 An ``Endpoint`` is one link of a pod, with its networks and addresses.
 """
 
-from __future__ import annotations
-
 from dragoman_kit.labels import LabelSelector
 from dragoman_policy import _spec
 from dragoman_policy._peers import PortName

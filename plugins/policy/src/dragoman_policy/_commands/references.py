@@ -4,8 +4,6 @@
 Besides the kinds of objects, it knows the kinds ``container port`` and ``KEY label``, the values of a pod label.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_hookspecs import JsonObject, Reference

@@ -4,8 +4,6 @@ A *verdict* says whether one connection, a *flow*, is allowed. It has two *sides
 receiver's ingress. It is *enforced* if real traffic follows it; a side's *doubts* say why it may not.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from typing import Final

@@ -4,8 +4,6 @@ A refusal applies from a pod's next sandbox, so such a pod runs until its node r
 also finds the policies that are not enforced, and would cut their pods' connections once they are.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ The *source check* is a link plugin that lets a pod send only with its own MAC a
 its parameters. A claim keeps the parameters from its allocation, so a pod that is older than that demand is unchecked.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Final
 

@@ -4,8 +4,6 @@ It uses ``read_policy``, as the nodes and the controller do, so it finds the sam
 valid but has no effect.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, rules

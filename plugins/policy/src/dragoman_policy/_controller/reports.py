@@ -4,8 +4,6 @@ A *finding* is a mistake in a network policy, or a reason why it is not enforced
 each finding that lasts into an event.
 """
 
-from __future__ import annotations
-
 import threading
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -6,8 +6,6 @@ link's network policies need these addresses, so that a second link is no way ar
 The module also announces a pod's addresses, to correct neighbours that have learnt one with the wrong link's MAC.
 """
 
-from __future__ import annotations
-
 import contextlib
 import socket
 from collections.abc import Iterable

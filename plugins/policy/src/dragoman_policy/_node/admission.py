@@ -4,8 +4,6 @@ A *bypass* is a way in which a device or a pod can get traffic past the rules in
 setting ``unenforceable: report``, a selected pod starts in spite of one.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Sequence
 from typing import Final
@@ -81,7 +79,7 @@ class Admission:
             return False
         try:
             self.check_link(link, policies.of(namespace) or (), timeout=0)
-        except (AttachPending, DeviceError):
+        except AttachPending, DeviceError:
             return False
         return True
 

@@ -20,8 +20,6 @@ open. Such a connection gets the conntrack label ``UNKNOWN_DIRECTION``. It is th
 from ``ruleset``, which judges it as if its other end were the client, and drops it if that is not allowed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Set
 from dataclasses import replace
 from typing import Final, NamedTuple

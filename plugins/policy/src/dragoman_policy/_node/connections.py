@@ -11,8 +11,6 @@ more strictly. UDP has no handshake, so they label a UDP entry only if it begins
 a port that the pod had open before its first rules.
 """
 
-from __future__ import annotations
-
 import contextlib
 import socket
 from collections.abc import Callable, Iterator, Sequence

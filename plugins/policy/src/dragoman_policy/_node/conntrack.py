@@ -4,8 +4,6 @@ A link's network policy rules treat a connection as ingress or egress by the dir
 module lets the plugin correct the entries of connections that were open before the pod got its first rules.
 """
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import struct

@@ -6,8 +6,6 @@ Rules need the addresses of the pods that a policy allows, its *peers*, which ar
 the policy. After a restart, the agent may also have only the policies and pod labels that it has stored on disk.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable
 from dataclasses import dataclass

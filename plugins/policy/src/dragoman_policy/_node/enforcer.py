@@ -13,8 +13,6 @@ that somebody else has made. A link's ``filter`` holds its nftables tables and i
 rules that still wait for their answers.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Callable, Iterator, Sequence

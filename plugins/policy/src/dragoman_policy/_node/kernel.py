@@ -8,8 +8,6 @@ A probe loads the real rules of a sample policy into an empty network namespace.
 after a link's rules were refused, and before an upgrade.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import socket

@@ -13,8 +13,6 @@ A link's ``Note`` is a small file that tells a restarted agent the link's pod, a
 ``LinkFilter`` reads and writes its nftables tables, and records *damage*: a change that somebody else has made.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Collection, Mapping, Set
 from dataclasses import dataclass

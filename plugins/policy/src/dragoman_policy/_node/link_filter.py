@@ -7,8 +7,6 @@ The summaries are cached. The namespace's nftables *generation*, which each tran
 the tables must be listed again.
 """
 
-from __future__ import annotations
-
 import re
 import threading
 from collections.abc import Mapping, Sequence, Set

@@ -3,8 +3,6 @@
 A restarted agent needs these facts to enforce network policies while the API server is unreachable.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 from pathlib import Path
@@ -39,7 +37,7 @@ class Notes:
         """Return a link's note, or an empty one."""
         try:
             return msgspec.json.decode(self._path(link_id).read_bytes(), type=Note)
-        except (OSError, msgspec.DecodeError):
+        except OSError, msgspec.DecodeError:
             return Note()
 
     def write(self, link_id: str, note: Note) -> None:

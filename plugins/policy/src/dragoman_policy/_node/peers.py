@@ -6,8 +6,6 @@ A policy selects its peers by labels, which is a *query*. The query's *answer* h
 The node has one watch, whose label selector lists the queries that its links use. It is replaced when those change.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Set
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 A policy is enforced with nftables rules in the pod's network namespace.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from prometheus_client import generate_latest

@@ -3,8 +3,6 @@
 Those reasons are also stored on disk, so that a restarted agent can start a prepared pod in an API outage.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Callable

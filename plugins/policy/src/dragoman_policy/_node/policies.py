@@ -4,8 +4,6 @@ They come from a watch. The last complete list is stored on disk, and serves a r
 answers. A policy is kept as text, and is compiled only when a link in its namespace needs it.
 """
 
-from __future__ import annotations
-
 import itertools
 import json
 import threading

@@ -4,8 +4,6 @@ These are peers that stay unknown, rules that cannot be loaded, and full tables 
 if no rules filter its traffic.
 """
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Iterator, Sequence

@@ -6,8 +6,6 @@ the API server has shown the pod. The newest revision that is complete applies. 
 because under constant edits the very newest may never be complete.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container
 from typing import Final, NamedTuple
 

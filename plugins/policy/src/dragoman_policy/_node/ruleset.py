@@ -9,8 +9,6 @@ Every packet is judged by its connection: a reply that arrives is matched agains
 leaves against the ingress rules. So a connection is cut as soon as a rule or a peer goes, and no packet mark is needed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final

@@ -9,8 +9,6 @@ be unknown or wrong if a server has closed its listener and its port is 32768 or
 the same side of that limit, the end that sends first counts as the client.
 """
 
-from __future__ import annotations
-
 import socket
 import struct
 import sys

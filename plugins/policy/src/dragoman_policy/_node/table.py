@@ -12,8 +12,6 @@ Besides its rules, a table has three kinds of set:
   ports that the pod had open before its first rules. They let the rules recognise exchanges that began before them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from typing import Any, Final

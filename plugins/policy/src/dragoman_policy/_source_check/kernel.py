@@ -3,8 +3,6 @@
 No part of the check is optional, so any missing kernel option is an error.
 """
 
-from __future__ import annotations
-
 from dragoman_hookspecs import DeviceError
 from dragoman_policy._nftables import Nftables, Unsupported
 from dragoman_policy._probes import accepts, empty_namespace, lacks

@@ -9,8 +9,6 @@ The *source check* lets a pod send only with its own MAC and addresses. The link
 so that neither rules nor addresses in there can be trusted. A *hook* attaches a table to a link, by the link's name.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections import Counter

@@ -6,8 +6,6 @@ The *source check* drops the frames that a pod sends with any other MAC or addre
 functions raise ``OSError`` or ``DeviceError``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from ipaddress import IPv6Address, ip_interface

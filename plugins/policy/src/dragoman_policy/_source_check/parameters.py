@@ -1,7 +1,5 @@
 """The source check's parameters, which a class sets under ``linkPlugins.sourceCheck``, and its settings."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Final, Literal

@@ -4,8 +4,6 @@ The *source check* drops the frames that a pod sends with another MAC or address
 the pod, and also on the node if a link there sees all of them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final

@@ -7,8 +7,6 @@ A link's ``Plan`` says where its rules go: on the link's egress hook in the pod,
 node's namespace, or both. An *obstacle* is a reason why the pod could get past those rules, such as a capability.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Iterator

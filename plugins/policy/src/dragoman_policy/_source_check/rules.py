@@ -14,8 +14,6 @@ each comparison. ``_add(chain, label, ...)`` appends a rule, whose label only be
 methods add a chain that asks for the pod's own value, and return the jump to it.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

@@ -6,8 +6,6 @@ chain* attaches them to a netfilter hook, such as a link's egress. The base chai
 Each rule's comment has a digest of the rule, so tables are compared by their comments.
 """
 
-from __future__ import annotations
-
 import errno
 from collections.abc import Callable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field

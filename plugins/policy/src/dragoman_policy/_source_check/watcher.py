@@ -1,7 +1,5 @@
 """Listens to rtnetlink in the pods with a source check, so that its rules can follow their links and addresses."""
 
-from __future__ import annotations
-
 import contextlib
 import select
 import threading

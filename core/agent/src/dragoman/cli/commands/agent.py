@@ -1,7 +1,5 @@
 """``dragoman agent``: run the node agent."""
 
-from __future__ import annotations
-
 import click
 
 from dragoman.cli.lazy import LazyGroup

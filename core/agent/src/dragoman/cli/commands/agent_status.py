@@ -1,7 +1,5 @@
 """``dragoman agent status``: the internal state of the running agent."""
 
-from __future__ import annotations
-
 import click
 
 from dragoman.cli.agent_client import ask

@@ -1,7 +1,5 @@
 """``dragoman allocations``: list what agents have prepared."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from typing import Any

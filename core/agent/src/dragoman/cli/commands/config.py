@@ -4,8 +4,6 @@ A *layer* is one source of settings: the defaults, a file, the NodeConfig or the
 layer that set it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

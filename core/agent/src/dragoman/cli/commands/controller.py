@@ -1,7 +1,5 @@
 """``dragoman controller``: run the cluster controllers of the installed plugins."""
 
-from __future__ import annotations
-
 import asyncio
 import ctypes
 import platform

@@ -1,7 +1,5 @@
 """``dragoman devices``: what this node has, from the running agent, or what nodes publish, from the API server."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ It holds only what is listed here and what plugins add. No settings file, kubeco
 everything passes through ``redact``.
 """
 
-from __future__ import annotations
-
 import gzip
 import io
 import json

@@ -1,7 +1,5 @@
 """``dragoman plugins``: the installed plugins and their state."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory

@@ -1,7 +1,5 @@
 """The options and output of ``dragoman allocations release``."""
 
-from __future__ import annotations
-
 import click
 
 from dragoman.cli.agent_client import ask_for

@@ -1,7 +1,5 @@
 """``dragoman status``: one screen with what is wrong on this node or in the cluster, and what to do."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import sys

@@ -1,7 +1,5 @@
 """``dragoman uninstall``: remove what agents leave behind, on one node or on all."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 from pathlib import Path

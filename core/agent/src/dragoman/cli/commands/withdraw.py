@@ -1,7 +1,5 @@
 """``dragoman agent withdraw``: deletes the slices of this node."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 

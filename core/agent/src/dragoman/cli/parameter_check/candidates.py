@@ -8,8 +8,6 @@ A ``Kind`` of device is one manager's set of parameters, with their rules. An *e
 of a class or claim.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from keyword import iskeyword

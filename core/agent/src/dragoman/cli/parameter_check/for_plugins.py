@@ -7,8 +7,6 @@ An *entry* is one item of the list ``config`` of a class or claim. A request's *
 serve it. They are *open* if nothing names the manager, and ``missing`` if they are not installed on this machine.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace

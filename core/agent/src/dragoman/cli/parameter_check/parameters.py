@@ -6,8 +6,6 @@ rules of each manager that could serve the request. A candidate is ``missing`` i
 The candidates are *open* if no selector names the manager.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

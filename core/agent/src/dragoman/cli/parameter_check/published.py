@@ -1,7 +1,5 @@
 """Finds the managers of the devices that selectors match, if the input of ``config check`` has ResourceSlices."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Final
 

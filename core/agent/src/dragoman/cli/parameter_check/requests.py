@@ -8,8 +8,6 @@ hand here, so parameters are checked against the *candidates*: the managers whos
 candidate is ``missing`` if it is not installed on this machine. A ``Kind`` is the set of parameters of one manager.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final

@@ -5,8 +5,6 @@ installs the wheels that fit into the target folder, and writes a list of all pl
 If two plugins need different versions of a package, or have the same files, the later one is left out.
 """
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from collections.abc import Sequence

@@ -8,8 +8,6 @@ the package, else by an earlier plugin, else by the plugin's own wheels. So the 
 plugin's image are never used, and that image keeps working with later releases of Dragoman.
 """
 
-from __future__ import annotations
-
 import importlib.metadata
 import importlib.util
 import sys

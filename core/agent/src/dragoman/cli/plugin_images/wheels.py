@@ -1,7 +1,5 @@
 """Finds and reads the Python wheels that a plugin's image has supplied, without installing them."""
 
-from __future__ import annotations
-
 import inspect
 import platform
 import zipfile

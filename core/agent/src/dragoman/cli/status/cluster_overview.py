@@ -8,8 +8,6 @@ The controller's replicas elect a leader, which holds that Lease. The *active* a
 During an upgrade the node also has a *candidate*: a new agent that is waiting to take over.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ The objects of such a node are stale, and suggest many problems: an agent that i
 claims. One problem about the node replaces them all.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ A plugin registers a *status explainer*: a function that reads the cluster's obj
 ``NetworkSummary`` describes a network, such as a Multus definition, with its devices. A ``Cause`` becomes a note.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

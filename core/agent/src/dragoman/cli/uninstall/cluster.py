@@ -4,8 +4,6 @@ To reach every node, it changes the agents' DaemonSet so that its pods run ``dra
 The original spec is kept in an annotation, and is restored if the uninstall fails or is undone.
 """
 
-from __future__ import annotations
-
 import asyncio
 import copy
 import json

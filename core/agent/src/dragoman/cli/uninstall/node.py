@@ -1,7 +1,5 @@
 """``dragoman uninstall node``: removes the files that agents have left on this node."""
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 

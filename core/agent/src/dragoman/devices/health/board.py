@@ -10,8 +10,6 @@ times out. Without a watch, a device is healthy while scans list it and the link
 Only unhealthy devices are tainted. Recovery is reported after a delay, which the module ``debounce`` chooses.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterable, Mapping, Sequence

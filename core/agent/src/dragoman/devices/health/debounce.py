@@ -15,8 +15,6 @@ A failure can be over before anyone looks. Such a *missed outage* counts towards
 counter of carrier losses, or in the manager's health report.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

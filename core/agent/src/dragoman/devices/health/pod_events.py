@@ -1,7 +1,5 @@
 """Reports a device's outages as events of the pods that have it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import NamedTuple

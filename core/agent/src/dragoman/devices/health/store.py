@@ -1,7 +1,5 @@
 """Saves the unhealthy devices in the ledger's ``meta`` table, so that a restart does not remove their taints."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 import msgspec

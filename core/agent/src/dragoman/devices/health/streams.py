@@ -3,8 +3,6 @@
 The versions v1 and v1alpha1 have equal payloads. Each stream has its own watch of the ``HealthSource``.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import aclosing, suppress

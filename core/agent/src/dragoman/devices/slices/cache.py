@@ -1,7 +1,5 @@
 """Caches this node's ResourceSlices as the API server has them, from lists, watch events and our own writes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from typing import Any

@@ -4,8 +4,6 @@ Both are first converted to a *comparable form*. It has parsed quantities. It om
 lists and maps, a false sharing flag, and the timestamps of taints.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ A server may be too old for the layout, drop fields whose feature gate is off, o
 by their index in the pool. A slice's *form* is its content, normalised for comparison (see ``compare``).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field

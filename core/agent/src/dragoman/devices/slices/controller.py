@@ -6,8 +6,6 @@ stored slices current, and each change by another client schedules a repair.
 Here the *pool* is the node's DRA pool: all devices that the driver publishes for the node.
 """
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections.abc import Callable, Sequence

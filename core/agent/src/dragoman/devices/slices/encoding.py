@@ -3,8 +3,6 @@
 Attribute names without a domain stay that way: the driver's domain is implied.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Rearranges a pool for Kubernetes 1.34 and older, where a counter set must be in the slice of its devices."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -9,8 +9,6 @@ when a write fails, the next plan writes the other five with generation 5. Start
 successes in a row, which a busy server may never grant.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple

@@ -6,8 +6,6 @@ The *cache* has the slices as they are stored on the server. A slice's *header* 
 generation and number of slices. An *epoch* (``Api.epoch``) lasts until the API server's next outage or upgrade.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable
 from http import HTTPStatus
 

@@ -4,8 +4,6 @@ Slices are owned by the Node, so that Kubernetes deletes them with it. In the ar
 ``spec.pool``, and ``content`` is the part of its spec with the devices and counters.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from loguru import logger

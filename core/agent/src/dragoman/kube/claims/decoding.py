@@ -3,8 +3,6 @@
 The structs mirror the parts of the JSON that a driver reads. Each docstring names its place in the object.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

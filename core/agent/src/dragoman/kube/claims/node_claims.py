@@ -4,8 +4,6 @@
 has seen the pod, and otherwise with a request. ``may_route`` answers from the same source.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import ChainMap
 from collections.abc import Container, Iterator

@@ -1,7 +1,5 @@
 """Reads single ResourceClaims from the API server."""
 
-from __future__ import annotations
-
 from dragoman.aio.clock import Clock
 from dragoman.kube.claims.decoding import ClaimObject, to_model
 from dragoman.kube.client.errors import ApiError, ServerUnavailable

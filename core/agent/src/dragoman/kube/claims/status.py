@@ -7,8 +7,6 @@ An *epoch* (``Api.epoch``) lasts until the API server's next outage or upgrade. 
 as that it drops device status, holds for one epoch.
 """
 
-from __future__ import annotations
-
 import re
 from http import HTTPStatus
 

@@ -3,8 +3,6 @@
 The limits are those of KEP-4817 and of the validation of resource.k8s.io/v1.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections.abc import Iterable, Mapping

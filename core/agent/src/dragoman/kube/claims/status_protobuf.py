@@ -5,8 +5,6 @@ opaque parameters, which the server then rejects as a change of the immutable al
 patch normalises them too; protobuf carries them as raw bytes.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Sequence
 from http import HTTPStatus

@@ -3,8 +3,6 @@
 This module does not import the official client, which most commands do not need.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import Path
 

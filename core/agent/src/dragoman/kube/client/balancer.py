@@ -7,8 +7,6 @@ Restarts can look like that by chance, and a balancer's timeout can be changed. 
 length again. One more cut after the same silence then shortens them for another hour.
 """
 
-from __future__ import annotations
-
 import math
 from typing import Final
 

@@ -4,8 +4,6 @@ This is what ``Cluster.watch`` gives to plugins. ``Reflector`` runs the requests
 compared with the versions already emitted, so the caller sees only what has changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from typing import Any, Final
 

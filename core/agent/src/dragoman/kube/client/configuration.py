@@ -1,7 +1,5 @@
 """Finds the API server and the credentials for it, in a kubeconfig or a pod's service account, and connects to it."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from pathlib import Path

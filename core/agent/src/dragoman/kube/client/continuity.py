@@ -18,8 +18,6 @@ server shows those addresses as free. So new claims wait for ``SETTLE_SECONDS``.
 long enough for a restore, because a node that has lost nothing may see no sign of it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

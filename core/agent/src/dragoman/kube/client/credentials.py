@@ -4,8 +4,6 @@ The official Python client does the loading. This module adjusts its input, so t
 client-go, and words its errors so that they contain no credentials.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import re

@@ -4,8 +4,6 @@ The server stores opaque parameters and device data unchecked: with invalid UTF-
 as 10 KiB allow. One such object must not make its whole list unreadable.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import re

@@ -4,8 +4,6 @@
 ``AccessError`` that the kubeconfig or the credentials are unusable.
 """
 
-from __future__ import annotations
-
 import ssl
 from collections.abc import Iterable, Mapping
 from http import HTTPStatus

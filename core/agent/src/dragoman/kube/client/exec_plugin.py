@@ -3,8 +3,6 @@
 The official client's loader would only log a failure, and go on as an anonymous user.
 """
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import datetime as dt

@@ -13,8 +13,6 @@ A *revision* is a resourceVersion as a number.
 Versions are compared within one kind only, because kinds can be stored in different etcd clusters.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Mapping
 from http import HTTPStatus

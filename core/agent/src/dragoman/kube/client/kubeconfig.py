@@ -4,8 +4,6 @@ The official client's reader refuses files that kubectl accepts, and takes the c
 A parser's errors can quote credentials, so their text is never passed on.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Callable, Sequence
@@ -68,7 +66,7 @@ def load(paths: Sequence[Path], name: str | None) -> Context:
         return _select([_read(path) for path in paths], name)
     except OSError as error:
         raise AccessError(f"{error.filename} cannot be read: {error.strerror}") from None
-    except (yaml.YAMLError, AttributeError, KeyError, RecursionError, TypeError, ValueError):
+    except yaml.YAMLError, AttributeError, KeyError, RecursionError, TypeError, ValueError:
         why = "it must be a YAML mapping whose contexts, clusters and users are lists of named entries"
         raise AccessError(f"the kubeconfig cannot be read: {why}") from None
 

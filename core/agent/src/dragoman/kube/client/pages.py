@@ -1,7 +1,5 @@
 """Lists a collection of API objects page by page, and starts over if the server's continue token expires."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from functools import partial
 from http import HTTPStatus

@@ -1,7 +1,5 @@
 """Chooses the proxy for a server from the environment, by the rules of Go's ``net/http/httpproxy``."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from urllib.parse import urlsplit
 

@@ -18,8 +18,6 @@ cuts, and later requests are kept shorter. A cut that it *explains* is no sign o
 ``continuity.watch_failures`` lists the watches that do not work at present, for the agent's status.
 """
 
-from __future__ import annotations
-
 import math
 import random
 from collections.abc import Awaitable, Callable, Container, Mapping

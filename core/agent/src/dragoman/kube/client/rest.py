@@ -3,8 +3,6 @@
 It sends and returns raw JSON. The ``Transport`` below it blocks, so requests run in a few daemon threads.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

@@ -1,7 +1,5 @@
 """Retries of requests: while somebody waits, while progress is at stake, and while the server is overloaded."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Container, Sequence
 from typing import TypeVar
 

@@ -1,7 +1,5 @@
 """Builds the TLS context for the API server. It trusts what Go clients such as kubectl trust, on any Python."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import ssl

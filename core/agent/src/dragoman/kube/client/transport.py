@@ -3,8 +3,6 @@
 It adds what that client lacks: credentials are renewed when they expire, when TLS fails, and after a 401.
 """
 
-from __future__ import annotations
-
 import base64
 import os
 import socket

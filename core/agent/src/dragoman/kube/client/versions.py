@@ -3,8 +3,6 @@
 Each outage or upgrade that discovery notices begins a new *epoch*, because the server's feature gates may have changed.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 ``reflector`` decides what happens when the request ends.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import threading

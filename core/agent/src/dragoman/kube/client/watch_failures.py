@@ -1,7 +1,5 @@
 """Tracks the watches of a process that do not work, so that a node can report that it may be missing changes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

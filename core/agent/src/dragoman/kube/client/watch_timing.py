@@ -3,8 +3,6 @@
 Only these times show why it ended: as requested, by a restart of the server, or by a load balancer's idle timeout.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman.aio.clock import Clock

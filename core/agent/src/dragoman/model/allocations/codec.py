@@ -8,8 +8,6 @@ A document leaves out the fields that the ledger keeps in SQL columns. Unknown k
 their default. So an older and a newer release can read each other's documents.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Callable, Container, Mapping
 from functools import cache

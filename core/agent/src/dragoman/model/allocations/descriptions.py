@@ -7,8 +7,6 @@ A *row* is the ledger's entry for one device of a claim, and an *attachment* its
 has no link and is never attached.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 

@@ -24,8 +24,6 @@ Decoding ignores unknown keys, and refuses another ``apiVersion``. Only the rebu
 code reads entries with ``dragoman_kit.claims.StatusData``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass

@@ -6,8 +6,6 @@ A *row* is the ledger's entry for one device of a claim, or for its attachment t
 parameters that a plugin adds to the common ones.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Hashable
 from copy import deepcopy

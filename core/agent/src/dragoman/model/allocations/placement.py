@@ -3,8 +3,6 @@
 A link can be in only one sandbox, but several pods may share a claim, and a pod may briefly have two sandboxes.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Sequence
 from dataclasses import dataclass, field

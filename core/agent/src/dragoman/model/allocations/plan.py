@@ -6,8 +6,6 @@ A *result* is one entry of the claim's allocation: a device for one of its reque
 *Effective* parameters are those of the class and the claim, merged. A *row* is the ledger's entry for one device.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 

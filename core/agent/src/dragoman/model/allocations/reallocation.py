@@ -10,8 +10,6 @@ rows for ``eth1``, share ``a`` and ``mtu: 1400``:
     eth2, share b, mtu: 1400        the devices differ
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Sequence
 from dataclasses import replace

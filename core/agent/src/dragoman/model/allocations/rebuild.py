@@ -6,8 +6,6 @@ A *row* is the ledger's entry for one device of a claim, and an *attachment* its
 A *result* is one device in the claim's allocation, and an *entry* is that device's item in ``status.devices``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 

@@ -5,8 +5,6 @@ The rows are self-sufficient: unprepare and recovery need nothing else, not even
 A device's *guard* is a CDI spec that its containers need. It is written only while they may start with the device.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 

@@ -1,7 +1,5 @@
 """States of the ledger and their legal transitions. The documentation draws its diagrams from these tables."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Mapping
 

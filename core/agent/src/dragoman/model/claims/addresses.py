@@ -1,7 +1,5 @@
 """Merge an address provider's answer into a device's parameters."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from ipaddress import ip_interface
 

@@ -12,8 +12,6 @@ Such a parameter has the metadata ``binding``. Unlike ``locked``, it binds a cla
 Releases up to 0.1.7 took these values as defaults. The errors therefore stop only a claim that was never prepared.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final

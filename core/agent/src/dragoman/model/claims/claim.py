@@ -1,7 +1,5 @@
 """The parts of a ResourceClaim that the agent needs, independent of any API version, and its answers to the kubelet."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any

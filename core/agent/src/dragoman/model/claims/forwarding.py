@@ -4,8 +4,6 @@ A new network namespace copies the node's IPv4 sysctls, and every node has ``ip_
 would then route between that network and the cluster's. IPv6 starts from the kernel's defaults, without forwarding.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any, Final
 

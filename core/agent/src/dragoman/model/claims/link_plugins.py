@@ -1,7 +1,5 @@
 """Reads and validates the parameter ``linkPlugins``, which holds the parameters of each link plugin by its name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import field, make_dataclass
 from functools import cache

@@ -7,8 +7,6 @@ The *common* parameters are the fields of ``Parameters``, of which each manager 
 A manager's *own* parameters are those that it adds. ``of_class`` and ``of_claim`` are the entries from each source.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from typing import TypeVar

@@ -12,8 +12,6 @@ Throughout, ``of_class`` are the parameters that the class alone sets, and ``mer
 ``schemas`` are the dataclasses that define the parameters, and a *hint* is the type annotation of one of their fields.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 import ipaddress
@@ -184,7 +182,7 @@ def _by_meaning(parameters: JsonObject) -> JsonObject:
     """
     try:
         routes = [schema.encode(schema.decode(Route, route).normalised()) for route in parameters["routes"]]
-    except (KeyError, TypeError, InvalidConfig):
+    except KeyError, TypeError, InvalidConfig:
         return parameters
     return parameters | {"routes": routes}
 

@@ -3,8 +3,6 @@
 Only the name of the RuntimeClass's handler shows the runtime. Installers vary it, as in ``runsc-kvm`` or ``kata-qemu``.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 KATA: Final = "Kata Containers"

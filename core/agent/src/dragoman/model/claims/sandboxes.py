@@ -1,7 +1,5 @@
 """Pods and sandboxes as the container runtime reports them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

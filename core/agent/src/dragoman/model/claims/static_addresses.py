@@ -1,7 +1,5 @@
 """Describes a claim's static addresses for the address providers, which may refuse those that they assign."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from dragoman.model.claims import parameters

@@ -1,7 +1,5 @@
 """What the agent writes to Kubernetes about prepared devices: entries of a claim's ``status.devices``, and events."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman.model.claims.claim import ClaimRef, Condition

@@ -8,8 +8,6 @@ error if it covers the NIC alone. A VLAN is never skipped in this way, because t
 Releases up to 0.1.7 accepted some of these errors. They therefore stop only a claim that has never been prepared.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 

@@ -10,8 +10,6 @@ An *uplink* is a link that carries a default route of the host, or is part of on
 the same when the link is renamed or moved.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple

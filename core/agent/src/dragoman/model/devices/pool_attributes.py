@@ -1,7 +1,5 @@
 """Attributes that the settings add to the devices of a pool: fixed, or from the node's labels."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace

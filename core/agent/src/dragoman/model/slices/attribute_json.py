@@ -1,7 +1,5 @@
 """Converts attribute values to and from the API's JSON: an object with one of int, bool, string, version or a list."""
 
-from __future__ import annotations
-
 from typing import Any, cast
 
 import msgspec

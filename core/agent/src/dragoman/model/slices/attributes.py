@@ -1,7 +1,5 @@
 """Adds the agent's own attributes to a device, and cuts or drops those that a ResourceSlice could not hold."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 
 from dragoman.model.slices.limits import VALUES_PER_DEVICE, cut, is_qualified_name, is_semver

@@ -4,8 +4,6 @@ A capacity is an amount that a device has, such as bandwidth. Its *request polic
 take: a default, and either a list of valid values or a range with an optional step.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 

@@ -7,8 +7,6 @@ To *fit* is to change a value until the API accepts it. ``Unfit`` is raised if t
 budget that several devices draw on. A *shareable* device can serve several claims at once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Limits and name rules of a ``resource.k8s.io/v1`` ResourceSlice (Kubernetes 1.35 to 1.37)."""
 
-from __future__ import annotations
-
 import enum
 import re
 from dataclasses import dataclass

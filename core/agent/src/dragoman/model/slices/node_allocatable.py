@@ -4,8 +4,6 @@ The cost in one resource has two parts, of which at least one must be set. The *
 or for each unit of one of its capacities. The *overhead* is an amount for each pod or container that uses the device.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from dragoman.model.slices.attributes import Warn

@@ -7,8 +7,6 @@ slice begins with one device of each resource, entry or pool, so every request f
 An *entry* is an item of a manager's settings, and a *resource* is a value of the attribute ``resourceName``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple

@@ -7,8 +7,6 @@ device rewrites only one slice. All slices are rewritten when their number chang
 its devices' *partition type*, so devices that differ in that go into different slices.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections import Counter
 from collections.abc import Iterable, Sequence

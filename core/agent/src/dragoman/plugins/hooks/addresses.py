@@ -7,8 +7,6 @@ A *record* is a prepared device as hooks see it, and comes from the device's *ro
 *rebuilt* from the API server. Until that has finished, some leases may be unknown, so no address is assigned.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections import defaultdict

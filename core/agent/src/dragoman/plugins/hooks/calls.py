@@ -6,8 +6,6 @@ into a ``DragomanError`` that names the plugin, the hook and the device.
 A call that times out cannot be stopped. It is *abandoned*: it keeps running, and nobody waits for its result.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Hashable
 from dataclasses import dataclass

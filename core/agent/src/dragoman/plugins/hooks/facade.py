@@ -8,8 +8,6 @@ plugin has a ``PluginCalls``, which runs its hooks on threads and with timeouts.
 the device or claim that the call concerns.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence

@@ -8,8 +8,6 @@ plugin is represented by its ``PluginCalls`` (``calls``), whose ``down`` says wh
 Only device managers have a ``type``; for other plugins it is "".
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Callable, Mapping, Sequence

@@ -8,8 +8,6 @@ In this module, ``plugin`` is a link plugin's descriptor, and ``calls`` is the `
 ``calls.plugin`` is the loaded plugin, with its status. ``named`` are the plugin types in a link's ``linkPlugins``.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
 

@@ -3,8 +3,6 @@
 Secrets are removed, long texts and lists are cut, and what is not UTF-8 is replaced.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, Final

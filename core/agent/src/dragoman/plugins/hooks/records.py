@@ -1,7 +1,5 @@
 """A lazy list of ``Record`` objects, for hook requests that offer a plugin the records of other devices."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from functools import cached_property
 from typing import Any

@@ -4,8 +4,6 @@ Plugins are other people's code, so the agent checks the type of every field, an
 JSON. ``values`` then checks sizes and values, and ``messages`` cleans the texts for people.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence, Sized
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Selects the devices that concern a node service, and asks the services for the variables of their containers."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from contextlib import suppress

@@ -3,8 +3,6 @@
 The results have the right types already. Sizes are those of the JSON form.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -85,7 +83,7 @@ def _size(value: object) -> int:
     """Raises ``UnicodeEncodeError``."""
     try:
         return len(msgspec.json.encode(value, enc_hook=_as_builtin))
-    except (TypeError, RecursionError):  # an attribute of any type, which is dropped when slices are built
+    except TypeError, RecursionError:  # an attribute of any type, which is dropped when slices are built
         return len(repr(value))
 
 

@@ -3,8 +3,6 @@
 A watch hook, such as ``watch_devices`` or ``watch_health``, blocks until the agent tells it to stop.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 import threading

@@ -6,8 +6,6 @@ A Python thread cannot be killed, so a call that times out is *abandoned*: its o
 thread stay blocked until it returns. The threads are daemons and never keep the process alive.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextvars
 import threading

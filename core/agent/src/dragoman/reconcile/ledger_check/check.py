@@ -13,8 +13,6 @@ Early releases did not store the name of a device's DeviceClass, which network p
 claims anyway, it also adds that name to the rows that lack it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable, Container, Iterable, Sequence

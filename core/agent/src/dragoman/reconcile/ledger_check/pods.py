@@ -3,8 +3,6 @@
 Address providers get these addresses when the agent starts, so that they do not assign one of them again.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import ipaddress

@@ -10,8 +10,6 @@ The ``Engine`` is the agent's reconcile loop. It has one *worker* for each claim
 claim's devices to their goal. A pass writes rows too, so this module waits for the running ones before it changes any.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Collection, Iterable, Sequence

@@ -1,7 +1,5 @@
 """Runs one ledger check each time the agent becomes active, and holds the address providers back until it has ended."""
 
-from __future__ import annotations
-
 import asyncio
 
 from loguru import logger

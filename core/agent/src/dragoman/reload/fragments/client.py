@@ -1,7 +1,5 @@
 """Watches the cluster's ConfigFragments."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from http import HTTPStatus
 from typing import Final

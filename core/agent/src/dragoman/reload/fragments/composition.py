@@ -5,8 +5,6 @@ fit, for example because an entry's name is taken, is left out without affecting
 of their precedence, the oldest first.
 """
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Iterator, Mapping, Sequence

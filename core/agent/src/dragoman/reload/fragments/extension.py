@@ -4,8 +4,6 @@ It provides two things: the settings with the fragments' entries appended (``ext
 the added devices are offered, and in which pools (``placement``).
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from dragoman.reload.fragments.composition import Composition, compose

@@ -5,8 +5,6 @@ list in a device manager's settings. A fragment is an object in the cluster, or 
 Where two fragments conflict, the older one has *precedence*.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field

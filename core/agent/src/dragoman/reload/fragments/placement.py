@@ -8,8 +8,6 @@ which is how the devices of fragments are told from the node's own. The *composi
 fragments' entries to the settings. A *cause* is a problem by which a manager says why it does not offer a device.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """Saves the ConfigFragments in force to the state folder, so that a restart without the API server keeps them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from pathlib import Path
@@ -22,7 +20,7 @@ def read(state_dir: Path, installed: Installed) -> tuple[Fragment, ...]:
     try:
         saved = json.loads((state_dir / FILE).read_bytes())
         return tuple(parse(_checked(source), installed) for source in saved)
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return ()
     except (OSError, ValueError, KeyError, TypeError) as error:
         logger.warning("ignoring the saved ConfigFragments {}: {!r}", state_dir / FILE, error)

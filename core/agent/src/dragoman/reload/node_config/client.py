@@ -4,8 +4,6 @@ An agent that has never been able to read NodeConfigs, for lack of the CRD or th
 checks again every minute. The same holds for ConfigFragments.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from http import HTTPStatus
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """A copy of the last applied NodeConfig on disk, for a start while the API server is down."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from pathlib import Path
@@ -20,7 +18,7 @@ def read(state_dir: Path) -> JsonObject | None:
     try:
         saved = json.loads((state_dir / FILE).read_bytes())
         return {"kind": saved["kind"], "metadata": dict(saved["metadata"]), "spec": dict(saved["spec"])}
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return None
     except (OSError, ValueError, KeyError, TypeError) as error:
         logger.warning("ignoring the saved NodeConfig {}: {!r}", state_dir / FILE, error)

@@ -3,8 +3,6 @@
 The last applied one is saved on disk, so that the agent can start while the API server is down.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

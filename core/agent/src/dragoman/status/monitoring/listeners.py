@@ -5,8 +5,6 @@ released when that one hands the node over and turns *passive*. A Unix socket al
 agent's own pod (see ``probe``).
 """
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from collections.abc import Callable

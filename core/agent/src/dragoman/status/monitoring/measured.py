@@ -1,7 +1,5 @@
 """Wraps the services that the kubelet and the runtime call, to record the duration and errors of each call."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Mapping, Sequence

@@ -3,8 +3,6 @@
 Label values come from the settings and from fixed sets. Only the optional traffic counters name pods and claims.
 """
 
-from __future__ import annotations
-
 import collections
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 A plugin that fails, hangs or takes another's metric name loses only its own metrics.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence

@@ -3,8 +3,6 @@
 In an upgrade, only the agent that serves the node holds the metrics port.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Reads the traffic counters of links inside pods."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass

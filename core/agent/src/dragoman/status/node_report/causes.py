@@ -6,8 +6,6 @@ published device. Each list is bounded, and a note says what did not fit.
 A ``Decision`` says whether a device is published, or has the ``refusal`` if not.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Sends the API requests that write this node's NodeReport, the object in which an agent reports its problems."""
 
-from __future__ import annotations
-
 import hashlib
 from http import HTTPStatus
 from typing import Any, Final

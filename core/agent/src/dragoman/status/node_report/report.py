@@ -14,8 +14,6 @@ Each write is a merge patch, so a field that an agent does not write keeps its o
 therefore have timestamps of their own, and count only while those equal ``renewTime``, the time of the last write.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import datetime as dt

@@ -10,8 +10,6 @@ During an upgrade a node has two agents, and the *handover* passes the node from
 that serves the node is *active*. A new agent that is still waiting is a *candidate*.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from typing import Final
@@ -277,5 +275,5 @@ def _link_names() -> list[str] | None:
     try:
         with Netlink() as netlink:
             return [link.name.encode(errors="replace").decode() for link in host_links(netlink)]
-    except (DragomanError, OSError):
+    except DragomanError, OSError:
         return None

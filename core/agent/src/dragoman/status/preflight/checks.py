@@ -3,8 +3,6 @@
 The agent calls ``Preflight.check`` once before it serves, and ``Preflight.run`` then repeats the checks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 
 from dragoman.aio.clock import Clock

@@ -1,7 +1,5 @@
 """Checks that the agent sees the pods' network namespaces and can write their sysctls."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Collection, Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Checks that the container runtime applies CDI specs. One that does not starts containers without their devices."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path
@@ -40,7 +38,7 @@ async def reported_config(socket: Path | None) -> Mapping[str, Any]:
     """Return the runtime's configuration, which is empty if it cannot be asked."""
     try:
         return {} if socket is None else await _config(socket)
-    except (grpc.aio.AioRpcError, ValueError):
+    except grpc.aio.AioRpcError, ValueError:
         return {}
 
 

@@ -4,8 +4,6 @@ Each module is one library. Its ``OVERLOADS`` declare the signatures of its func
 implementations. Its optional ``SINGLETONS`` are implementations that serve all signatures of a function.
 """
 
-from __future__ import annotations
-
 from dragoman_allocator import _saturating
 from dragoman_allocator.cel.functions import Function, table
 from dragoman_allocator.cel.libraries import (

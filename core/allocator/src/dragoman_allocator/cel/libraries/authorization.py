@@ -4,8 +4,6 @@ Kubernetes declares these methods for all expressions, although a selector has n
 has the method's name, its signature with the receiver first, and Kubernetes' ID for that signature.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator.cel.functions import method

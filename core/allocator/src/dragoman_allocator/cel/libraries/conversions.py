@@ -4,8 +4,6 @@
 evaluation's time and memory. ``bounded`` converts an integer to a CEL type, and raises if it is out of range.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from decimal import Decimal
@@ -95,7 +93,7 @@ def _hexadecimal(text: str) -> float:
         raise _failed("string", "double")
     try:
         return float.fromhex(f"{sign}0x{digits.replace('_', '')}p{power}")
-    except (OverflowError, ValueError):
+    except OverflowError, ValueError:
         raise _failed("string", "double") from None
 
 

@@ -4,8 +4,6 @@ The messages are those of the API server. ``OVERLOADS``, at the end, declares th
 An ``Optional`` is CEL's optional value, and ``NONE`` an empty one.
 """
 
-from __future__ import annotations
-
 import re
 from calendar import monthrange
 from collections.abc import Callable, Sequence

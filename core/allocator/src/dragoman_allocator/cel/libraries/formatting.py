@@ -8,8 +8,6 @@ A *clause* is a placeholder such as ``%d`` or ``%.2f``. ``_format`` fills the cl
 evaluation's time and memory.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from decimal import Decimal

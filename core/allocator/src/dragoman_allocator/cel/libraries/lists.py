@@ -8,8 +8,6 @@ Kubernetes' own list library. The insertion into maps, which the ``transformMap`
 A name with ``@`` cannot be written in an expression: only macros, such as ``sortBy``, generate calls of it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cmp_to_key
 from typing import Final

@@ -4,8 +4,6 @@ They reject addresses with a zone, and IPv4-mapped IPv6 addresses. ``OVERLOADS``
 each function, with Kubernetes' ID for it and the Python function that runs it.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv6Address

@@ -5,8 +5,6 @@ each function, with Kubernetes' ID for it and the Python function that runs it. 
 ``orValue``, because they may skip their argument, and the index operators ``a[k]`` (``_[_]``) and ``a[?k]``.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator.cel.errors import EvaluationError

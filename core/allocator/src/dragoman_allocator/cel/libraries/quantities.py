@@ -5,8 +5,6 @@ that runs it. The result of ``add`` or ``sub`` is wrapped in a ``Sum``, because 
 quantities in Kubernetes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

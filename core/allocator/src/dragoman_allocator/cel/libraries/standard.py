@@ -8,8 +8,6 @@ function. The evaluator itself runs the logical operators and equality. With ``g
 checks the types of its arguments itself.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Final
 

@@ -4,8 +4,6 @@ Positions count code points. Calls of ``work`` count towards a limit on an evalu
 at the end, declares each signature of each function, with cel-go's ID for it and the Python function that runs it.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_allocator.cel import work

@@ -4,8 +4,6 @@ Both are integers of nanoseconds. ``local`` converts a timestamp to ``Civil``, t
 *overload* is one signature of a method, with Kubernetes' ID for it and the Python function that runs it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from math import trunc
 from typing import Final

@@ -4,8 +4,6 @@ The parser's special cases are Go's, so that a selector gets the same result her
 count towards a limit on an evaluation's time and memory. ``OVERLOADS``, at the end, lists the CEL functions.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from ipaddress import AddressValueError, IPv6Address

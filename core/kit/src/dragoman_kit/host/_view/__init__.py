@@ -10,8 +10,6 @@ default routes are therefore dumped again when they may have changed, and the ot
 to the API server is always looked up. ``test_view.py`` compares the view with fresh dumps after random changes.
 """
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import os

@@ -5,8 +5,6 @@ many for pyroute2's decoder. The kernel reports every removal of an address. But
 configures itself only after duplicate address detection.
 """
 
-from __future__ import annotations
-
 import socket
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
 from typing import NamedTuple

@@ -6,8 +6,6 @@ An IPv4 route disappears without an event when its link goes down, or its source
 Its flags follow the carrier just as silently. So an event that may have such an effect causes a new dump.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import socket
 from collections.abc import Callable, Sequence

@@ -6,8 +6,6 @@ exists, and each read asks the kernel about it. Setting a MAC causes an event ev
 with one MAC can be found without reading the others.
 """
 
-from __future__ import annotations
-
 from dragoman_kit.host._view.part import Part, link_index
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.netlink._subscription import LINKS, Event, Subscription

@@ -7,8 +7,6 @@ would save entering, but it gives the host an id in its own namespace, after whi
 take the host's link events for those of another namespace.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

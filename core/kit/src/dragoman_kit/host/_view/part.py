@@ -4,8 +4,6 @@ A part loads its copy with a netlink dump, and then keeps it current from the ke
 subclass cannot apply one, the next read loads the copy again.
 """
 
-from __future__ import annotations
-
 import contextlib
 import sys
 import threading

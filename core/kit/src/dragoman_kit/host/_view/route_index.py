@@ -9,8 +9,6 @@ The base class ``Part`` calls ``_load`` to fill the index and ``_apply`` for eac
 ``_current`` brings the index up to date. While ``_follows`` is false no events are followed, so every link may match.
 """
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import sys

@@ -1,7 +1,5 @@
 """The policy rules from single addresses in the *host view*. Most nodes have none, and AWS's have one for each pod."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from dragoman_kit.host._view.part import Part

@@ -3,8 +3,6 @@
 pyroute2 encodes the requests. Its decoder knows neither split options nor option overload, so replies are parsed here.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import secrets
 import socket
@@ -266,7 +264,7 @@ def parse_reply(data: bytes, expected: int, sender: bytes, began: float, server:
             text = options.get(_MESSAGE, b"").rstrip(b"\0").decode(errors="replace")
             raise LeaseRefused(f"DHCP server {replier} refused the request: {text!r}")
         return _lease(_address(data[_YIADDR]), options, sender, began) if type_ == expected else None
-    except (ValueError, LookupError):
+    except ValueError, LookupError:
         return None
 
 

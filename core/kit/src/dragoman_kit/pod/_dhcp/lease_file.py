@@ -1,7 +1,5 @@
 """The file in which one DHCP lease outlives the agent."""
 
-from __future__ import annotations
-
 import dataclasses
 import json
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ Each lease is a file, so the next agent continues to renew it. The address has t
 a pod stops using an expired address even while no agent runs.
 """
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import threading

@@ -1,7 +1,5 @@
 """Report a link in a pod whose DHCP lease has ended."""
 
-from __future__ import annotations
-
 import time
 
 from dragoman_hookspecs import DeviceError, Link, Problem, Record
@@ -29,7 +27,7 @@ def lease_problems(record: Record, leases: Leases) -> tuple[Problem, ...]:
     try:
         with netns.opened(record.netns) as handle, Netlink.inside(handle) as inside:
             search = find_attached(inside.links(), record.attached.interface, record)
-    except (OSError, DeviceError):  # What one pod does must not stop the verification of all others.
+    except OSError, DeviceError:  # What one pod does must not stop the verification of all others.
         return ()
     if search.link is None:  # The agent reports that itself.
         return ()

@@ -10,8 +10,6 @@ If a guest has taken over the link, the lease is only renewed, and nothing is ch
 The *workload* is whatever runs in the pod; it may change routes itself. ``inside`` is a netlink handle in the pod.
 """
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import logging

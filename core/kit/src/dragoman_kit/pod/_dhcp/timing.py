@@ -7,8 +7,6 @@ and a port with spanning tree drops everything for half a minute.
 Times are those of ``time.monotonic``.
 """
 
-from __future__ import annotations
-
 import random
 from dataclasses import dataclass
 

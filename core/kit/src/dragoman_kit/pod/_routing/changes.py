@@ -10,8 +10,6 @@ routes come from the claim's parameters. A *detour* is a rule that sends one des
 its routes from the main table to its own. ``inside`` is a netlink handle in the pod, and ``index`` is the link's index.
 """
 
-from __future__ import annotations
-
 import contextlib
 import socket
 from collections.abc import Iterable, Sequence

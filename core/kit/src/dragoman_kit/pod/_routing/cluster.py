@@ -10,8 +10,6 @@ whatever runs in the pod, and a *given* route is one that it did not add. Routes
 the protocol ``DERIVED``. ``inside`` is a netlink handle in the pod. A route with a ``dst_len`` of 0 is a default route.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import socket
 from collections.abc import Iterable

@@ -18,8 +18,6 @@ the other rules from the marks. These rules come after all others of their prior
 address finds that link's table first.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import socket
 from collections.abc import Collection, Iterable, Iterator, Sequence

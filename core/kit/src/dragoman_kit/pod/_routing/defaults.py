@@ -10,8 +10,6 @@ pod's other links in the same subnet. ``inside`` is a netlink handle in the pod,
 link.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import itertools
 import logging

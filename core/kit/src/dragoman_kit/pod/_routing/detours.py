@@ -16,8 +16,6 @@ from the given route, so the detour applies to them too: the workload has replac
 main table has no route to the destination at all.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

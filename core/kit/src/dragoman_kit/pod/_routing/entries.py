@@ -4,8 +4,6 @@ An ``Entry`` is a dict with the fields and attributes of one netlink message, su
 ``inside`` is a netlink handle in the pod.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import ipaddress

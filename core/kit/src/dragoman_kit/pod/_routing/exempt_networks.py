@@ -9,8 +9,6 @@ network 10.128.0.0/14, a link in 10.130.0.0/16 and routes to 10.0.0.0/8 and 10.1
 A network that contains no link's subnet is exempt as a whole, whatever routes the links have.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 

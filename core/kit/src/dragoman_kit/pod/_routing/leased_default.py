@@ -5,8 +5,6 @@ keep the replies from its addresses on that link, whichever link has the default
 in the pod, ``inside`` is a netlink handle there, and ``index`` is the index of the link with the lease.
 """
 
-from __future__ import annotations
-
 from dragoman_kit.netlink import Entry, Netlink, _configure
 from dragoman_kit.pod._routing import defaults, entries, numbers, pins, routes, subnets
 from dragoman_kit.pod._routing.withholding import Precedence

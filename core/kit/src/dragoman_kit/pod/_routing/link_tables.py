@@ -9,8 +9,6 @@ A link that has such copies and no source routing is *pinned*: only *detours*, w
 lead to its table (``pins``). ``inside`` is a netlink handle in the pod, and ``index`` is the link's index there.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -12,8 +12,6 @@ A *given link* is one from the runtime or from Dragoman. Each gets an interface 
 plus the link's index. The group marks the link, and lets a rule recognize the routes over it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from dragoman_kit.host import identity

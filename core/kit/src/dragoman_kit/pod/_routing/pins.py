@@ -12,8 +12,6 @@ These links are pinned:
 - a link that joins a subnet in which the pod already has a link.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_kit.netlink import Entry, Netlink

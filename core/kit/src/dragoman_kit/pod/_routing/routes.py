@@ -3,8 +3,6 @@
 ``inside`` is a netlink handle in the pod, and ``index`` is the index of the link there.
 """
 
-from __future__ import annotations
-
 import errno
 import itertools
 import socket

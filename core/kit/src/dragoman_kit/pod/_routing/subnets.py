@@ -4,8 +4,6 @@ By default, Linux answers ARP on any link for the addresses of all its links. Wi
 could then learn the wrong link's MAC for an address.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import struct

@@ -18,8 +18,6 @@ replaced it and is now down. So the DHCP client records a ``Precedence`` before 
 route. If the link itself is lost, nothing is recorded.
 """
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 ``inside`` is a netlink handle in the pod. The *workload* is whatever runs there.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import zlib

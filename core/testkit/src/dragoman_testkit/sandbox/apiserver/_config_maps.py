@@ -1,7 +1,5 @@
 """The kind ConfigMap, and the API server's validation of it."""
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Iterator

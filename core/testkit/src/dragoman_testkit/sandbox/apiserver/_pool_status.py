@@ -3,8 +3,6 @@
 It is served only if a test passes ``POOL_STATUS_REQUESTS`` to ``ApiServer`` as ``extra``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from dragoman_hookspecs import JsonObject

@@ -3,8 +3,6 @@
 Slices and claims are checked by the allocator library, which is tested against Kubernetes' own code.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from dragoman_allocator import validation

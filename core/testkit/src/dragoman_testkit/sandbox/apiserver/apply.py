@@ -5,8 +5,6 @@ manager applied, so that an entry disappears when that manager leaves it out. An
 that also removes the keys which its manager applied before and now leaves out. Its lists are replaced as a whole.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Fault injection for the fake API server: tests make requests fail, hang or lose their response, and break watches."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from collections.abc import Callable, Iterable

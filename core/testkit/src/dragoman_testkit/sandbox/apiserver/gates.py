@@ -3,8 +3,6 @@
 While a gate is off, its fields are dropped on write, unless the stored object already uses them.
 """
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any

@@ -4,8 +4,6 @@ Only what a driver writes, the entries of ``status.devices``, is real protobuf. 
 fields that the driver's messages do not declare, which a driver must send back unchanged.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 import json
 from typing import Any

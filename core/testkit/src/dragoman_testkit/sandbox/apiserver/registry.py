@@ -6,8 +6,6 @@ both. Where ``resource.graceful`` is true, as for pods, a deletion can have a gr
 object without the fields whose feature gate is off.
 """
 
-from __future__ import annotations
-
 import copy
 import secrets
 import uuid

@@ -1,7 +1,5 @@
 """The kinds that the fake API server serves, their URL paths, and the discovery documents that list them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 

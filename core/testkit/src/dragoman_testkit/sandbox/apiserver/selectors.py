@@ -3,8 +3,6 @@
 Labels support equality and the set forms (``in``, ``notin``, existence). Fields support only equality.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """``ApiServer``, the fake API server itself. The agent reaches it over HTTP; tests and the sandbox call its methods."""
 
-from __future__ import annotations
-
 import asyncio
 import copy
 import socket

@@ -1,7 +1,5 @@
 """The fake API server's storage, in the role of etcd: the objects, and the log of changes that watches read."""
 
-from __future__ import annotations
-
 import asyncio
 import bisect
 from collections.abc import Iterable

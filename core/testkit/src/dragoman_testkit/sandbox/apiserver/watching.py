@@ -7,8 +7,6 @@ A watch also obeys the ``Faults`` that a test injects: it ends when watches are 
 *frozen*, and fails with 410 after ``expire_after`` events.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

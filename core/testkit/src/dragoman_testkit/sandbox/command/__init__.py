@@ -5,8 +5,6 @@ The subcommands send their requests to the running node over the socket ``sandbo
 This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

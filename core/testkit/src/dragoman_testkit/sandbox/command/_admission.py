@@ -1,7 +1,5 @@
 """Admission for ``dragoman sandbox apply``: refuses what an API server would, and converts older versions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from dragoman_allocator import conversion, names

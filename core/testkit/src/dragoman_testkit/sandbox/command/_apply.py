@@ -3,8 +3,6 @@
 Fields that the cluster has set are kept, because only what was applied before can be removed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ In a cluster, these come from the plugin's part of the Helm chart. An entry poin
 names a module that has any of the names in the testkit's README.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Mapping
 from importlib.metadata import entry_points

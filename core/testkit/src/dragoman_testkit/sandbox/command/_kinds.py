@@ -1,7 +1,5 @@
 """The kinds of objects that ``dragoman sandbox`` supports, and their lookup by name or short name."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from dragoman_hookspecs import DragomanError, JsonObject

@@ -1,7 +1,5 @@
 """The server side of ``dragoman sandbox``: it runs in the node's process, and handles the subcommands' requests."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

@@ -1,7 +1,5 @@
 """Runs the node of ``dragoman sandbox`` with its agent and controller, and cleans up when a signal stops it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

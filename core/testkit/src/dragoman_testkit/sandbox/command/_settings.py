@@ -1,7 +1,5 @@
 """Builds the agent's settings for ``dragoman sandbox``: default pools, or the file of ``--with`` and its ``conf.d``."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from importlib.util import find_spec

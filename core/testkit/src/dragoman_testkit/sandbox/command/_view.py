@@ -1,7 +1,5 @@
 """Renders objects for ``dragoman sandbox get``, as a table, as JSON or as YAML."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any

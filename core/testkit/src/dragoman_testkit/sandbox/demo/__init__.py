@@ -4,8 +4,6 @@ Needs root or user namespaces, but no cluster or hardware. Exits with 0 on succe
 cannot run here, and 130 if it is interrupted.
 """
 
-from __future__ import annotations
-
 import signal
 import sys
 

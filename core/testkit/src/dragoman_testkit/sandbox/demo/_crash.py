@@ -4,8 +4,6 @@ The pods red and green are running since an earlier step. A *guard* is a CDI dev
 needs, and that the agent defines only once the link is attached. Until then the runtime cannot create the container.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from dragoman_hookspecs import JsonObject

@@ -1,7 +1,5 @@
 """The demo's step with the README's example: a Network, and a Deployment whose pods join it."""
 
-from __future__ import annotations
-
 import contextlib
 import sys
 from collections.abc import AsyncIterator

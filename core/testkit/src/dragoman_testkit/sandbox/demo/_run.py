@@ -1,7 +1,5 @@
 """Runs the steps of the demo on a temporary node."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import time

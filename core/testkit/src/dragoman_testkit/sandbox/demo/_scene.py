@@ -1,7 +1,5 @@
 """``Scene``, through which the demo's steps create pods and inspect the API server and the kernel."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

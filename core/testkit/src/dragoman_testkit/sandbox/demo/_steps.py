@@ -5,8 +5,6 @@ demo, and ``story.check(what, actual, expected)`` fails the demo if the two valu
 colours. The node has three device pools: ``lab`` (dummy links), and ``uplink`` and ``shared`` (macvlan links).
 """
 
-from __future__ import annotations
-
 import asyncio
 import sys
 

@@ -1,7 +1,5 @@
 """Prints the demo's steps, explanations and checks, in colour on a terminal."""
 
-from __future__ import annotations
-
 import os
 import textwrap
 from collections.abc import Iterable

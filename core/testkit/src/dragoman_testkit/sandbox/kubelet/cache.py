@@ -1,7 +1,5 @@
 """The fake kubelet's cache of the claims in use, and the checkpoint file from which it reloads them."""
 
-from __future__ import annotations
-
 import dataclasses
 import json
 from collections.abc import Iterator, Mapping

@@ -5,8 +5,6 @@ pods and with the devices of each driver. A claim is prepared for its first pod,
 driver gets one call for all of a pod's claims. An *instance* is one registered process of a driver.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Opens the fake kubelet's gRPC channels to a plugin's sockets, with the ``:authority`` that a real kubelet sends."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from urllib.parse import quote
 

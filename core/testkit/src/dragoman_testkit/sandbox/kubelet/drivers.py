@@ -4,8 +4,6 @@ A driver can have several instances at once, each with one long-lived connection
 kubelet *wipes* the driver: it deletes the driver's ResourceSlices.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """``FakeKubelet``, which joins the parts of this package: registration, claims, device health and pod resources."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import Any

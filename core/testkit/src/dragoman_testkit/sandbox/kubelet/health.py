@@ -1,7 +1,5 @@
 """The fake kubelet's cache of the device health that drivers report on their streams."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Final

@@ -4,8 +4,6 @@ It polls the folder ``plugins_registry``, registers the plugin behind each new s
 socket is removed or replaced.
 """
 
-from __future__ import annotations
-
 import asyncio
 import stat
 from collections.abc import Iterator

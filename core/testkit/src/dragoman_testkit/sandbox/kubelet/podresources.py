@@ -1,7 +1,5 @@
 """The fake kubelet's PodResources API, the gRPC service that lists the devices of each pod's containers."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The fake kubelet's inputs and errors."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

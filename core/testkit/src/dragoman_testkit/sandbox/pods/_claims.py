@@ -1,7 +1,5 @@
 """The sandbox's ResourceClaim controller: it creates a pod's claims from templates, and releases them at its end."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from dragoman_hookspecs import DragomanError, JsonObject

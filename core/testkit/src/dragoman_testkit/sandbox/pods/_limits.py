@@ -4,8 +4,6 @@
 A limit for any other resource that no class provides is ignored, because the sandbox has no device plugins.
 """
 
-from __future__ import annotations
-
 import contextlib
 from dataclasses import dataclass
 

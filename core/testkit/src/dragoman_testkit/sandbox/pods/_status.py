@@ -1,7 +1,5 @@
 """Reports the progress of the sandbox's pods to the fake API server, in their status and in events."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 

@@ -5,8 +5,6 @@ A failed step is reported as an event and retried; it counts as a restart only w
 At the end, containers and sandbox stop, and the claims are unprepared and released.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable

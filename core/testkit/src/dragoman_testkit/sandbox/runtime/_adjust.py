@@ -1,7 +1,5 @@
 """Encodes and decodes what an NRI plugin changes in a container. The fake runtime supports only its variables."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, Final
 

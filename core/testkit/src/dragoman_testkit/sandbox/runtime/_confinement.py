@@ -4,8 +4,6 @@ The CDI library gives a device node the host's numbers and mode, and the contain
 container that is not root can open ``/dev/vfio/N``, which on the host has mode 0600 and belongs to root.
 """
 
-from __future__ import annotations
-
 import shlex
 import stat
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Fake containers: real processes in the pod's network namespace, with the edits of their CDI devices."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

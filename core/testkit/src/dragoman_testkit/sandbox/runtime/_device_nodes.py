@@ -4,8 +4,6 @@ A container sees the machine's ``/dev`` if each of its nodes is there under the 
 of its own, on a tmpfs, so that no mount point is ever created in the machine's.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from pathlib import Path

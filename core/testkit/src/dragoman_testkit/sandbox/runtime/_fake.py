@@ -4,8 +4,6 @@ Its pods have real network namespaces, its NRI messages are real, and CDI device
 asks of containerd, in containerd's order or in CRI-O's, and fails where and how these fail.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

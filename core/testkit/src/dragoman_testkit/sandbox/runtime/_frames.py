@@ -8,8 +8,6 @@ frame fits only while at least as many bytes of the current message's data are s
 them directly. A frame that does not fit breaks the connection.
 """
 
-from __future__ import annotations
-
 import asyncio
 
 from dragoman.nri.mux import SAFE_PAYLOAD, Chunk, MuxError

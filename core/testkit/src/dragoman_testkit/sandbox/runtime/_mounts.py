@@ -4,8 +4,6 @@ Only mounts below ``/run`` and ``/var/run`` are created, on a fresh tmpfs, becau
 be created on this machine's disk. The files that the agent mounts into containers are all below them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from dragoman_testkit.sandbox.cdi import CdiMount

@@ -4,8 +4,6 @@ Each is bind-mounted to a file, its *handle*, and has ``lo`` and ``eth0``, a vet
 uses ``PodNetwork`` for an ordinary pod, and its two subclasses for pods with ``hostNetwork`` or ``hostUsers: false``.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import ctypes

@@ -6,8 +6,6 @@ existing pods in ``Synchronize``. Only then does it receive events. Its *failure
 not answer: whether it stays connected, and whether the runtime's operation fails.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The few netlink operations with which the fake runtime sets up a pod's ``eth0``, as a CNI plugin would."""
 
-from __future__ import annotations
-
 import errno
 import ipaddress
 import socket

@@ -1,7 +1,5 @@
 """Writes a pod's ``securityContext.sysctls`` for the fake runtime, which does so before it calls NRI plugins."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 
