@@ -11,7 +11,7 @@ left behind, and every call is recorded in order. Failures and delays are script
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TypeVar, cast
+from typing import cast
 
 from dragoman.plugins.hooks import Hooks, ManagerInfo, PluginMissing
 from dragoman.plugins.hooks.addresses import AddressHooks
@@ -42,8 +42,6 @@ from dragoman_hookspecs import (
 )
 from dragoman_hookspecs.descriptors import Schema
 from tests.fakes.links import MemoryLinks
-
-_T = TypeVar("_T")
 
 World = tuple[str, str, str]
 """A device in the managers' world: manager type, device name, share id or ""."""
@@ -330,7 +328,7 @@ class FakeHooks(Hooks):
             raise PluginMissing(f"device manager {type_} is not loaded: install or enable its distribution")
         return self.fakes[type_]
 
-    async def _run(self, hook: str, type_: str, subject: str, effect: Callable[[], _T], *arguments: object) -> _T:
+    async def _run[T](self, hook: str, type_: str, subject: str, effect: Callable[[], T], *arguments: object) -> T:
         answer = self._fake(type_).answers.get(hook) if type_ else None
         self.calls.append(Call(hook, type_, subject))
         for key in ((hook, None), (hook, type_)):
@@ -340,7 +338,7 @@ class FakeHooks(Hooks):
         result = effect()
         self._raise(hook, subject, after=True)
         # A scripted answer is of the hook's type by the test's own promise.
-        return cast("_T", answer(*arguments)) if answer else result
+        return cast("T", answer(*arguments)) if answer else result
 
     def _raise(self, hook: str, subject: str, *, after: bool) -> None:
         for failure in self._failures:

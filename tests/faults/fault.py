@@ -11,7 +11,7 @@ from tests.e2e.trial import Trial
 from tests.faults import signals
 
 Read = Callable[[Trial], Awaitable[list[str]]]
-Script = Callable[[Any], AsyncGenerator[None, None]]
+Script = Callable[[Any], AsyncGenerator[None]]
 
 SIGNALS: Mapping[str, Read] = {
     "metric": signals.metrics,

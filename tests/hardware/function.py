@@ -7,7 +7,6 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
-from typing import TypeVar
 
 from dragoman_hookspecs import Link
 from dragoman_kit.hardware import _ethtool, pci, pci_drivers
@@ -16,15 +15,13 @@ from dragoman_kit.netlink import Netlink
 from dragoman_kit.pod import move_back, snapshot
 from tests.hardware.card import Card, read, run
 
-T = TypeVar("T")
-
 TIMEOUT = 120.0
 """Seconds for any one step. Some cards need half a minute to create VFs."""
 # linux/vfio.h
 _SET_IOMMU, _SET_CONTAINER, _GET_DEVICE, _TYPE1 = 0x3B66, 0x3B68, 0x3B6A, 1
 
 
-def wait_for(what: str, find: Callable[[], T | None]) -> T:
+def wait_for[T](what: str, find: Callable[[], T | None]) -> T:
     """Return the first true result. Raises ``TimeoutError``."""
     deadline = time.monotonic() + TIMEOUT
     while not (found := find()):

@@ -30,4 +30,4 @@ def test_names(links, taken, expected):
 def test_numbered_names_are_free_and_fit_their_pattern(patterns, taken):
     names = link_names.resolve([("a", each) for each in patterns], taken)
     assert len(set(names) - taken) == len(patterns)
-    assert all(map(link_names.may_become, patterns, names))
+    assert all(map(link_names.may_become, patterns, names, strict=False))

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 from types import ModuleType
-from typing import Any, TypeVar
+from typing import Any
 
 import pluggy
 
@@ -14,7 +14,6 @@ hookspec = pluggy.HookspecMarker(PROJECT)
 hookimpl = pluggy.HookimplMarker(PROJECT)
 
 _MARK = f"{PROJECT}_hook"
-_Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -26,10 +25,12 @@ class Hook:
     required: bool
 
 
-def hook_of(kind: type[Descriptor], *, required: bool = False) -> Callable[[_Function], _Function]:
+def hook_of[Function: Callable[..., Any]](
+    kind: type[Descriptor], *, required: bool = False
+) -> Callable[[Function], Function]:
     """Mark a function as a pluggy hook specification for a kind of plugin. ``Descriptor`` stands for every kind."""
 
-    def mark(spec: _Function) -> _Function:
+    def mark(spec: Function) -> Function:
         setattr(spec, _MARK, Hook(spec=spec, kind=kind, required=required))
         return hookspec(spec)
 

@@ -12,16 +12,14 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Annotated, Any, Generic, TypeVar
-
-T = TypeVar("T")
+from typing import Annotated, Any
 
 _SHOWN = 60
 """The length up to which an error message quotes a refused value."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Format(Generic[T]):
+class Format[T]:
     """One kind of value: the spellings that are accepted, and how they become the normal form."""
 
     expected: str

@@ -11,14 +11,12 @@ import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TypeVar
 
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS, of_object
 from dragoman_testkit.waiting import until
 from tests.bench import process
 
-_Result = TypeVar("_Result")
 _TIMEOUT = 600
 _POLL_BYTES = 5000
 """What an idle controller may still receive between two readings, as it polls for kinds that the server lacks."""
@@ -69,10 +67,10 @@ def when_idle(pid: int) -> Cost:
     return Cost(seconds=readings[-1], megabytes=process.peak_memory(pid))
 
 
-def with_cluster(objects: Iterable[dict], work: Callable[[ApiServer], _Result]) -> _Result:
+def with_cluster[Result](objects: Iterable[dict], work: Callable[[ApiServer], Result]) -> Result:
     """Serve the objects from the embedded API server while ``work`` runs in a thread."""
 
-    async def serve() -> _Result:
+    async def serve() -> Result:
         async with ApiServer(extra=EXTRA_KINDS) as api:
             contents = api.snapshot()
             for body in objects:

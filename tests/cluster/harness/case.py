@@ -4,14 +4,11 @@ import contextlib
 import http
 from collections.abc import Callable
 from pathlib import Path
-from typing import TypeVar
 
 from tests.cluster.harness.api import Api, ApiError, Object
 from tests.cluster.harness.driver.agent import Agent
 from tests.cluster.harness.nodes.node import Node
 from tests.cluster.harness.waiting import PATIENCE, NotReached, until
-
-T = TypeVar("T")
 
 
 class Case:
@@ -125,7 +122,7 @@ class Case:
         """Return the rows of the agent's ledger that belong to this namespace."""
         return [row for row in self.agent.allocations() if row["claim"].startswith(f"{self.namespace}/")]
 
-    def until(self, look: Callable[[], T | None], what: str, limit: float = PATIENCE) -> T:
+    def until[T](self, look: Callable[[], T | None], what: str, limit: float = PATIENCE) -> T:
         """Wait for a state of the node or of its objects."""
         try:
             return until(look, what, limit)

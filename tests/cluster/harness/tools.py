@@ -7,9 +7,6 @@ import sys
 import time
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from typing import TypeVar
-
-T = TypeVar("T")
 
 PAUSES = (5.0, 20.0, 60.0)
 """Seconds before another try of what loads from the network."""
@@ -43,7 +40,7 @@ def run(
     return done.stdout
 
 
-def again(work: Callable[[], T], pauses: Sequence[float] = PAUSES) -> T:
+def again[T](work: Callable[[], T], pauses: Sequence[float] = PAUSES) -> T:
     """Do what loads from the network, again after a while where it fails: archives and proxies have bad moments.
 
     Raises ``Failed`` as the last try does.

@@ -2,9 +2,6 @@
 
 import time
 from collections.abc import Callable
-from typing import TypeVar
-
-T = TypeVar("T")
 
 PATIENCE = 200.0
 """Seconds until what is awaited will not happen any more. A kubelet that could not do something looks again with its
@@ -17,7 +14,7 @@ class NotReached(AssertionError):
     """What was waited for did not happen in time."""
 
 
-def until(look: Callable[[], T | None], what: str, limit: float = PATIENCE) -> T:
+def until[T](look: Callable[[], T | None], what: str, limit: float = PATIENCE) -> T:
     """Look until there is something to see (a true value), and give it. Raises ``NotReached``.
 
     A server that cannot be reached shows nothing yet.

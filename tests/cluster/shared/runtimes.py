@@ -8,7 +8,7 @@ import threading
 from collections.abc import Coroutine, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from dragoman.aio.clock import SystemClock
 from dragoman_hookspecs import JsonObject
@@ -25,8 +25,6 @@ from tests.cluster.harness.nodes.container_runtime import CONTAINERD, IS_CRIO, R
 from tests.cluster.harness.nodes.cri import Refused
 from tests.cluster.harness.nodes.node import Node, fresh
 from tests.cluster.shared.wire import unique
-
-T = TypeVar("T")
 
 NAMESPACE = "suite"
 OLD = NriOptions(dedicated_calls=False, knows_failure_policy=False, runtime_name="containerd", runtime_version="v2.1.9")
@@ -111,7 +109,7 @@ class FakeSide(Runtime):
         self._sandboxes: dict[str, FakeSandbox] = {}
         self._containers: dict[str, FakeContainer] = {}
 
-    def wait(self, work: Coroutine[Any, Any, T]) -> T:
+    def wait[T](self, work: Coroutine[Any, Any, T]) -> T:
         """Have it do something, and give what comes of it."""
         try:
             return asyncio.run_coroutine_threadsafe(work, self._loop).result(120)

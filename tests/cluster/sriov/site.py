@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Callable, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 import yaml
 
@@ -15,8 +15,6 @@ from tests.cluster.harness.programs import build, helm
 from tests.cluster.sriov.cluster import SriovCluster
 from tests.cluster.sriov.guest import TIMEOUT
 from tests.cluster.sriov.images import TOOLS
-
-T = TypeVar("T")
 
 RESOURCE = "example.com/vf"
 SRIOV_POOL = {
@@ -121,7 +119,7 @@ class Site:
         [device] = json.JSONDecoder().raw_decode(text)[0]["requests"][0]["devices"]
         return device
 
-    def until(self, look: Callable[[], T | None], what: str) -> T:
+    def until[T](self, look: Callable[[], T | None], what: str) -> T:
         return self.case.until(look, what, TIMEOUT)
 
     def delete_pods(self) -> None:

@@ -2,11 +2,8 @@
 
 import random
 from collections.abc import Sequence
-from typing import TypeVar
 
 from tests.differential.releases import DEFAULT
-
-T = TypeVar("T")
 
 
 class Dice:
@@ -24,19 +21,19 @@ class Dice:
         """Return a whole number, both ends included."""
         return self._random.randint(low, high)
 
-    def one(self, choices: Sequence[T]) -> T:
+    def one[T](self, choices: Sequence[T]) -> T:
         """Return one of them."""
         return self._random.choice(choices)
 
-    def weighted(self, choices: dict[T, float]) -> T:
+    def weighted[T](self, choices: dict[T, float]) -> T:
         """Return one of them; the numbers say how often."""
         return self._random.choices(list(choices), list(choices.values()))[0]
 
-    def some(self, choices: Sequence[T], low: int, high: int) -> list[T]:
+    def some[T](self, choices: Sequence[T], low: int, high: int) -> list[T]:
         """Return between ``low`` and ``high`` different ones, in any order."""
         most = min(high, len(choices))
         return self._random.sample(list(choices), self.number(min(low, most), most))
 
-    def shuffled(self, items: Sequence[T]) -> list[T]:
+    def shuffled[T](self, items: Sequence[T]) -> list[T]:
         """Return them in any order."""
         return self._random.sample(list(items), len(items))

@@ -13,7 +13,7 @@ from dragoman_hookspecs.values import Megabits
 @dataclass(frozen=True, kw_only=True)
 class Mirror:
     everything: bool = field(default=False, metadata={"class_only": (True,)})
-    then: "Mirror | None" = None
+    then: Mirror | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

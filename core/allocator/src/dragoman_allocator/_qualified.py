@@ -4,9 +4,6 @@ A name without a domain belongs to the device's driver: ``links`` is ``net.drago
 """
 
 from collections.abc import Mapping
-from typing import TypeVar
-
-_Value = TypeVar("_Value")
 
 
 def full_name(name: str, driver: str) -> str:
@@ -24,7 +21,7 @@ def spellings(named: Mapping[str, object], driver: str) -> dict[str, str]:
     return keys_by_full_name
 
 
-def look_up(named: Mapping[str, _Value], name: str, driver: str) -> _Value | None:
+def look_up[Value](named: Mapping[str, Value], name: str, driver: str) -> Value | None:
     """Return the value under either spelling of the name."""
     key = spellings(named, driver).get(full_name(name, driver))
     return None if key is None else named[key]

@@ -12,7 +12,7 @@ API. A parameter ``kind`` is the Python type to decode into, and not the object'
 import re
 from collections.abc import Callable, Mapping
 from functools import cache
-from typing import Any, Final, TypeAlias, TypeVar
+from typing import Any, Final, TypeAlias
 
 import msgspec
 
@@ -23,9 +23,6 @@ from dragoman_allocator.nulls import without_nulls
 from dragoman_allocator.objects import PoolStatusRequest, Struct
 from dragoman_allocator.objects.meta import JsonObject
 from dragoman_allocator.quantity import BareNumber, Quantity
-
-T = TypeVar("T", bound=Struct)
-A = TypeVar("A")
 
 Json: TypeAlias = bytes | bytearray | memoryview | str
 """JSON text."""
@@ -39,7 +36,7 @@ class _Head(msgspec.Struct, rename="camel"):
     items: msgspec.Raw = msgspec.Raw(b"null")
 
 
-def decode(kind: type[T], json: Json | Mapping[str, Any], *, defaults: bool = True) -> T:
+def decode[T: Struct](kind: type[T], json: Json | Mapping[str, Any], *, defaults: bool = True) -> T:
     """Decode one object into the struct ``kind``, according to its ``apiVersion`` (default v1).
 
     As in Kubernetes, unknown fields are ignored and null is the zero value. ``defaults`` applies the API server's
@@ -52,7 +49,7 @@ def decode(kind: type[T], json: Json | Mapping[str, Any], *, defaults: bool = Tr
     return decoded
 
 
-def decode_list(kind: type[T], json: Json | list[Any] | None, *, defaults: bool = True) -> list[T]:
+def decode_list[T: Struct](kind: type[T], json: Json | list[Any] | None, *, defaults: bool = True) -> list[T]:
     """Decode a list of objects: a JSON array, a ``List`` object of the API, or plain values. None is an empty list.
 
     The ``kind`` field of the items is not checked in the text of a v1 list that decodes directly. Raises
@@ -77,7 +74,7 @@ def encode(value: Any) -> bytes:
     return _ENCODER.encode(value)
 
 
-def reading(read: Callable[[Any], A], json: Any) -> A:
+def reading[A](read: Callable[[Any], A], json: Any) -> A:
     """Call ``read``, a decoder of msgspec, on ``json``, and raise its errors as ``InvalidMember``."""
     try:
         return read(json)
@@ -89,7 +86,7 @@ def reading(read: Callable[[Any], A], json: Any) -> A:
         raise InvalidMember(f"no JSON that can be read: {error}") from None
 
 
-def read(kind: type[A], json: Json | msgspec.Raw) -> A:
+def read[A](kind: type[A], json: Json | msgspec.Raw) -> A:
     """Decode JSON text into any type that msgspec supports, without version conversion or defaults.
 
     Bare numbers and null are handled as in ``decode``. Raises ``InvalidMember``.
@@ -135,7 +132,7 @@ def _error_with_path(message: str) -> InvalidMember:
     return InvalidMember(what[:1].lower() + what[1:], place)
 
 
-def _from_text(kind: type[T], json: Json | msgspec.Raw, version: str | None = None) -> T:
+def _from_text[T: Struct](kind: type[T], json: Json | msgspec.Raw, version: str | None = None) -> T:
     """Decode one object from text. ``version`` is that of the enclosing list, if there is one."""
     head = reading(_HEAD.decode, json)
     version = head.api_version or version
@@ -151,7 +148,7 @@ def _from_text(kind: type[T], json: Json | msgspec.Raw, version: str | None = No
     return _from_mapping(kind, reading(_ANY.decode, json), version)
 
 
-def _from_mapping(kind: type[T], json: Mapping[str, Any], version: str | None = None) -> T:
+def _from_mapping[T: Struct](kind: type[T], json: Mapping[str, Any], version: str | None = None) -> T:
     if not isinstance(json, Mapping):
         raise InvalidMember(f"expected an object, not {type(json).__name__}")
     version = json.get("apiVersion") or version
@@ -165,7 +162,7 @@ def _from_mapping(kind: type[T], json: Mapping[str, Any], version: str | None = 
     return decoded
 
 
-def _list_from_text(kind: type[T], json: Json) -> list[T]:
+def _list_from_text[T: Struct](kind: type[T], json: Json) -> list[T]:
     """Decode a JSON array, or the ``items`` of a ``List`` object."""
     version, items = None, json
     if _first_character(json) == "{":
@@ -186,11 +183,11 @@ def _list_from_text(kind: type[T], json: Json) -> list[T]:
     return _items(kind, raw_items or [], version)
 
 
-def _items(kind: type[T], items: list[Any], version: str | None) -> list[T]:
+def _items[T: Struct](kind: type[T], items: list[Any], version: str | None) -> list[T]:
     return [_item(kind, item, index, version) for index, item in enumerate(items)]
 
 
-def _item(kind: type[T], item: Any, index: int, version: str | None) -> T:
+def _item[T: Struct](kind: type[T], item: Any, index: int, version: str | None) -> T:
     decode_item = _from_text if isinstance(item, msgspec.Raw) else _from_mapping
     try:
         return decode_item(kind, item, version)

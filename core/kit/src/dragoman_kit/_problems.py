@@ -9,13 +9,11 @@ keeps its fields as ``facts``. For example, if the device ``nic0`` has the cause
     facts: {reason: NoCarrier, links: [eth1]}
 """
 
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
 from dragoman_kit.json_access import object_at, text_at
-
-T = TypeVar("T")
 
 UNKNOWN: Final = "Unknown"
 """The reason of a problem of which only the text is known."""
@@ -79,7 +77,7 @@ def read_facts(stored: object) -> OptionalFacts:
     return converted(stored, Facts) or NO_FACTS
 
 
-def converted(stored: object, kind: type[T]) -> T | None:
+def converted[T](stored: object, kind: type[T]) -> T | None:
     """Return JSON data as this type, or None if it does not fit."""
     try:
         return msgspec.convert(stored, kind)

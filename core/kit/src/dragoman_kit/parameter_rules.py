@@ -12,7 +12,6 @@ import json
 import re
 from collections.abc import Callable, Iterable, Iterator
 from ipaddress import ip_address, ip_interface, ip_network
-from typing import TypeVar
 
 from dragoman_hookspecs import rules, values
 from dragoman_hookspecs.allocations import INHERITED, SCOPES, Parameters, Route
@@ -23,7 +22,6 @@ from dragoman_kit.sysctl_rules import check_pod_sysctl, check_sysctl
 
 __all__ = ["MAX_ADDRESSES", "MAX_ENTRIES", "MAX_RATE", "MIN_RATE", "check_parameters", "check_values"]
 
-T = TypeVar("T")
 _Findings = Iterator[tuple[str, str | None]]
 """Pairs of a parameter's path and its error message, which is None if the value passed."""
 
@@ -68,7 +66,7 @@ def _faults(findings: _Findings) -> list[Fault]:
     return [Fault(path, message) for path, message in findings if message]
 
 
-def _optional(value: T | None, rule: Callable[[T], str | None]) -> str | None:
+def _optional[T](value: T | None, rule: Callable[[T], str | None]) -> str | None:
     return None if value is None else rule(value)
 
 

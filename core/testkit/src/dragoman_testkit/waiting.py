@@ -4,16 +4,15 @@ import asyncio
 import inspect
 import time
 from collections.abc import Awaitable, Callable
-from typing import Any, TypeVar
+from typing import Any
 
 __all__ = ["Condition", "eventually", "until"]
 
-_T = TypeVar("_T")
 Condition = Callable[[], object | Awaitable[object]]
 """A function or coroutine function whose result is true once the state is reached."""
 
 
-def until(condition: Callable[[], _T | None], what: str = "", limit: float = 60.0, pause: float = 0.02) -> _T:
+def until[T](condition: Callable[[], T | None], what: str = "", limit: float = 60.0, pause: float = 0.02) -> T:
     """Call ``condition`` every ``pause`` seconds, and return its first true result.
 
     Raises ``AssertionError`` after ``limit`` seconds. Its message has ``what``, such as "the pod runs".

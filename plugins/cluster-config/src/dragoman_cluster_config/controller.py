@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Final, TypeVar
+from typing import Final
 
 from prometheus_client import CollectorRegistry, Gauge, generate_latest
 
@@ -32,7 +32,6 @@ from dragoman_kit import controllers
 from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.timestamps import format_time
 
-_T = TypeVar("_T")
 _BATCH_SECONDS: Final = 0.5
 """How long changes are gathered into one plan."""
 _ADVICE: Final = {
@@ -110,7 +109,7 @@ class Reconciler:
         queues = (self._plan_queue, self._status_queue, self._node_queue)
         controllers.run(self._stopped, (self._configs, self._node_configs, self._nodes), queues)
 
-    def _custom_resource(self, path: str, transform: Callable[[JsonObject], _T]) -> Informer[_T]:
+    def _custom_resource[T](self, path: str, transform: Callable[[JsonObject], T]) -> Informer[T]:
         """Return an informer that tolerates a missing CRD or permission, and records it as its ``refusal``."""
         return Informer(
             self._cluster,

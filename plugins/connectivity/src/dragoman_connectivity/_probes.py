@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -26,7 +26,6 @@ from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, O
 from dragoman_kit.commands.kinds import CLAIM_TEMPLATES, EVENTS, PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.terminal import status_line
 
-_T = TypeVar("_T")
 _REQUESTS_AT_ONCE: Final = 8
 _UNSCHEDULABLE_SECONDS: Final = 30
 """How long an unschedulable probe is awaited: long enough for the pods of an earlier test to release their devices."""
@@ -247,7 +246,7 @@ class Probes:
         self.pods.pop(node, None)
         self.problems[node] = problem
 
-    def _on_each(self, nodes: Iterable[str], request: Callable[[str], _T]) -> dict[str, _T]:
+    def _on_each[T](self, nodes: Iterable[str], request: Callable[[str], T]) -> dict[str, T]:
         """Make a request for each node in parallel, and return the results by node.
 
         A refusal that concerns one node, such as an exhausted quota, becomes its problem.

@@ -7,13 +7,11 @@ import contextlib
 import errno
 import socket
 from collections.abc import Callable, Iterator
-from typing import Final, TypeVar
+from typing import Final
 
 from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit import netns
 from dragoman_kit.netlink import Rtnl, nftables
-
-T = TypeVar("T")
 
 SOCK_DIAG, NETFILTER = 4, 12  # the protocols NETLINK_SOCK_DIAG and NETLINK_NETFILTER
 MESSAGE_HEADER_BYTES: Final = 16
@@ -40,7 +38,7 @@ def open_table(namespace: Netns, family: str, name: str) -> Iterator[nftables.Ta
         yield nftables.Table(netlink, family, name)
 
 
-def ask(namespace: Netns, family: str, name: str, request: Callable[[nftables.Table], T], without_nftables: T) -> T:
+def ask[T](namespace: Netns, family: str, name: str, request: Callable[[nftables.Table], T], without_nftables: T) -> T:
     """Call ``request`` with an nftables table and return its result, or ``without_nftables`` if the kernel has none.
 
     Raises ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone.
@@ -53,7 +51,7 @@ def table_names(namespace: Netns, family: str) -> list[str]:
     return _ask(namespace, lambda netlink: nftables.table_names(netlink, family), [])
 
 
-def _ask(namespace: Netns, request: Callable[[Rtnl], T], without_nftables: T) -> T:
+def _ask[T](namespace: Netns, request: Callable[[Rtnl], T], without_nftables: T) -> T:
     try:
         with connected(namespace, NETFILTER) as netlink:
             return request(netlink)

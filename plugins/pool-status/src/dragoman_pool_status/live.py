@@ -2,7 +2,7 @@
 
 from contextlib import suppress
 from http import HTTPStatus
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -21,8 +21,6 @@ _CONVERTED: Final[dict[ObjectKind, type[Struct]]] = {
     kinds.RESOURCE_SLICES: ResourceSlice,
     kinds.RESOURCE_CLAIMS: ResourceClaim,
 }
-
-_T = TypeVar("_T")
 
 
 class UnreadableList(DragomanError):
@@ -67,10 +65,10 @@ def _add_pods(reader: ClusterReader, objects: Objects) -> None:
             objects.pod_namespaces.add(namespace)
 
 
-def list_all(reader: ClusterReader, kind: ObjectKind, struct: type[_T], namespace: str = "") -> list[_T]:
+def list_all[T](reader: ClusterReader, kind: ObjectKind, struct: type[T], namespace: str = "") -> list[T]:
     """Read a collection in the shape of v1. Raises ``DragomanError``."""
 
-    def decode(body: JsonObject) -> _T:
+    def decode(body: JsonObject) -> T:
         if body["apiVersion"] == conversion.OLD_SHAPE:
             body = dict(conversion.to_v1(_CONVERTED[kind], body))
         return read_one(body, struct)

@@ -1,16 +1,12 @@
 """Decodes a Kubernetes object's JSON into one of the allocator's structs, from which pools are counted."""
 
-from typing import TypeVar
-
 import msgspec
 
 from dragoman_allocator.nulls import without_nulls
 from dragoman_hookspecs import JsonObject
 
-_T = TypeVar("_T")
 
-
-def read(body: JsonObject, kind: type[_T]) -> _T:
+def read[T](body: JsonObject, kind: type[T]) -> T:
     """Read one object. Raises ``msgspec.ValidationError``."""
     try:
         # Go through JSON text, because the lean structs leave parts of it undecoded.

@@ -88,7 +88,7 @@ class Report:
         """Return a table of pools, followed by one of holders."""
         columns = ("driver", "pool", "node", "devices", "allocated", "available", "unavailable", "partitions", "shares")
         shares = [self.usable.get((pool.driver, pool.pool_name), pool.shareable_summary) for pool in self.pools]
-        lines = list(table((*columns, "fault"), map(_row, self.pools, shares), omit_empty=True))
+        lines = list(table((*columns, "fault"), map(_row, self.pools, shares, strict=True), omit_empty=True))
         if any(map(_has_shared_room, shares)):
             lines += ["", "AVAILABLE counts only unused devices. Shared devices still have room: see SHARES."]
         if self.holders is None:

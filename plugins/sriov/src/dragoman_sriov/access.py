@@ -7,7 +7,6 @@ import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import partial
-from typing import TypeVar
 
 from dragoman_hookspecs import DeviceError, HostPaths, JsonObject, Link
 from dragoman_kit import pod
@@ -19,7 +18,6 @@ from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_sriov import sysfs
 from dragoman_sriov.sysfs import Pf
 
-T = TypeVar("T")
 _APPEAR_SECONDS = 10.0
 """How long to wait for a VF's interface or RDMA device after its driver was bound."""
 
@@ -110,7 +108,7 @@ class VfAccess:
                     break
         return None
 
-    def with_link(self, action: Callable[[LinkInfo], T]) -> T | None:
+    def with_link[T](self, action: Callable[[LinkInfo], T]) -> T | None:
         """Call ``action`` with the VF's interface and return its result, or None if the VF has no interface.
 
         If the interface was renamed during the call, the result or error may be due to the old name, so call it again.
@@ -152,7 +150,7 @@ class VfAccess:
         """Return the RDMA devices once they exist. Their driver is a module of its own, which may load only now."""
         return self._wait(self.rdma_devices, "RDMA device")
 
-    def _wait(self, look: Callable[[], T | None], what: str) -> T:
+    def _wait[T](self, look: Callable[[], T | None], what: str) -> T:
         deadline = time.monotonic() + _APPEAR_SECONDS
         while not (result := look()):
             if time.monotonic() > deadline:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from tests.cluster.harness.api import Api
 from tests.cluster.harness.machines.machine import fresh_disk
@@ -19,8 +19,6 @@ from tests.cluster.harness.nodes.primary_cni import PrimaryCni
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.programs.helm import CHART
 from tests.cluster.harness.waiting import until
-
-T = TypeVar("T")
 
 _COMMON_VALUES: dict[str, Any] = {
     "image.repository": agent_image.REPOSITORY,
@@ -102,7 +100,7 @@ class Cluster:
             for machine in (self.switch, self.control_plane, *self.nodes):
                 stack.callback(machine.stop)
 
-    def on_each_node(self, work: Callable[[Node], T]) -> list[T]:
+    def on_each_node[T](self, work: Callable[[Node], T]) -> list[T]:
         """Do something on all nodes at once."""
         with ThreadPoolExecutor(len(self.nodes)) as pool:
             return list(pool.map(work, self.nodes))

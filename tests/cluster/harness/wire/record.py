@@ -9,7 +9,7 @@ import tempfile
 import threading
 from collections.abc import AsyncIterator, Coroutine, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from dragoman.devices.health.streams import health_services
 from dragoman.kubelet.calls import Calls
@@ -29,8 +29,6 @@ from tests.cluster.harness.wire import recording
 from tests.cluster.harness.wire.recording import Recorder
 from tests.cluster.shared import kubelets, runtimes
 from tests.cluster.shared.pods import Pods, Result
-
-T = TypeVar("T")
 
 _TESTS = Path(__file__).parents[4] / "core" / "agent" / "tests"
 DRIVER = "recorded.example.com"
@@ -108,7 +106,7 @@ class Loop:
         self._thread = threading.Thread(target=self._loop.run_forever, name="agent")
         self._thread.start()
 
-    def run(self, work: Coroutine[Any, Any, T]) -> T:
+    def run[T](self, work: Coroutine[Any, Any, T]) -> T:
         """Run it there, and give what comes of it."""
         return asyncio.run_coroutine_threadsafe(work, self._loop).result(60)
 

@@ -3,9 +3,7 @@
 import asyncio
 import time
 from collections.abc import Awaitable
-from typing import Protocol, TypeVar
-
-T = TypeVar("T")
+from typing import Protocol
 
 
 class Clock(Protocol):
@@ -37,7 +35,7 @@ class SystemClock:
         await asyncio.sleep(seconds)
 
 
-async def wait_for(clock: Clock, seconds: float, work: Awaitable[T]) -> T:
+async def wait_for[T](clock: Clock, seconds: float, work: Awaitable[T]) -> T:
     """Like ``asyncio.wait_for``, on that clock. Cancels the work and raises ``TimeoutError`` if it takes too long."""
     task = asyncio.ensure_future(work)
     try:

@@ -2,14 +2,11 @@
 
 import asyncio
 from collections.abc import Callable
-from typing import Generic, TypeVar
 
 from dragoman.aio.clock import Clock, wait_for
 
-Value = TypeVar("Value")
 
-
-class Observed(Generic[Value]):
+class Observed[Value]:
     """Holds the latest value. A waiter may miss values in between, never the last one."""
 
     def __init__(self, value: Value) -> None:

@@ -13,9 +13,7 @@ The state belongs to the process, as imports and threads do.
 import contextvars
 import threading
 from collections.abc import Callable, Hashable
-from typing import Any, Final, TypeVar
-
-_T = TypeVar("_T")
+from typing import Any, Final
 
 TIMEOUT: Final = 10.0
 """Seconds for which the other plugins wait for one that is loading, starting or recovering."""
@@ -48,7 +46,7 @@ class _Call:
 _overdue: dict[Hashable, _Call] = {}
 
 
-def call(name: str, function: Callable[[], _T], seconds: float, key: Hashable = None) -> _T:
+def call[T](name: str, function: Callable[[], T], seconds: float, key: Hashable = None) -> T:
     """Run a function on a daemon thread, and return its result or raise its error. Raises ``Overdue``.
 
     Calls with the same ``key`` are the same call. Without a key, a late result is dropped.
@@ -72,7 +70,7 @@ def call(name: str, function: Callable[[], _T], seconds: float, key: Hashable = 
     _overdue.pop(key, None)
     if running.error is not None:
         raise running.error
-    result: _T = running.result
+    result: T = running.result
     return result
 
 

@@ -2,12 +2,9 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
 
 
-class SharedReader(Generic[T]):
+class SharedReader[T]:
     """Wraps a function that reads something, and runs it once at a time.
 
     Callers that arrive during a reading share the next one, so each result is newer than its call.

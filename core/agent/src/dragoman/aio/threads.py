@@ -10,9 +10,8 @@ from collections.abc import Callable
 from concurrent.futures import Future, wait
 from functools import partial
 from queue import SimpleQueue
-from typing import Any, TypeVar
+from typing import Any
 
-T = TypeVar("T")
 _Job = tuple[Callable[[], Any], "asyncio.Future[Any]"]
 _SIGNAL_CHECK_SECONDS = 0.2
 START_RETRY = 0.2
@@ -28,7 +27,7 @@ def try_start(name: str, work: Callable[[], object]) -> bool:
     return True
 
 
-def interruptible_result(future: Future[T]) -> T:
+def interruptible_result[T](future: Future[T]) -> T:
     """Wait for another thread's result without losing a Ctrl-C.
 
     A signal does not end Python's wait for a lock if it arrives just before the wait, or at another thread.
@@ -55,7 +54,7 @@ class DaemonThreads:
         self._unfinished = 0
         """How many calls are queued or running. Only the event loop changes it."""
 
-    async def run(self, call: Callable[[], T]) -> T:
+    async def run[T](self, call: Callable[[], T]) -> T:
         """Run a call on a thread and return its result. Cancelling does not interrupt a call that has started."""
         while self._started <= self._unfinished and self._started < self._size:
             if try_start(f"{self._name}-{self._started + 1}", self._work):
@@ -86,7 +85,7 @@ class DaemonThreads:
         else:
             call_on_loop(future.get_loop(), partial(self._finish, future, result, None))
 
-    def _finish(self, future: asyncio.Future[T], result: T, error: BaseException | None) -> None:
+    def _finish[T](self, future: asyncio.Future[T], result: T, error: BaseException | None) -> None:
         self._unfinished -= 1
         if future.cancelled():
             return

@@ -5,11 +5,9 @@ import threading
 from collections.abc import Awaitable, Callable
 from concurrent.futures import Future
 from dataclasses import dataclass
-from typing import Final, TypeVar
+from typing import Final
 
 from dragoman.aio.processes import kill_descendants
-
-_T = TypeVar("_T")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -23,7 +21,7 @@ class WaitPolicy:
     notify: Callable[[str], None] = lambda _: None
     """Gets a description of a slow wait."""
 
-    async def wait(self, what: str, work: Awaitable[_T]) -> _T:
+    async def wait[T](self, what: str, work: Awaitable[T]) -> T:
         """Await work that has its own timeout, and notify if it is slow."""
         timer = asyncio.get_running_loop().call_later(self.notify_after, self.notify, what)
         try:
@@ -31,9 +29,9 @@ class WaitPolicy:
         finally:
             timer.cancel()
 
-    async def run_blocking(self, what: str, work: Callable[[], _T]) -> _T:
+    async def run_blocking[T](self, what: str, work: Callable[[], T]) -> T:
         """Run blocking work on a thread. On ``TimeoutError`` or cancellation, kill the processes that it started."""
-        future: Future[_T] = Future()
+        future: Future[T] = Future()
         future.set_running_or_notify_cancel()  # so that cancelling the waiter does not cancel it
         thread = threading.Thread(target=_settle, args=(work, future), name="credentials", daemon=True)
         thread.start()
@@ -49,7 +47,7 @@ class WaitPolicy:
 DEFAULT_WAIT: Final = WaitPolicy()
 
 
-def _settle(work: Callable[[], _T], future: Future[_T]) -> None:
+def _settle[T](work: Callable[[], T], future: Future[T]) -> None:
     try:
         future.set_result(work())
     except BaseException as error:  # noqa: BLE001 - it is raised again where the result is waited for

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Coroutine, Hashable
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from loguru import logger
 
@@ -12,10 +12,8 @@ from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.wakeup import Wakeup
 from dragoman_kit.controllers._schedule import Schedule
 
-K = TypeVar("K", bound=Hashable)
 
-
-class WorkQueue(Generic[K]):
+class WorkQueue[K: Hashable]:
     """Calls ``attempt`` for each key until that returns True, with up to ``workers`` attempts at a time.
 
     The kit's ``Schedule`` decides which keys are due, and delays a key that has failed by up to ``max_backoff``

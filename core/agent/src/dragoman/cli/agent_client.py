@@ -1,7 +1,7 @@
 """Lets commands call the agent on this node over its control socket, and explains why a call fails."""
 
 import os
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -10,8 +10,6 @@ from dragoman.cli.options import Options
 from dragoman.control import sandboxes
 from dragoman.control.client import AgentUnreachable, call_now
 from dragoman_hookspecs import DragomanError, JsonObject
-
-T = TypeVar("T")
 
 
 def ask(options: Options, method: str, params: JsonObject | None = None, *, seconds: float = 30.0) -> Any:
@@ -24,7 +22,7 @@ def ask(options: Options, method: str, params: JsonObject | None = None, *, seco
         raise AgentUnreachable(f"{error} To ask a node, run this command {on_a_node('…')}") from error
 
 
-def ask_for(
+def ask_for[T](
     kind: type[T], options: Options, method: str, params: JsonObject | None = None, *, seconds: float = 30
 ) -> T:
     """Call the agent as ``ask`` does, and decode the answer as ``kind``."""

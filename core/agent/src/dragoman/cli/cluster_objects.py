@@ -7,7 +7,7 @@ records.
 import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -22,8 +22,6 @@ from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader, Forbidden
 from dragoman_kit.json_access import objects_at
 from dragoman_kit.nodes import NodeState
-
-T = TypeVar("T")
 
 _LEASES: Final = ObjectKind("coordination.k8s.io/v1", "Lease", "leases", namespaced=True)
 _COMPONENT: Final = "app.kubernetes.io/component"
@@ -146,12 +144,12 @@ def decode_claims(objects: Iterable[JsonObject]) -> Iterator[Claim]:
     return (to_model(_decode_one(body, ClaimObject)) for body in objects)
 
 
-def decode(objects: Iterable[JsonObject], kind: type[T]) -> list[T]:
+def decode[T](objects: Iterable[JsonObject], kind: type[T]) -> list[T]:
     """Convert objects to records. Raises ``DragomanError`` for one that does not fit the schema of its kind."""
     return [_decode_one(body, kind) for body in objects]
 
 
-def _decode_one(body: JsonObject, kind: type[T]) -> T:
+def _decode_one[T](body: JsonObject, kind: type[T]) -> T:
     try:
         return msgspec.convert(body, kind)
     except msgspec.ValidationError as error:

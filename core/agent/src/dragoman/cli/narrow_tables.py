@@ -37,7 +37,7 @@ def fitted(columns: Sequence[str], rows: Sequence[Sequence[Any]], minor: Collect
 
     lines = []
     for number, line in enumerate(zip(*cells, strict=True)):
-        start, rest = "".join(map(str.ljust, line[:fitting], widths)), line[fitting:]
+        start, rest = "".join(map(str.ljust, line[:fitting], widths, strict=False)), line[fitting:]
         if wraps_last_column:
             lines += _wrapped(rest[0], width, start, " " * len(start))
             continue

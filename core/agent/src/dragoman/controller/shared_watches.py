@@ -21,7 +21,7 @@ import zlib
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from concurrent.futures import Future
 from dataclasses import dataclass, field
-from typing import Any, Final, NamedTuple, TypeAlias, TypeVar
+from typing import Any, Final, NamedTuple, TypeAlias
 
 import msgspec
 
@@ -34,7 +34,6 @@ from dragoman.kube.client.retry import persistently
 from dragoman.kube.cluster import KubeCluster, until_stopped
 from dragoman_hookspecs import JsonObject
 
-_T = TypeVar("_T")
 _READ_COMPLETELY: Final = re.compile(
     r"/apis/(dragoman\.dev/\w+/\w+|resource\.k8s\.io/\w+/(resourceslices|resourceclaims|deviceclasses))"
 )
@@ -161,7 +160,7 @@ class SharingCluster(KubeCluster):
                     type_, packed = event
                     changed(type_, packed.unpack())
 
-    async def _read(self, send: Callable[[], Awaitable[_T]]) -> _T:
+    async def _read[T](self, send: Callable[[], Awaitable[T]]) -> T:
         """Repeat a read, because a reconcile that needs many of them would start over, and might never finish."""
         return await persistently(send)
 

@@ -10,7 +10,7 @@ from collections.abc import Awaitable, Callable, Coroutine, Iterator, Sequence
 from concurrent.futures import Future
 from datetime import datetime
 from functools import partial
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.threads import interruptible_result
@@ -21,7 +21,6 @@ from dragoman.kube.client.pages import read_all
 from dragoman.kube.client.rest import APPLY_PATCH, KubeClient, decode
 from dragoman_hookspecs import JsonObject
 
-_T = TypeVar("_T")
 _POLL_SECONDS: Final = 0.2
 """Seconds between checks of a watch's stop event."""
 
@@ -117,18 +116,18 @@ class KubeCluster:
             if error.status != 404:
                 raise
 
-    async def _read(self, send: Callable[[], Awaitable[_T]]) -> _T:
+    async def _read[T](self, send: Callable[[], Awaitable[T]]) -> T:
         """Send a read once, because a pod or a user may be waiting."""
         return await send()
 
     def _object(self, path: str, request: Coroutine[Any, Any, bytes]) -> JsonObject:
         return decode(path, self._result(path, request), dict[str, Any])
 
-    def _result(self, path: str, work: Coroutine[Any, Any, _T]) -> _T:
+    def _result[T](self, path: str, work: Coroutine[Any, Any, T]) -> T:
         reported = self._wait_policy.wait(f"the API server to answer about {path}", work)
         return interruptible_result(self._submit(reported, work))
 
-    def _submit(self, work: Coroutine[Any, Any, _T], *within: Coroutine[Any, Any, _T]) -> Future[_T]:
+    def _submit[T](self, work: Coroutine[Any, Any, T], *within: Coroutine[Any, Any, T]) -> Future[T]:
         """Start ``work`` on the event loop.
 
         ``within`` are the coroutines that it would await. If the loop has ended, they are closed together with
@@ -142,7 +141,7 @@ class KubeCluster:
             raise ServerUnavailable("the connection to the API server was closed") from error
 
 
-def until_stopped(items: queue.SimpleQueue[_T], stopped: threading.Event) -> Iterator[_T]:
+def until_stopped[T](items: queue.SimpleQueue[T], stopped: threading.Event) -> Iterator[T]:
     """Yield the items of a queue as they arrive."""
     while not stopped.is_set():
         try:

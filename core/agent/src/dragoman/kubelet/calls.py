@@ -3,13 +3,10 @@
 import asyncio
 import itertools
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from loguru import logger
 
 from dragoman.aio.clock import Clock
-
-Answer = TypeVar("Answer")
 
 
 class Calls:
@@ -24,7 +21,7 @@ class Calls:
         self._numbers = itertools.count(1)
         self._running: set[asyncio.Task[object]] = set()
 
-    async def run(self, what: str, about: str, work: Callable[[], Awaitable[Answer]]) -> Answer:
+    async def run[Answer](self, what: str, about: str, work: Callable[[], Awaitable[Answer]]) -> Answer:
         """Run the work in a task of its own and wait for it; ``what`` and ``about`` are for the log."""
         task = asyncio.create_task(self._traced(f"{what}-{next(self._numbers)}", about, work))
         self._running.add(task)
@@ -39,7 +36,7 @@ class Calls:
         _, pending = await asyncio.wait(running, timeout=seconds)
         return len(pending)
 
-    async def _traced(self, request: str, about: str, work: Callable[[], Awaitable[Answer]]) -> Answer:
+    async def _traced[Answer](self, request: str, about: str, work: Callable[[], Awaitable[Answer]]) -> Answer:
         """Run the work, and log its start and duration under the id ``request``."""
         with logger.contextualize(request=request):
             begin = self._clock.monotonic()

@@ -1,7 +1,7 @@
 """The gRPC service through which the kubelet asks the agent to prepare and unprepare claims."""
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from loguru import logger
 
@@ -15,8 +15,6 @@ DRA_VERSION: Final = "v1.DRAPlugin"
 """The service's name at registration."""
 
 NO_ANSWER: Final = "the driver returned no result for it; see the agent's log"
-
-Answer = TypeVar("Answer")
 
 
 def dra_service(claims: Claims, calls: Calls) -> Handler:
@@ -76,7 +74,7 @@ class _Dra:
         return message
 
 
-async def _guarded(
+async def _guarded[Answer](
     work: Callable[[Sequence[ClaimRef]], Awaitable[Mapping[str, Answer]]], claims: Sequence[ClaimRef]
 ) -> tuple[Mapping[str, Answer], str]:
     """Return the answers, and the error message for a claim that has none."""

@@ -9,13 +9,11 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from dragoman.ledger import probe
 from dragoman.ledger.errors import LedgerDamaged, LedgerError
 from dragoman.ledger.reserve import Reserve
-
-T = TypeVar("T")
 
 CommitHook = Callable[[str], None]
 """Called with ``before <label>`` and ``after <label>`` around every commit. The crash test ends the process there."""
@@ -150,7 +148,7 @@ class Database:
         for statement in (*_SMALL_LOG, "PRAGMA wal_checkpoint"):
             self._connection.execute(statement).fetchall()
 
-    def _with_room(self, action: Callable[[], T], *, make_room: bool = True) -> T:
+    def _with_room[T](self, action: Callable[[], T], *, make_room: bool = True) -> T:
         """Run an action. If the disk is full, make room and run it again."""
         try:
             return action()

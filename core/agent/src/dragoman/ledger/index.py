@@ -1,16 +1,12 @@
 """The in-memory copy of a ledger table. It finds rows by their key, and by groups such as "the rows of one claim"."""
 
 from collections.abc import Callable, Hashable, Iterable, Iterator
-from typing import Generic, TypeVar
 
-K = TypeVar("K", bound=Hashable)
-R = TypeVar("R")
-
-Grouping = Callable[[R], Iterable[Hashable]]
+type Grouping[R] = Callable[[R], Iterable[Hashable]]
 """Returns the names of the groups that a row belongs to."""
 
 
-class Index(Generic[K, R]):
+class Index[K: Hashable, R]:
     """Rows in insertion order. Groups keep that order and are deleted when empty."""
 
     def __init__(self, **groupings: Grouping[R]) -> None:

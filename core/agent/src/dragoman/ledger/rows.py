@@ -9,7 +9,7 @@ There are two tables: *allocations* for prepared devices, and *attachments* for 
 import enum
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol
 
 from loguru import logger
 
@@ -32,9 +32,6 @@ class Row(Protocol):
     def state(self) -> Any:
         """Its state, a ``StrEnum``."""
 
-
-K = TypeVar("K", bound=Hashable)
-R = TypeVar("R", bound=Row)
 
 _IN_COLUMNS = ("key", "state")
 
@@ -60,7 +57,7 @@ class Damaged:
 
 
 @dataclass(frozen=True, slots=True)
-class Layout(Generic[K, R]):
+class Layout[K: Hashable, R: Row]:
     """How one type of row is stored in its SQL table."""
 
     table: str

@@ -2,17 +2,14 @@
 
 import enum
 from collections.abc import Callable, Hashable, Iterable, Sequence
-from typing import Generic, TypeVar
 
 from dragoman.ledger.database import Database
 from dragoman.ledger.index import Index
 from dragoman.ledger.rows import Damaged, K, Layout, R
 from dragoman.model.allocations.states import IllegalTransition
 
-S = TypeVar("S", bound=enum.StrEnum)
 
-
-class Table(Generic[K, R, S]):
+class Table[K: Hashable, R, S: enum.StrEnum]:
     """A table that writes to disk first, then to memory, and reads from memory.
 
     ``check(old, new)`` raises ``IllegalTransition`` for a forbidden change of state. ``groupings`` go to the ``Index``.

@@ -11,7 +11,6 @@ import os
 from collections.abc import Callable, Sequence
 from functools import cached_property, partial
 from pathlib import Path
-from typing import ParamSpec, TypeVar
 
 from dragoman.aio.shared_reader import SharedReader
 from dragoman.aio.threads import DaemonThreads
@@ -26,9 +25,6 @@ from dragoman_kit import netns, pod
 from dragoman_kit.host import HostView, host_addresses
 from dragoman_kit.netlink import Netlink, step, wire
 from dragoman_kit.pod._links import describe
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 _THREADS = 4
 _NS_GET_USERNS = 0xB701
@@ -159,7 +155,7 @@ class HostLinks:
         """
         return await self._topology[other_namespaces].read()
 
-    async def _run(self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    async def _run[**P, T](self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         return await self._threads.run(partial(function, *args, **kwargs))
 
 

@@ -8,7 +8,7 @@ import keyword
 import re
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from importlib.metadata import EntryPoint
-from typing import Any, TypeVar
+from typing import Any
 
 from dragoman.aio import overdue
 from dragoman.plugins.entrypoints import PluginState
@@ -28,7 +28,6 @@ from dragoman_hookspecs import (
 from dragoman_kit.redaction import described
 from dragoman_kit.schema import UnusableSchema, check_schema, keys
 
-_T = TypeVar("_T")
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _PARAMETERS = LINK_PARAMETERS | {"vlan"}
 """The common parameters that a manager may list in ``applies``."""
@@ -50,10 +49,10 @@ class StillLoading(Crashed):
     """The plugin's code has timed out, and still runs."""
 
 
-def run_with_timeout(what: str, function: Callable[[], _T], seconds: float, key: Hashable = None) -> _T:
+def run_with_timeout[T](what: str, function: Callable[[], T], seconds: float, key: Hashable = None) -> T:
     """Run plugin code as ``overdue.call`` does. Raises ``Crashed`` if it raises anything, or ``StillLoading``."""
 
-    def run() -> _T:
+    def run() -> T:
         try:
             return function()
         except BaseException as error:  # a plugin may even raise SystemExit or KeyboardInterrupt

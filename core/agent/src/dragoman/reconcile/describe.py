@@ -10,7 +10,6 @@ one of several ports of a link in the pod, such as a bond, that works without it
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TypeVar
 
 from dragoman.model.allocations.descriptions import (
     Findings,
@@ -29,7 +28,6 @@ from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import ContainerEdits, DeviceDescription, Link, Metadata, MetadataDevice, Record
 
-_T = TypeVar("_T")
 _NO_EDITS = ContainerEdits()
 
 
@@ -126,7 +124,7 @@ async def write_files(context: EngineContext, rows: Sequence[AllocationRow], con
     return Files(writer_ids, writer_edits, guard_edits, content.of_managers)
 
 
-def _for_request(by_request: Mapping[str, _T], key: AllocationKey, default: _T) -> _T:
+def _for_request[T](by_request: Mapping[str, T], key: AllocationKey, default: T) -> T:
     """Return a writer's entry for a device's request, which the writer may name ``net`` or ``net/subrequest``."""
     return by_request.get(base_request(key.request), by_request.get(key.request, default))
 

@@ -5,15 +5,12 @@ A *row* is the ledger's entry for one device of a claim, and an *attachment* its
 
 from collections.abc import Callable, Sequence
 from itertools import groupby
-from typing import Generic, TypeVar
 
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.records import AllocationRow
 
-T = TypeVar("T")
 
-
-class RowCache(Generic[T]):
+class RowCache[T]:
     """One computed value for each allocation row, kept until the row's claim changes in the ledger.
 
     ``compute`` may read the rows and attachments of its row's claim, and returns None for a row to leave out.

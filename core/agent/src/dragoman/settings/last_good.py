@@ -13,7 +13,7 @@ import json
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from loguru import logger
 
@@ -28,8 +28,6 @@ from dragoman_kit.files import write_atomic
 FILE = "last-good-settings.json"
 LAYER = "last good settings"
 _POD_UID = "DRAGOMAN_POD_UID"
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,7 +78,7 @@ class LocalLayers:
         """Merge and check the layers. Raises ``SettingsError``."""
         return self.retry(lambda: self.source.combine(self.files, node_config))
 
-    def retry(self, attempt: Callable[[], T]) -> T:
+    def retry[T](self, attempt: Callable[[], T]) -> T:
         """Call ``attempt``. After each failure, replace the files or the environment by the saved copy, and try again.
 
         If it never succeeds, undo the replacements and raise its first error.

@@ -8,7 +8,6 @@ import asyncio
 import contextlib
 from collections.abc import Callable
 from pathlib import Path
-from typing import TypeVar
 
 from dragoman.aio.clock import Clock
 from dragoman.settings.files import candidates, local_files
@@ -17,8 +16,6 @@ INTERVAL = 2.0
 """Seconds between two polls."""
 SETTLE = 0.25
 """Seconds for which changed files must stay the same, so that one is not read while it is being written."""
-
-T = TypeVar("T")
 
 
 class FileWatcher:
@@ -42,7 +39,7 @@ class FileWatcher:
         """Take the files as completely written in their present state."""
         self._settled = self._fingerprint()
 
-    async def read_settled(self, read: Callable[[], T]) -> T:
+    async def read_settled[T](self, read: Callable[[], T]) -> T:
         """Call ``read`` in a thread, at a time when nobody writes the files.
 
         A file that is written in place is empty for a moment, and empty settings are valid: they withdraw all devices.

@@ -2,14 +2,10 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import ParamSpec, TypeVar
 
 from loguru import logger
 
 from dragoman_kit.reports import ReportedProblem
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 class Isolation:
@@ -19,13 +15,13 @@ class Isolation:
         self._errors: dict[str, str] = {}
         """The message of the last error, by step."""
 
-    def call(self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T | None:
+    def call[**P, T](self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T | None:
         """Call the function, and return None if it raises."""
         with self.step(function.__qualname__):
             return function(*args, **kwargs)
         return None
 
-    def wrap(self, callback: Callable[P, None]) -> Callable[P, None]:
+    def wrap[**P](self, callback: Callable[P, None]) -> Callable[P, None]:
         """Return a callback that never raises."""
 
         def isolated(*args: P.args, **kwargs: P.kwargs) -> None:

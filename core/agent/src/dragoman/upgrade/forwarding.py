@@ -7,7 +7,7 @@ the seconds within which the container runtime needs the answer.
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -18,8 +18,6 @@ from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
 from dragoman.model.services import ForwardedCalls
-
-T = TypeVar("T")
 
 
 class ActiveAgent:
@@ -56,7 +54,7 @@ class ActiveAgent:
         """Forward the removal of a sandbox."""
         await self._ask("remove_sandbox", {"sandbox": sandbox, "budget": budget}, dict)
 
-    async def _ask(self, method: str, params: dict[str, Any], answer: type[T]) -> T:
+    async def _ask[T](self, method: str, params: dict[str, Any], answer: type[T]) -> T:
         try:
             return msgspec.convert(await call(self._path, method, params), answer)
         except (RemoteError, msgspec.ValidationError) as error:
@@ -92,7 +90,7 @@ def handlers(services: ForwardedCalls) -> Mapping[str, Handler]:
     }
 
 
-def _param(call: Call, name: str, type_: type[T]) -> T:
+def _param[T](call: Call, name: str, type_: type[T]) -> T:
     try:
         return msgspec.convert(call.params.get(name), type_)
     except msgspec.ValidationError as error:

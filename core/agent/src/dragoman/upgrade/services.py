@@ -13,7 +13,6 @@ here, wait, or are forwarded. ``LocalServices`` takes the calls that the other a
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
-from typing import TypeVar
 
 from loguru import logger
 
@@ -23,8 +22,6 @@ from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
 from dragoman.model.services import Claims, ForwardedCalls, Sandboxes, SandboxEvents
 from dragoman.upgrade.gate import Gate, Mode, NotActive
-
-T = TypeVar("T")
 
 RETRY_DELAY = 0.5
 """Seconds before a forwarded call is retried."""
@@ -53,7 +50,7 @@ class GatedClaims:
         """Unprepare a batch."""
         return await self._route(f"unprepare {_names(claims)}", lambda agent: agent.unprepare(claims))
 
-    async def _route(self, name: str, call: Callable[[Claims], Awaitable[T]]) -> T:
+    async def _route[T](self, name: str, call: Callable[[Claims], Awaitable[T]]) -> T:
         while True:
             with suppress(NotActive):
                 async with self._gate.operation(name):

@@ -9,7 +9,6 @@ import contextlib
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TypeVar
 
 import msgspec
 
@@ -21,8 +20,6 @@ from dragoman.upgrade.baseline import BLOCKED, Baseline, KnownPlugin
 from dragoman.upgrade.namespace_check import NamespaceCheck
 from dragoman_hookspecs import Netns
 from dragoman_kit.reports import ReportedProblem
-
-T = TypeVar("T")
 
 _TIMEOUT = 20.0
 
@@ -125,7 +122,7 @@ class Predecessor:
         with contextlib.suppress(RemoteError):  # A broken agent must be replaceable.
             await self.connection.call("successor", {"problems": list(problems)}, seconds=_TIMEOUT)
 
-    async def _ask(self, method: str, answer: type[T], default: T) -> T:
+    async def _ask[T](self, method: str, answer: type[T], default: T) -> T:
         """Call a method of the old agent, and return the result as the type ``answer``.
 
         Return the default if the agent fails in it, because a broken agent must be replaceable.

@@ -6,7 +6,7 @@ A *batch line* is one line of input to the command ``dragoman-allocator batch``:
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Self, TypeVar
+from typing import Self
 
 from dragoman_allocator import reasons
 from dragoman_allocator.allocation import Allocator
@@ -14,10 +14,8 @@ from dragoman_allocator.batch import timeout
 from dragoman_allocator.batch.line import Line
 from dragoman_allocator.decode import to_json
 from dragoman_allocator.features import Features
-from dragoman_allocator.objects import DeviceClass, DeviceTaintRule, Node, ResourceClaim, ResourceSlice, Struct
+from dragoman_allocator.objects import DeviceClass, DeviceTaintRule, Node, ResourceClaim, ResourceSlice
 from dragoman_allocator.objects.meta import JsonObject
-
-T = TypeVar("T", bound=Struct)
 
 
 def answer(line: Line) -> JsonObject:

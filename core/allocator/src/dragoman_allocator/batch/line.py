@@ -4,7 +4,7 @@ A field, also called a *member*, is decoded only when it is asked for, so that l
 """
 
 from collections.abc import Callable, Iterator, Mapping
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -12,9 +12,6 @@ from dragoman_allocator.decode import decode, decode_list, read
 from dragoman_allocator.errors import InvalidInput, InvalidMember
 from dragoman_allocator.objects import Struct
 from dragoman_allocator.texts import well_formed
-
-S = TypeVar("S", bound=Struct)
-T = TypeVar("T")
 
 _MEMBERS: Final = msgspec.json.Decoder(dict[str, msgspec.Raw])
 
@@ -55,7 +52,7 @@ class Line(Mapping[str, Any]):
         is_null = bytes(memoryview(member)[:5]) == b"null"
         return None if is_null else memoryview(member)
 
-    def typed(self, name: str, kind: type[T], default: T) -> T:
+    def typed[T](self, name: str, kind: type[T], default: T) -> T:
         """Return a member as the type, the default where it is missing or null."""
         member = self.raw(name)
         return default if member is None else _named(name, lambda: read(kind, member))
@@ -64,12 +61,12 @@ class Line(Mapping[str, Any]):
         """Return a string field."""
         return self.typed(name, str, default)
 
-    def object(self, name: str, kind: type[S]) -> S | None:
+    def object[S: Struct](self, name: str, kind: type[S]) -> S | None:
         """Return a member that is an object of the API, with the API server's defaults; None if it is missing."""
         member = self.raw(name)
         return None if member is None else _named(name, lambda: decode(kind, member))
 
-    def objects(self, name: str, kind: type[S]) -> list[S]:
+    def objects[S: Struct](self, name: str, kind: type[S]) -> list[S]:
         """Return a member that is a list of objects of the API, with the API server's defaults."""
         return _named(name, lambda: decode_list(kind, self.raw(name)))
 
@@ -82,7 +79,7 @@ def _members(text: bytes) -> dict[str, msgspec.Raw]:
     return _MEMBERS.decode(well_formed(text))
 
 
-def _named(name: str, reading: Callable[[], T]) -> T:
+def _named[T](name: str, reading: Callable[[], T]) -> T:
     """Call ``reading``, and put the field's name in front of the path of any error."""
     try:
         return reading()

@@ -6,7 +6,7 @@ memory, which is then *charged* to the pod: added to its requests and limits.
 """
 
 from datetime import UTC, datetime
-from typing import Final, TypeVar
+from typing import Final
 
 from dragoman_allocator import accounting
 from dragoman_allocator.accounting import Attempt, Status
@@ -20,8 +20,6 @@ from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceClass, DeviceTaintRule, Node, Pod, ResourceClaim, ResourceSlice, Struct
 from dragoman_allocator.objects.meta import JsonObject
-
-S = TypeVar("S", bound=Struct)
 
 NOW: Final = datetime(2100, 1, 1, tzinfo=UTC)
 """The current time for every answer. It is so late that any binding timeout with a known start has passed."""
@@ -52,7 +50,7 @@ def answer(line: Line) -> JsonObject:
     return _steps(attempt) | _allocations(attempt, claims) | _amounts(attempt, pod, features)
 
 
-def _required(line: Line, name: str, kind: type[S]) -> S:
+def _required[S: Struct](line: Line, name: str, kind: type[S]) -> S:
     value = line.object(name, kind)
     if value is None:
         raise InvalidInput(f"{name} is missing")

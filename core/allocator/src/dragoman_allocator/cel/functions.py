@@ -34,7 +34,7 @@ class Overload:
         """Return whether these values fit the parameters. Of a list or map, only the first element is checked."""
         if len(args) != len(self.params):
             return False
-        return not self.guarded or all(map(_takes, self.params, args))
+        return not self.guarded or all(map(_takes, self.params, args, strict=False))
 
 
 @dataclass(slots=True)

@@ -11,7 +11,7 @@ member and primary. ``at`` is an offset in the text, for error messages. A ``?``
 """
 
 from collections.abc import Callable, Collection
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from dragoman_allocator.cel import literals
 from dragoman_allocator.cel.errors import CompileError
@@ -29,8 +29,6 @@ _PRODUCTS: Final = ("*", "/", "%")
 _NUMBERS: Final = ("int", "double")
 DEEPEST: Final = 250
 """How deep rules of the grammar, and operators and selections, may be nested; the limit of cel-go."""
-
-N = TypeVar("N", bound=Node)
 
 
 def parse(text: str) -> Node:
@@ -323,13 +321,13 @@ def _too_deep() -> CompileError:
     return CompileError(f"compilation failed: ERROR: <input>:-1:0: expression recursion limit exceeded: {DEEPEST}")
 
 
-def _as_deep(node: N, *parts: Node) -> N:
+def _as_deep[N: Node](node: N, *parts: Node) -> N:
     """Give the node the depth of its deepest part, and return it."""
     node.depth = max((part.depth for part in parts), default=0)
     return node
 
 
-def _counted(node: N) -> N:
+def _counted[N: Node](node: N) -> N:
     """Add one to the node's depth, and return it. Raises ``CompileError`` beyond the limit."""
     node.depth += 1
     if node.depth > DEEPEST:

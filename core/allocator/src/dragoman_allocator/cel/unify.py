@@ -83,7 +83,7 @@ class Unifier:
         self._bound[name] = t
 
     def _list(self, first: Sequence[Type], second: Sequence[Type]) -> bool:
-        return len(first) == len(second) and all(map(self._fits, first, second))
+        return len(first) == len(second) and all(map(self._fits, first, second, strict=True))
 
     def _fits(self, a: Type, b: Type) -> bool:
         """Return whether two types fit, binding parameters as needed. The caller rolls back after a failure."""
@@ -161,5 +161,9 @@ def _less_specific(a: Type, b: Type) -> bool:
     if b.dynamic or b.kind is Kind.PARAM or a.kind is not b.kind:
         return False
     if a.kind in _COMPOUND:
-        return a.name == b.name and len(a.params) == len(b.params) and all(map(_less_specific, a.params, b.params))
+        return (
+            a.name == b.name
+            and len(a.params) == len(b.params)
+            and all(map(_less_specific, a.params, b.params, strict=True))
+        )
     return a.kind is Kind.TYPE or a == b

@@ -5,7 +5,7 @@ most of a slice and are needed for few devices, so they stay JSON text until the
 ``resource.k8s.io/v1`` and v1beta2. For v1beta1, use ``dragoman_allocator.decode`` and the full structs.
 """
 
-from typing import Any, Final, TypeAlias, TypeVar
+from typing import Any, Final, TypeAlias
 
 import msgspec
 from msgspec import Raw, field
@@ -26,20 +26,19 @@ from dragoman_allocator.objects import (
 )
 from dragoman_allocator.quantity import BareNumber
 
-_Read = TypeVar("_Read")
 _NULL: Final = Raw(b"null")
 _attributes: Final = msgspec.json.Decoder(dict[str, Attribute] | None)
 _capacity: Final = msgspec.json.Decoder(dict[str, Capacity] | None, float_hook=BareNumber.of)
 
 
-def _read(decoder: msgspec.json.Decoder[_Read], json: Raw, what: str) -> _Read:
+def _read[Read](decoder: msgspec.json.Decoder[Read], json: Raw, what: str) -> Read:
     try:
         return decoder.decode(json)
     except msgspec.MsgspecError, RecursionError, ValueError:
         pass  # Take the slow path, which accepts nulls and reports errors.
     kind: Any = decoder.type
     try:
-        value: _Read = read(kind, json)
+        value: Read = read(kind, json)
     except InvalidMember as error:
         raise InvalidInput(f"{what}: {error}") from None
     return value

@@ -9,7 +9,7 @@ import marshal
 import zlib
 from collections.abc import Callable, Iterator, Sequence
 from http import HTTPStatus
-from typing import Final, TypeVar, overload
+from typing import Final, overload
 from urllib.parse import urlencode
 
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind
@@ -17,7 +17,6 @@ from dragoman_kit.commands.kinds import RESOURCE_SLICES
 from dragoman_kit.commands.terminal import status_line
 from dragoman_kit.json_access import object_at
 
-_T = TypeVar("_T")
 _PAGE: Final = 250
 _PAGE_OF_SLICES: Final = 50
 """A page of ResourceSlices is smaller, because each slice has up to 128 devices."""
@@ -29,11 +28,11 @@ def with_query(path: str, query: JsonObject) -> str:
     return path + ("&" if "?" in path else "?") + urlencode(query)
 
 
-def read_pages(cluster: Cluster, kind: ObjectKind, path: str, reduce: Callable[[list[JsonObject]], _T]) -> list[_T]:
+def read_pages[T](cluster: Cluster, kind: ObjectKind, path: str, reduce: Callable[[list[JsonObject]], T]) -> list[T]:
     """Return what ``reduce`` keeps of each page, and show the progress on a terminal."""
     limit = _PAGE_OF_SLICES if kind == RESOURCE_SLICES else _PAGE
     query: JsonObject = {"limit": limit}
-    reduced: list[_T] = []
+    reduced: list[T] = []
     count = 0
     with status_line() as show:
         while True:

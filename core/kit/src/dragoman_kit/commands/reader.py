@@ -5,7 +5,7 @@ import weakref
 from collections.abc import Callable, Hashable, Mapping, Sequence
 from datetime import datetime
 from http import HTTPStatus
-from typing import Concatenate, ParamSpec, TypeVar
+from typing import Concatenate
 
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, ObjectReader, api_path
 from dragoman_kit.commands._pages import read_compressed, read_pages, with_query
@@ -14,8 +14,6 @@ from dragoman_kit.json_access import object_at
 
 __all__ = ["ClusterReader", "CompactReader", "Forbidden", "once_per_reader"]
 
-_P = ParamSpec("_P")
-_T = TypeVar("_T")
 _Selector = Mapping[str, str] | None
 
 
@@ -70,18 +68,18 @@ class ClusterReader:
 
         return self._in_served_version(kind, namespace, read) or ()
 
-    def decoded(
+    def decoded[T](
         self,
         kind: ObjectKind,
-        decode: Callable[[JsonObject], _T],
+        decode: Callable[[JsonObject], T],
         namespace: str = "",
         *,
         fields: _Selector = None,
         labels: _Selector = None,
-    ) -> Sequence[_T]:
+    ) -> Sequence[T]:
         """Like ``require``, but keep only what ``decode`` returns, so that one page of objects is in memory at most."""
 
-        def read(path: str, header: JsonObject) -> Sequence[_T]:
+        def read(path: str, header: JsonObject) -> Sequence[T]:
             selection = api_path(path, fields=fields, labels=labels)
             pages = read_pages(self._cluster, kind, selection, lambda items: [decode(body | header) for body in items])
             return [record for page in pages for record in page]
@@ -115,7 +113,7 @@ class ClusterReader:
                     return True
         return False
 
-    def _in_served_version(self, kind: ObjectKind, namespace: str, read: Callable[[str, JsonObject], _T]) -> _T | None:
+    def _in_served_version[T](self, kind: ObjectKind, namespace: str, read: Callable[[str, JsonObject], T]) -> T | None:
         """Call ``read`` with the path of each API version until one is served, and return its result.
 
         ``read`` also gets the ``apiVersion`` and ``kind`` to add to each object. The result is None if the cluster
@@ -187,18 +185,18 @@ def _is_optional(kind: ObjectKind) -> bool:
     return is_custom or kind == TAINT_RULES
 
 
-def once_per_reader(
-    function: Callable[Concatenate[ObjectReader, _P], _T],
-) -> Callable[Concatenate[ObjectReader, _P], _T]:
+def once_per_reader[**P, T](
+    function: Callable[Concatenate[ObjectReader, P], T],
+) -> Callable[Concatenate[ObjectReader, P], T]:
     """Cache a function of an ``ObjectReader`` and hashable arguments, for as long as that reader exists.
 
     An explainer is called for each pod with the same readers. Use this for work that is the same for all pods, such as
     decoding every claim. Callers must not change the result.
     """
-    caches: weakref.WeakKeyDictionary[ObjectReader, dict[Hashable, _T]] = weakref.WeakKeyDictionary()
+    caches: weakref.WeakKeyDictionary[ObjectReader, dict[Hashable, T]] = weakref.WeakKeyDictionary()
 
     @functools.wraps(function)
-    def cached(objects: ObjectReader, /, *args: _P.args, **kwargs: _P.kwargs) -> _T:
+    def cached(objects: ObjectReader, /, *args: P.args, **kwargs: P.kwargs) -> T:
         try:
             results = caches.setdefault(objects, {})
         except TypeError:  # The protocol does not demand that a reader can be hashed or weakly referenced.

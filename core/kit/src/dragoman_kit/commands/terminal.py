@@ -72,7 +72,7 @@ def table(
     all_columns = zip(header, *(map(_cell, row) for row in rows), strict=True)  # each with its heading first
     shown = [column for column in all_columns if not (omit_empty and set(column[1:]) == {_EMPTY})]
     widths = [max((len(cell) for cell in column if len(cell) <= max_width), default=0) for column in shown]
-    return ["  ".join(map(str.ljust, line, widths)).rstrip() for line in zip(*shown, strict=True)]
+    return ["  ".join(map(str.ljust, line, widths, strict=True)).rstrip() for line in zip(*shown, strict=True)]
 
 
 def _cell(value: object) -> str:

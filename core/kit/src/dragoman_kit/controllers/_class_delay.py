@@ -3,11 +3,9 @@
 import time
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass
-from typing import Any, Final, Generic, TypeVar
+from typing import Any, Final
 
 from dragoman_kit.controllers._index import Index
-
-K = TypeVar("K", bound=Hashable)
 
 _POLL_SECONDS: Final = 0.1
 _CLAIMS_TIMEOUT: Final = 30
@@ -22,7 +20,7 @@ class _Wait:
     selectors: object
 
 
-class ClassDelay(Generic[K]):
+class ClassDelay[K: Hashable]:
     """Delays the write of a network's class. ``offers`` has the ResourceSlices by the ``entry`` of their devices.
 
     The scheduler places all waiting pods the moment that a class fits. Two things must have happened by then.

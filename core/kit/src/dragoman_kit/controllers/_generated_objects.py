@@ -7,13 +7,11 @@ again after a reboot, so those stay until no claim needs them. For the same reas
 import time
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from http import HTTPStatus
-from typing import Final, Generic, Protocol, TypeVar
+from typing import Final, Protocol
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
 from dragoman_kit.controllers._kept_fragments import KeptFragments
 from dragoman_kit.generated import COLLECTIONS, annotated, annotation
-
-K = TypeVar("K", bound=Hashable)
 
 _RETIRED: Final = "dragoman.dev/retired"
 """On an outdated pool: tells the address controller that another pool may have taken over its range."""
@@ -38,7 +36,7 @@ class _Claim(Protocol):
     def node(self) -> str: ...
 
 
-class GeneratedObjects(Generic[K]):
+class GeneratedObjects[K: Hashable]:
     """Writes and removes the generated objects of networks, each of which has a key ``K``.
 
     ``wanted`` and ``stored`` are always those of one network, by kind and name. ``claims(key)`` returns its allocated

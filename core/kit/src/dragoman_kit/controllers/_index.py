@@ -2,13 +2,9 @@
 
 import threading
 from collections.abc import Callable, Hashable, Iterable
-from typing import Generic, TypeVar
-
-K = TypeVar("K", bound=Hashable)
-T = TypeVar("T")
 
 
-class Index(Generic[K, T]):
+class Index[K: Hashable, T]:
     """Finds the values of one ``Informer`` by other keys. Pass it in the informer's ``indexes``. Thread-safe.
 
     ``keys(name, value)`` returns the keys of a cached value, always the same ones; ``name`` is the informer's key.

@@ -3,15 +3,13 @@
 import threading
 from collections.abc import Callable, Container, Sequence
 from http import HTTPStatus
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject
 from dragoman_kit.controllers._index import Index
 
-T = TypeVar("T")
 
-
-class Informer(Generic[T]):
+class Informer[T]:
     """Caches what ``transform`` returns for each object, by ``name`` or ``namespace/name``. Thread-safe.
 
     ``transform`` picks the fields in use, or returns None to leave the object out. ``on_change(key, old, new)`` is

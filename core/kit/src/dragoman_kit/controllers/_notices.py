@@ -4,12 +4,10 @@ import logging
 import math
 import time
 from collections.abc import Callable, Hashable, Iterable, Mapping
-from typing import Final, Generic, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from dragoman_hookspecs import ApiRefused, Cluster
 from dragoman_kit.controllers._events import warn
-
-K = TypeVar("K", bound=Hashable)
 
 _REPEAT_SECONDS: Final = 600.0
 
@@ -26,7 +24,7 @@ class Notice(NamedTuple):
     message: str
 
 
-class Notices(Generic[K]):
+class Notices[K: Hashable]:
     """Writes a notice once it has lasted ``settle_seconds``, and again every ten minutes, because events expire.
 
     A notice for which ``repeats`` returns False is written once. With a ``logger``, an event that the API server

@@ -8,9 +8,7 @@ import heapq
 import itertools
 import math
 from collections.abc import Hashable
-from typing import Final, Generic, TypeVar
-
-K = TypeVar("K", bound=Hashable)
+from typing import Final
 
 RETRY_PAUSE: Final = 1.0
 """Seconds after a failed retry before any key is retried, which limits the load on a server that is in trouble."""
@@ -18,7 +16,7 @@ _MAX_DOUBLINGS: Final = 32
 """Limits the exponent of the backoff, which would overflow a float after very many failures."""
 
 
-class Schedule(Generic[K]):
+class Schedule[K: Hashable]:
     """The due times, running attempts and backoffs of a work queue's keys.
 
     Up to ``workers`` first attempts run at once, and one retry beside them. Attempts for one key never overlap.

@@ -4,15 +4,12 @@ import logging
 import threading
 import time
 from collections.abc import Callable, Hashable
-from typing import Generic, TypeVar
 
 from dragoman_hookspecs import DragomanError
 from dragoman_kit.controllers._schedule import Schedule
 
-K = TypeVar("K", bound=Hashable)
 
-
-class WorkQueue(Generic[K]):
+class WorkQueue[K: Hashable]:
     """Calls ``reconcile(key)`` for each key that is added, never twice at once for one key. Thread-safe.
 
     If it raises ``DragomanError``, the error is logged with the key, and the key is retried after a delay that doubles

@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import asdict, dataclass, replace
 from functools import lru_cache
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from dragoman_kit.netlink import Rtnl, nested, nlattr, wire
 
@@ -13,7 +13,6 @@ __all__ = ["NO_GUID", "NO_MAC", "LinkState", "VfSettings", "VlanProtocol", "chan
 
 VlanProtocol = Literal["802.1Q", "802.1ad"]
 LinkState = Literal["auto", "enable", "disable"]
-_T = TypeVar("_T")
 
 NO_MAC = "00:00:00:00:00:00"
 NO_GUID = "00:00:00:00:00:00:00:00"
@@ -90,7 +89,7 @@ def set_vf(netlink: Rtnl, pf: str | int, index: int, change: VfSettings) -> None
     netlink.request(wire.LINK, _RTM_SETLINK, entry)
 
 
-def when_ready(request: Callable[[], _T]) -> _T:
+def when_ready[T](request: Callable[[], T]) -> T:
     """Repeat a request for some seconds while the VF is busy: i40e and ice reset it after every change."""
     deadline = time.monotonic() + _RESET_SECONDS
     while True:

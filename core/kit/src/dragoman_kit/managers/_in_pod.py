@@ -7,7 +7,6 @@ other devices of its claim. A *record* is what the ledger has stored about one p
 import contextlib
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
-from typing import Generic, TypeVar
 
 from dragoman_hookspecs import (
     Allocation,
@@ -46,8 +45,6 @@ from dragoman_kit.pod._created import OpenPod, open_pod
 from dragoman_kit.pod._dhcp.problems import lease_problems
 from dragoman_kit.pod._withheld_routes import route_problems
 
-S = TypeVar("S")
-
 
 @dataclass(frozen=True, slots=True)
 class Port:
@@ -57,7 +54,7 @@ class Port:
     link: LinkInfo | None = None
 
 
-class InPodManager(Generic[S]):
+class InPodManager[S]:
     """Implements the hooks for a link that exists only in the pod, such as a bond over other links of its claim.
 
     A subclass lists its devices, creates the link, and names the requests whose links become its ports. The link is

@@ -16,7 +16,6 @@ deletes the created links that are left over.
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import Generic, TypeVar
 
 from dragoman_hookspecs import (
     Allocation,
@@ -58,10 +57,8 @@ from dragoman_kit.pod import Leases, _autoconfigured, _links, _mtu, move_back, m
 from dragoman_kit.pod._dhcp.problems import lease_problems
 from dragoman_kit.pod._withheld_routes import route_problems
 
-S = TypeVar("S")
 
-
-class NetdevManager(Generic[S]):
+class NetdevManager[S]:
     """Implements the hooks of a manager. A subclass lists its devices and, if it creates links, says how.
 
     What happens depends on the device's ``LinkSource``. A host link is found by its ``identity``, moved and restored,

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import TypeVar
 
 from dragoman_allocator.allocation import Allocator, Check, DeviceId
 from dragoman_allocator.decode import decode, to_json
@@ -18,8 +17,6 @@ from dragoman_allocator.objects import (
 )
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
-
-T = TypeVar("T", bound=Struct)
 
 
 class Unschedulable(DragomanError):
@@ -106,7 +103,7 @@ class Scheduler:
             allocated_claims=[decode(ResourceClaim, claim) for claim in holders],
         )
 
-    def _all(self, resource: str, kind: type[T]) -> list[T]:
+    def _all[T: Struct](self, resource: str, kind: type[T]) -> list[T]:
         return [decode(kind, obj) for obj in self._api.stored(resource)]
 
     def _this_node(self) -> Node:

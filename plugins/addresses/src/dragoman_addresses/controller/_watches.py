@@ -13,7 +13,7 @@ from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Any, TypeVar
+from typing import Any
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller import claims
@@ -25,7 +25,6 @@ from dragoman_kit.controllers import Informer
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.nodes import NodeState
 
-_T = TypeVar("_T")
 NODES = "/api/v1/nodes"
 BATCH_SECONDS = 1.0
 """How long to collect changes before counting and comparing addresses."""
@@ -98,13 +97,13 @@ class Watches:
         self.nodes = self.add(NODES, transform=node_record, optional=True)
         self.reservations = self.add(RESERVATIONS, transform=Reservation, optional=True)
 
-    def add(self, *paths: str, transform: Callable[[JsonObject], _T | None], optional: bool = False) -> Informer[_T]:
+    def add[T](self, *paths: str, transform: Callable[[JsonObject], T | None], optional: bool = False) -> Informer[T]:
         """Watch one more kind. ``transform`` turns an object into the record that is cached.
 
         Unless the kind is ``optional``, the whole controller waits until its CRD exists and RBAC allows reading it.
         """
 
-        def changed(key: str, old: _T | None, new: _T | None) -> None:
+        def changed(key: str, old: T | None, new: T | None) -> None:
             for subscriber in self._subscribers[informer]:
                 subscriber(key, old, new)
 
@@ -122,7 +121,7 @@ class Watches:
         self.informers.append(informer)
         return informer
 
-    def subscribe(self, informer: Informer[_T], changed: Callable[[str, _T | None, _T | None], object]) -> None:
+    def subscribe[T](self, informer: Informer[T], changed: Callable[[str, T | None, T | None], object]) -> None:
         """Call ``changed(key, old, new)`` in the informer's thread. Subscribe before the informers start."""
         self._subscribers[informer].append(changed)
 

@@ -8,13 +8,9 @@ A ``Usage`` is one address of one device, with its node and its ``Link``: the ho
 
 from collections import Counter
 from collections.abc import Hashable, Iterable
-from typing import TypeVar
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller.claims import Link, Usage
-
-_K = TypeVar("_K", bound=Hashable)
-_V = TypeVar("_V", bound=Hashable)
 
 
 class Wiring:
@@ -85,7 +81,7 @@ class Wiring:
         return network not in self._on_node.get(usage.node, ())
 
 
-def _count(counters: dict[_K, Counter[_V]], key: _K, value: _V, step: int) -> bool:
+def _count[K: Hashable, V: Hashable](counters: dict[K, Counter[V]], key: K, value: V, step: int) -> bool:
     """Add ``step`` to the count of a value under a key. Return whether the value has appeared or disappeared."""
     counter = counters.setdefault(key, Counter())
     was_present = value in counter

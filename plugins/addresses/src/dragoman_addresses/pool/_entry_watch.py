@@ -11,7 +11,6 @@ The records are of two kinds: an *entry* in an IPPool object, and a *reservation
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import TypeVar
 
 from dragoman_addresses.pool._ip_pools import IpPool, IpPoolReader
 from dragoman_addresses.pool._overlapping import reserved_address
@@ -20,7 +19,6 @@ from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import Cluster, JsonObject, Problem
 from dragoman_kit.controllers import Informer
 
-_T = TypeVar("_T")
 _RETRY_SECONDS = 60.0
 
 
@@ -121,12 +119,12 @@ class EntryWatch:
         if old is None or self._interest.holders([old]) != self._interest.holders([new]):
             self._changed()
 
-    def _start(
+    def _start[T](
         self,
         path: str,
-        transform: Callable[[JsonObject], _T | None],
-        on_change: Callable[[str, _T | None, _T | None], object],
-    ) -> Informer[_T]:
+        transform: Callable[[JsonObject], T | None],
+        on_change: Callable[[str, T | None, T | None], object],
+    ) -> Informer[T]:
         informer = Informer(
             self._cluster,
             path,

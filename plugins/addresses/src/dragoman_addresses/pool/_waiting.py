@@ -12,14 +12,12 @@ import threading
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from typing import TypeVar
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool, Subnet
 from dragoman_hookspecs import DeviceError
 
-_T = TypeVar("_T")
 _MAX_WAITERS = 240
 """The most claims that wait at once. Each takes one of the provider's threads, and the rest stay free for others."""
 _FIRST_PAUSE, _LONGEST_PAUSE = 0.2, 1.0
@@ -111,7 +109,7 @@ class Waiters:
         self._turns: dict[str, threading.Lock] = {}
         """A lock for each queue, which its first claim holds."""
 
-    def retry(self, attempt: Callable[[], _T], timeout: float) -> _T:
+    def retry[T](self, attempt: Callable[[], T], timeout: float) -> T:
         """Call ``attempt`` until it no longer raises ``AddressUnavailable``, for up to ``timeout`` seconds."""
         deadline = time.monotonic() + timeout
         try:
@@ -122,7 +120,7 @@ class Waiters:
                     raise
                 return self._poll(attempt, deadline)
 
-    def _poll(self, attempt: Callable[[], _T], deadline: float) -> _T:
+    def _poll[T](self, attempt: Callable[[], T], deadline: float) -> T:
         pause = _FIRST_PAUSE
         while True:
             try:

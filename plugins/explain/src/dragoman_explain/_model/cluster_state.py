@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
-from typing import Final, TypeVar
+from typing import Final
 
 from dragoman_allocator.accounting import complete
 from dragoman_allocator.accounting.extended import ExtendedClasses
@@ -42,8 +42,6 @@ from dragoman_explain._model.report import Report
 from dragoman_explain._model.store import Key, Store, Unusable
 from dragoman_kit.nodes import NodeState
 
-_K = TypeVar("_K")
-_T = TypeVar("_T", bound=Struct)
 ADMIN_LABEL = "resource.kubernetes.io/admin-access"
 FINISHED: Final = ("Succeeded", "Failed")
 """Phases of pods that no longer need their claims."""
@@ -233,20 +231,20 @@ class ClusterState:
         return _grouped((Key(event.subject.kind, key.namespace, event.subject.name), event) for key, event in events)
 
 
-def _grouped(pairs: Iterable[tuple[_K, _T]]) -> defaultdict[_K, list[_T]]:
+def _grouped[K, T: Struct](pairs: Iterable[tuple[K, T]]) -> defaultdict[K, list[T]]:
     groups = defaultdict(list)
     for key, value in pairs:
         groups[key].append(value)
     return groups
 
 
-def _read(store: Store, kind: type[_T], name: str = "") -> dict[Key, _T]:
+def _read[T: Struct](store: Store, kind: type[T], name: str = "") -> dict[Key, T]:
     """Decode all objects of a kind. ``name`` is the kind's name, if it is not that of the type."""
     # Pods and claims refer to each other by UID. A manifest has none, so its key stands in for it.
     return {key: _decode(store, key, kind, uid=str(key)) for key, _ in store.of_kind(name or kind.__name__)}
 
 
-def _decode(store: Store, key: Key, kind: type[_T], *, uid: str) -> _T:
+def _decode[T: Struct](store: Store, key: Key, kind: type[T], *, uid: str) -> T:
     """Decode one object of the store. ``uid`` is used if the object has none. Raises ``Unusable``."""
     manifest = store.objects[key]
     try:

@@ -9,7 +9,7 @@ import json
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, NoReturn, TypeAlias, TypeVar
+from typing import Any, NoReturn, TypeAlias
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_kit.parameter_rules import MAX_ENTRIES
@@ -25,7 +25,6 @@ Subnet: TypeAlias = ipaddress.IPv4Network | ipaddress.IPv6Network
 MAX_LENGTH = 256 * 1024
 """Characters of one JSON text; Kubernetes has the same limit for all annotations of an object."""
 
-_T = TypeVar("_T")
 _SUGGESTIONS = 20
 """After this many notes, unknown keys get no "did you mean", which is slow to find."""
 _TYPE_NAMES = {str: "a string", bool: "true or false", int: "a whole number", list: "a list", dict: "an object"}
@@ -227,7 +226,7 @@ class Fields:
         """Return an address with its prefix length."""
         return self.parsed(key, self.text(key), parse_cidr, "an address with a prefix length")
 
-    def parsed(self, key: str, text: str, read: Callable[[str], _T], expected: str) -> _T | None:
+    def parsed[T](self, key: str, text: str, read: Callable[[str], T], expected: str) -> T | None:
         """Parse a text with ``read``. Return None if it is empty, or after recording a ``ValueError`` as an error."""
         try:
             return read(text) if text else None
@@ -235,7 +234,7 @@ class Fields:
             self.invalid(key, text, f"must be {expected}, not {shown(text)}")
             return None
 
-    def each(self, key: str, read: Callable[[str], _T], expected: str) -> tuple[_T, ...]:
+    def each[T](self, key: str, read: Callable[[str], T], expected: str) -> tuple[T, ...]:
         """Parse each string in a list with ``read``, and return those that are valid."""
         items = self._typed(key, self.raw(key), list) or ()
         results = (self.parsed(key, self._typed(key, item, str) or "", read, expected) for item in items)
@@ -304,7 +303,7 @@ class Fields:
     def _child(self, data: JsonObject, path: str) -> Fields:
         return self._children.setdefault(path, Fields(data, self.findings, path))
 
-    def _typed(self, key: str, value: object, kind: type[_T]) -> _T | None:
+    def _typed[T](self, key: str, value: object, kind: type[T]) -> T | None:
         """Return the value if it has the type ``kind``. Otherwise return None, with an error unless it is absent."""
         if value is None:
             return None

@@ -9,7 +9,7 @@ Each rule's comment has a digest of the rule, so tables are compared by their co
 import errno
 from collections.abc import Callable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from dragoman_hookspecs import DeviceError, JsonObject, Netns
 from dragoman_kit import netns
@@ -20,8 +20,6 @@ from dragoman_policy._netlink import ask, open_table, table_names
 from dragoman_policy._nftables import Nftables, Unsupported
 from dragoman_policy._probes import lacks
 from dragoman_policy._source_check.rules import ENTRY, Chains, Reason
-
-T = TypeVar("T")
 
 INGRESS, EGRESS, POSTROUTING = "ingress", "egress", "postrouting"
 
@@ -136,7 +134,7 @@ class Table:
                     if error.errno != errno.ENOENT or hook in wanted.hooks:
                         raise _not_attached(hook, error) from error
 
-    def _ask(self, request: Callable[[TableSocket], T], without_nftables: T) -> T:
+    def _ask[T](self, request: Callable[[TableSocket], T], without_nftables: T) -> T:
         """Make a netlink request about the table. Returns ``without_nftables`` on a kernel that lacks nftables."""
         return ask(self._namespace, self.family, self.name, request, without_nftables)
 

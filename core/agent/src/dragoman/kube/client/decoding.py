@@ -7,7 +7,7 @@ as 10 KiB allow. One such object must not make its whole list unreadable.
 import contextlib
 import functools
 import re
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 from loguru import logger
@@ -27,8 +27,6 @@ _NEITHER: Final = bytes(set(range(256)) - set(b'[]{}"'))
 """All bytes that are neither a bracket, a brace nor a quote."""
 _TEXT: Final = re.compile(rb'"[^"]*"')
 
-T = TypeVar("T")
-
 
 class _Shape(msgspec.Struct):
     """A list, an event of a watch, or an object."""
@@ -43,7 +41,7 @@ class _Head(msgspec.Struct):
     metadata: dict[str, Any] = {}
 
 
-def read(json: bytes | msgspec.Raw, kind: type[T]) -> T:
+def read[T](json: bytes | msgspec.Raw, kind: type[T]) -> T:
     """Decode JSON, replacing invalid text with U+FFFD and overly deep values with ``TOO_DEEP``.
 
     Raises ``msgspec.DecodeError`` for invalid JSON or the wrong type.

@@ -9,7 +9,6 @@ import json
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TypeVar
 
 import msgspec
 import yaml
@@ -17,8 +16,6 @@ import yaml
 from dragoman.kube.client.errors import AccessError
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.wording import similar_names, some
-
-T = TypeVar("T")
 
 PATH_KEYS = ("certificate-authority", "client-certificate", "client-key", "tokenFile")
 """The keys of a cluster or a user whose values are paths, which may be relative to the kubeconfig."""
@@ -71,7 +68,7 @@ def load(paths: Sequence[Path], name: str | None) -> Context:
         raise AccessError(f"the kubeconfig cannot be read: {why}") from None
 
 
-def convert(entry: JsonObject, kind: type[T], what: str) -> T:
+def convert[T](entry: JsonObject, kind: type[T], what: str) -> T:
     """Check the types of an entry. Raises ``AccessError``, which names types and paths but no values."""
     try:
         return msgspec.convert(entry, kind)

@@ -3,7 +3,7 @@
 from collections.abc import AsyncIterator
 from functools import partial
 from http import HTTPStatus
-from typing import Any, Final, Generic, TypeVar
+from typing import Any, Final
 from urllib.parse import parse_qsl
 
 import msgspec
@@ -16,10 +16,8 @@ from dragoman_hookspecs import JsonObject
 PAGE: Final = 250
 """Objects per page of a list. A page of Nodes takes 3 MB."""
 
-T = TypeVar("T")
 
-
-class Page(msgspec.Struct, Generic[T]):
+class Page[T](msgspec.Struct):
     """One page of a list."""
 
     metadata: dict[str, Any] = {}
@@ -41,7 +39,7 @@ async def read_all(client: KubeClient, path: str) -> tuple[list[JsonObject], str
     return items, page.version
 
 
-async def read_pages(client: KubeClient, path: str, kind: type[Page[T]]) -> AsyncIterator[tuple[bool, Page[T]]]:
+async def read_pages[T](client: KubeClient, path: str, kind: type[Page[T]]) -> AsyncIterator[tuple[bool, Page[T]]]:
     """Yield each page, and whether it is a first one: a list starts over if it expires."""
     path, selectors = split_query(path)
     query = {"limit": str(PAGE)}

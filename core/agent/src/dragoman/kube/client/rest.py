@@ -13,7 +13,7 @@ from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
 from functools import partial
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Final, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Self
 from urllib.parse import unquote, urlencode
 
 import msgspec
@@ -49,8 +49,6 @@ _WATCHES = 32
 _DISCOVERY = re.compile(r"/(?:version/|api/(?:[^/.]+/)?|apis/(?:\w[^/]*/){0,2})?")
 """The discovery paths, such as ``/version/`` and ``/apis/GROUP/VERSION/``, which may end in a slash. In any other path,
 a final slash means that an object's name is empty, and the request would address the whole collection."""
-
-T = TypeVar("T")
 
 
 class KubeClient:
@@ -267,7 +265,7 @@ def _read(what: str, response: Any) -> bytes:
         raise ServerUnavailable(f"{what}: the response was truncated: {error}") from error
 
 
-def decode(what: str, body: bytes, kind: type[T]) -> T:
+def decode[T](what: str, body: bytes, kind: type[T]) -> T:
     """Decode a response. Raises ``ServerUnavailable`` if it is not the expected JSON."""
     try:
         return read(body, kind)

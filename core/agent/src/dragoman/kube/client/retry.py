@@ -1,13 +1,10 @@
 """Retries of requests: while somebody waits, while progress is at stake, and while the server is overloaded."""
 
 from collections.abc import Awaitable, Callable, Container, Sequence
-from typing import TypeVar
 
 from dragoman.aio.backoff import Backoff, at_least, jittered
 from dragoman.aio.clock import Clock, SystemClock
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
-
-T = TypeVar("T")
 
 _DELAYS = (0.2, 0.5, 1.0)
 _TIMEOUT = 5.0
@@ -33,7 +30,7 @@ class OverloadBackoff:
         self._backoff.reset()
 
 
-async def with_retries(clock: Clock, send: Callable[[], Awaitable[T]], retry_statuses: Container[int] = ()) -> T:
+async def with_retries[T](clock: Clock, send: Callable[[], Awaitable[T]], retry_statuses: Container[int] = ()) -> T:
     """Retry on ``ServerUnavailable`` after 0.2, 0.5 and 1 s, for at most 5 s.
 
     ``retry_statuses`` are ``ApiError`` statuses to retry as well. Raises the last error.
@@ -41,12 +38,12 @@ async def with_retries(clock: Clock, send: Callable[[], Awaitable[T]], retry_sta
     return await _retried(clock, send, _DELAYS, retry_statuses)
 
 
-async def persistently(send: Callable[[], Awaitable[T]]) -> T:
+async def persistently[T](send: Callable[[], Awaitable[T]]) -> T:
     """Try a read up to nine times within 5 s, because its failure would cost the work that came before it."""
     return await _retried(SystemClock(), send, _PERSISTENT_DELAYS, retry_statuses=())
 
 
-async def _retried(
+async def _retried[T](
     clock: Clock, send: Callable[[], Awaitable[T]], delays: Sequence[float], retry_statuses: Container[int]
 ) -> T:
     deadline = clock.monotonic() + _TIMEOUT

@@ -11,7 +11,7 @@ their default. So an older and a newer release can read each other's documents.
 import dataclasses
 from collections.abc import Callable, Container, Mapping
 from functools import cache
-from typing import Any, NamedTuple, TypeVar, cast, get_type_hints
+from typing import Any, NamedTuple, cast, get_type_hints
 
 import msgspec
 
@@ -28,8 +28,6 @@ from dragoman_hookspecs import (
     Target,
 )
 from dragoman_hookspecs import Version as SemanticVersion
-
-T = TypeVar("T")
 
 
 class NotStorable(DragomanError):
@@ -48,7 +46,7 @@ def dump(value: Any, *, without: Container[str] = ()) -> bytes:
         raise NotStorable(f"{type(value).__name__} cannot be stored as JSON: {error}") from error
 
 
-def load(type_: type[T], document: bytes | JsonObject, **kept: Any) -> T:
+def load[T](type_: type[T], document: bytes | JsonObject, **kept: Any) -> T:
     """Decode a document, parsed or not. Raises ``Malformed``.
 
     ``kept`` are the fields that are stored outside the document. Their values are taken as they are.

@@ -9,7 +9,6 @@ A manager's *own* parameters are those that it adds. ``of_class`` and ``of_claim
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
-from typing import TypeVar
 
 from dragoman.model.claims import link_plugins, policy
 from dragoman.model.claims.claim import OpaqueConfig
@@ -26,8 +25,6 @@ from dragoman_hookspecs.descriptors import Schema
 from dragoman_kit import schema
 from dragoman_kit.parameter_rules import check_parameters, check_values
 from dragoman_kit.schema import close_keys
-
-T = TypeVar("T")
 
 COMMON_KEYS = frozenset(schema.keys(Parameters)) - {"own"}
 """The JSON names of the common parameters. The field ``own`` only holds a manager's own parameters."""
@@ -239,7 +236,7 @@ def _split(values: JsonObject, own: Schema | None) -> tuple[JsonObject, JsonObje
     return common, rest
 
 
-def _decode(class_: type[T], values: JsonObject, faults: list[Fault]) -> T | None:
+def _decode[T](class_: type[T], values: JsonObject, faults: list[Fault]) -> T | None:
     """Return the decoded values. If they are invalid, append the errors to ``faults`` and return None."""
     try:
         return schema.decode(class_, values)

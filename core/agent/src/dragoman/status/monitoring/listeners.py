@@ -8,7 +8,6 @@ agent's own pod (see ``probe``).
 import asyncio
 import socket
 from collections.abc import Callable
-from typing import TypeVar
 
 from loguru import logger
 
@@ -19,8 +18,6 @@ from dragoman.status import server
 from dragoman.status.monitoring import probe
 from dragoman.status.monitoring.metrics import AgentMetrics, Snapshot
 from dragoman_kit.reports import ReportedProblem
-
-T = TypeVar("T")
 
 _RETRY = 5.0
 """Seconds between attempts to bind a port that is taken."""
@@ -111,7 +108,7 @@ class Listeners:
         logger.info("metrics and probes are served at port {}", self.port)
         return listener
 
-    def _on_loop(self, function: Callable[[], T]) -> T:
+    def _on_loop[T](self, function: Callable[[], T]) -> T:
         """Call a function on the event loop from a server thread, and return its result."""
 
         async def call() -> T:
