@@ -31,7 +31,7 @@ from dragoman_kit.sysctl_rules import POD_SYSCTL
 WORKSPACE = Path(__file__).resolve().parents[1]
 TARGET = WORKSPACE / "deploy" / "chart" / "files" / "parameters.yaml"
 
-Check = tuple[str, str]
+type Check = tuple[str, str]
 """A CEL condition, in which ``@`` is the value, and a description of what it accepts."""
 
 

@@ -43,7 +43,7 @@ _QUESTIONS = ("When", "How often", "May already be true", "Never", "Raises")
 """The labelled paragraphs of a hook's docstring, such as ``When: …``."""
 HOOK_MODULES = {sys.modules[hook.spec.__module__] for hook in hooks.HOOKS.values()}
 """The modules of specifications, each of which has a page in ``docs/extend/hooks``."""
-Transitions = Mapping[Any, frozenset[Any]]
+type Transitions = Mapping[Any, frozenset[Any]]
 
 
 def main(arguments: Sequence[str] | None = None) -> int:

@@ -18,7 +18,7 @@ from dragoman_hookspecs import DragomanError
 from dragoman_testkit.sandbox import private
 from tests.bench.figures import Figure, write_table
 
-Part = Callable[..., Awaitable[list[Figure]]]
+type Part = Callable[..., Awaitable[list[Figure]]]
 
 PARTS = ("start", "idle", "prepare", "attach", "requests", "recovery", "busy", "unused", "work")
 

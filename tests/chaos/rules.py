@@ -9,7 +9,7 @@ from typing import Any
 
 from tests.chaos.kernel import DRIVER, WIRE, Link, Reading
 
-Object = dict[str, Any]
+type Object = dict[str, Any]
 
 NETWORK = ipaddress.ip_network("198.18.0.0/15")
 """All addresses of the workload's devices. Each may exist once on each network."""
@@ -60,7 +60,7 @@ class Grant:
     device: str
 
 
-Holdings = dict[tuple[str, str], set[Holder]]
+type Holdings = dict[tuple[str, str], set[Holder]]
 """The holders of each ``("device", name)`` and ``("address", address)``."""
 
 

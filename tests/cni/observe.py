@@ -8,8 +8,8 @@ from ipaddress import ip_address
 from pathlib import Path
 from typing import Any
 
-Facts = dict[str, str]
-_Pairs = Iterator[tuple[str, object]]
+type Facts = dict[str, str]
+type _Pairs = Iterator[tuple[str, object]]
 
 DESTINATIONS = ("8.8.8.8", "192.0.2.200", "198.51.100.200", "10.20.0.1", "2001:db8:f::1", "2001:db8:20::1")
 """Looked up from no address and from each of the pod's, to compare routing by its effect as well."""

@@ -6,7 +6,7 @@ from typing import Any
 
 from tests.differential.compare import Difference
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 _MANY_STEPS = 2_000_000
 

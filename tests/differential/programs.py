@@ -14,7 +14,7 @@ from typing import IO, Any
 from tests.differential import build
 from tests.differential.releases import DEFAULT
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 LIMIT = 10.0
 """Seconds for one world; upstream's own limit for one node is the same."""

@@ -5,7 +5,7 @@ from typing import Any
 
 from tests.differential import compare
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 
 def of(question: Json, answer: Json) -> list[str]:

@@ -12,7 +12,7 @@ from tests.differential.compare import Difference
 from tests.differential.programs import Program
 from tests.differential.releases import DEFAULT
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 # Upstream walks maps in random order; one that came out once in a hundred does not matter to anybody.
 _TRIES = 30

@@ -42,7 +42,7 @@ _HOOKS = (
 LIMITS = dict.fromkeys(_HOOKS, 300)
 """Hooks take as long as a busy machine has them take, and as long as a test holds them."""
 
-MakeTrial = Callable[..., Awaitable["Trial"]]
+type MakeTrial = Callable[..., Awaitable[Trial]]
 """Makes a node; ``nri`` and ``api`` are its NRI and API server, other keyword arguments are settings of the agent.
 
 With ``defaults=True``, the agent's settings and the kubelet's and the runtime's timeouts are those that users have.

@@ -43,7 +43,7 @@ from dragoman_hookspecs import (
 from dragoman_hookspecs.descriptors import Schema
 from tests.fakes.links import MemoryLinks
 
-World = tuple[str, str, str]
+type World = tuple[str, str, str]
 """A device in the managers' world: manager type, device name, share id or ""."""
 
 

@@ -10,8 +10,8 @@ from typing import Any
 from tests.e2e.trial import Trial
 from tests.faults import signals
 
-Read = Callable[[Trial], Awaitable[list[str]]]
-Script = Callable[[Any], AsyncGenerator[None]]
+type Read = Callable[[Trial], Awaitable[list[str]]]
+type Script = Callable[[Any], AsyncGenerator[None]]
 
 SIGNALS: Mapping[str, Read] = {
     "metric": signals.metrics,

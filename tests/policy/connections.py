@@ -11,7 +11,7 @@ from typing import Literal
 from tests.policy import packets
 from tests.policy.reference import Flow
 
-Side = Literal["client", "server"]
+type Side = Literal["client", "server"]
 _NOISE = 255
 
 

@@ -112,7 +112,7 @@ class Fact:
     interface: str = ""
 
 
-Explainer = Callable[[ExplainSubject], Iterable[Cause | Origin | Fact]]
+type Explainer = Callable[[ExplainSubject], Iterable[Cause | Origin | Fact]]
 """Returns what a plugin knows about one subject, the most important cause first."""
 
 
@@ -191,7 +191,7 @@ class NetworkSummary:
     """How many of them are free; None if no pool counts them."""
 
 
-StatusExplainer = Callable[[ExplainStatus], Iterable[NetworkSummary | Problem | Cause]]
+type StatusExplainer = Callable[[ExplainStatus], Iterable[NetworkSummary | Problem | Cause]]
 """Returns what a plugin knows about the cluster. A ``Cause`` is advice, and is shown as a note.
 
 A ``Problem`` makes ``status`` exit with 3. It is left out if an agent or the controller already reports a problem with

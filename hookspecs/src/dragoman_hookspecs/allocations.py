@@ -27,7 +27,7 @@ from dragoman_hookspecs.values import (
     one_of,
 )
 
-JsonObject = dict[str, Any]
+type JsonObject = dict[str, Any]
 """A JSON object of plain dicts, lists, strings, numbers, booleans and None, which the ledger can store."""
 
 SCOPES = one_of("global", "link", "host")
@@ -244,6 +244,7 @@ class InPlace:
     name: str = ""
 
 
+# Not a `type` alias, which `isinstance` does not accept.
 Target = Link | InPlace | None
 """What attach acts on; None if there is nothing to attach, as for a device node."""
 

@@ -100,7 +100,7 @@ class RegisterCommands:
     """Returns the descriptors of the device managers that are installed where the command runs."""
 
 
-CheckObjects = Callable[[Sequence[JsonObject]], Iterable[Iterable[Fault]]]
+type CheckObjects = Callable[[Sequence[JsonObject]], Iterable[Iterable[Fault]]]
 """Takes all objects of one kind, and returns the errors of each in the same order."""
 
 

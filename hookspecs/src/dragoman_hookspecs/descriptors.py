@@ -20,7 +20,7 @@ from dragoman_hookspecs.allocations import Allocation, HeldDevice, JsonObject, P
 from dragoman_hookspecs.errors import Fault
 from dragoman_hookspecs.naming import json_key
 
-Schema = type[Any]
+type Schema = type[Any]
 """A frozen dataclass that describes a JSON object: settings or parameters."""
 
 HOST_ONLY = MappingProxyType({"host_only": True})
@@ -254,4 +254,5 @@ class Commands(Descriptor):
     """Descriptor of a plugin that adds commands to the CLI, or checks to ``dragoman config check``."""
 
 
+# Not a `type` alias, which `isinstance` does not accept.
 Plugin = DeviceManager | LinkPlugin | AddressProvider | Writer | NodeService | Controller | Commands

@@ -20,7 +20,9 @@ class Version:
     text: str
 
 
-AttributeValue = bool | int | str | Version | tuple[bool, ...] | tuple[int, ...] | tuple[str, ...] | tuple[Version, ...]
+type AttributeValue = (
+    bool | int | str | Version | tuple[bool, ...] | tuple[int, ...] | tuple[str, ...] | tuple[Version, ...]
+)
 """One value of a device attribute. Tuples need the list attributes of Kubernetes 1.36 and must not be empty."""
 
 
@@ -33,7 +35,7 @@ class Match(enum.Enum):
     """The field cannot describe this device; a filter that uses it never matches."""
 
 
-FilterValue = str | frozenset[str] | Match
+type FilterValue = str | frozenset[str] | Match
 """One value, several of which any may match, or a fixed result."""
 
 

@@ -410,6 +410,7 @@ DURATION = Format(
 """The normal form is a number of seconds."""
 
 
+# Not `type` aliases, so that `Annotated[Seconds, check]` is one flat annotation, whose metadata pydantic reads in order.
 MacAddress = Annotated[str, MAC]
 LinkAddress = Annotated[str, LINK_ADDRESS]
 Guid = Annotated[str, GUID]

@@ -11,7 +11,7 @@ from click.testing import CliRunner, Result
 from dragoman_explain.command import command
 from dragoman_hookspecs import Connect, DragomanError
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 DRIVER = "dra.example.com"
 GROUP = "resource.k8s.io/v1"
@@ -107,7 +107,7 @@ def run(*arguments: str | Path, connect: Connect = nowhere, explainers=(), manag
     )
 
 
-Explain = Callable[..., Json]
+type Explain = Callable[..., Json]
 
 
 def explained(folder: Path, subject: str, *objects: Json, options: Sequence[str] = ()) -> tuple[Json, int]:

@@ -10,7 +10,7 @@ from tests.bench.growth.programs import Sandbox, wait_until
 DRIVER = "net.dragoman.dev"
 DRA = "resource.k8s.io/v1"
 PODS_PER_NODE = 4
-Seed = Mapping[str, list[dict]]
+type Seed = Mapping[str, list[dict]]
 """The objects of a sandbox with one running pod, by kind. Dumps are copies of them."""
 
 

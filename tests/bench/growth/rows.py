@@ -11,7 +11,7 @@ from tests.bench import process
 from tests.bench.growth import inputs
 from tests.bench.growth.programs import Cost, controller, measure, sandbox, with_cluster
 
-Program = Callable[[Path, Path, Path], Mapping[str, Cost]]
+type Program = Callable[[Path, Path, Path], Mapping[str, Cost]]
 """Takes the program ``dragoman``, the input and a file for the output. Returns its costs, by the name of each part."""
 
 

@@ -11,9 +11,9 @@ from pathlib import Path
 
 from tests.bench.figures import Figure, write_table
 
-Figures = dict[str, float]
+type Figures = dict[str, float]
 """Values by their unit."""
-Record = Callable[[str, Figures], None]
+type Record = Callable[[str, Figures], None]
 """Takes the name of a step, and its figures."""
 
 CPU, PEAK, RECEIVED = "s of CPU", "MB at the peak", "kB received"

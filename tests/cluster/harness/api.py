@@ -15,7 +15,7 @@ from tests.cluster.harness.machines.spaces import Spaces
 from tests.cluster.harness.nodes import files
 from tests.cluster.harness.waiting import until
 
-Object = dict[str, Any]
+type Object = dict[str, Any]
 
 _DRA, _RBAC = "apis/resource.k8s.io/v1", "apis/rbac.authorization.k8s.io/v1"
 _CRD = "CustomResourceDefinition"

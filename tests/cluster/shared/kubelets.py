@@ -23,7 +23,7 @@ from tests.cluster.shared.wire import slice_of
 VERSIONS = ("v1.DRAPlugin",)
 _SERVICE = "pluginregistration.Registration"
 
-Handlers = dict[str, "grpc.RpcMethodHandler[Any, Any]"]
+type Handlers = dict[str, grpc.RpcMethodHandler[Any, Any]]
 """Methods of a service by name."""
 
 

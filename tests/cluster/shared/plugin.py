@@ -15,7 +15,7 @@ from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, MuxReader, frames
 from dragoman.nri.plugin import RUNTIME_SERVICE
 from dragoman.nri.ttrpc import Answer, Call, CallError, Code
 
-Reply = Callable[[Any], bytes | CallError | None]
+type Reply = Callable[[Any], bytes | CallError | None]
 """Takes a request and gives the answer's payload, an error, or None: no answer at all."""
 
 REQUESTS: dict[str, Any] = {

@@ -24,7 +24,7 @@ REQUEST = "net"
 _AGAIN = 0.3
 """Seconds after which the stand-in's pods try again."""
 
-Containers = Sequence[tuple[str, Sequence[tuple[ClaimRef, str]]]]
+type Containers = Sequence[tuple[str, Sequence[tuple[ClaimRef, str]]]]
 """Name of each container, and its claims, each with a request or "" for all."""
 
 

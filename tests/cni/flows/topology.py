@@ -82,7 +82,7 @@ LEASE = Offer(routes=(("10.21.0.0/16", "192.0.2.254"), ("0.0.0.0/0", "192.0.2.1"
 _GATEWAYS = {4: "10.244.1.1", 6: "fe80::1"}
 _ETH0 = {4: "10.244.1.2/24", 6: "fd00:244:0:1::2/64"}
 
-Machines = dict[str, netns.Pod]
+type Machines = dict[str, netns.Pod]
 
 
 def ip(namespace: netns.Pod, *commands: str) -> str:

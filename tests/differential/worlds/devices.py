@@ -5,7 +5,7 @@ from typing import Any
 
 from tests.differential.worlds.dice import Dice
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 FOREIGN = "shared.example.com"
 VERSIONS = ["1.0.0", "1.2.0", "1.10.0", "2.0.0-rc.1", "2.0.0", "1.0.0+build"]

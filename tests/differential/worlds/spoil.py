@@ -6,7 +6,7 @@ from typing import Any
 from tests.differential.worlds.devices import Json
 from tests.differential.worlds.dice import Dice
 
-Path = tuple[str | int, ...]
+type Path = tuple[str | int, ...]
 
 _TEXTS = [
     *("", "a", "A", "a.b", "a_b", "-a", "a-", "a/b", "a/b/c", "/a", "a//", "Dra.Example.com", "x.io/a", "x.io/A-b"),

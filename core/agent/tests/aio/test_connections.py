@@ -10,7 +10,7 @@ import pytest
 
 from dragoman.aio.connections import ServerConnections, stop_listening
 
-Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
+type Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 async def never(reader: asyncio.StreamReader, _writer: asyncio.StreamWriter) -> None:

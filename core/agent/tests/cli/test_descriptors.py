@@ -12,7 +12,7 @@ from dragoman.cli import command_plugins, descriptors
 from dragoman.settings.installed import Installed, section_schemas
 from dragoman_check._check.files import check_paths
 
-Install = Callable[..., list[EntryPoint]]
+type Install = Callable[..., list[EntryPoint]]
 
 MANAGER = """
 from dataclasses import dataclass

@@ -10,7 +10,7 @@ import pytest
 from dragoman.control.server import Call, ControlServer, Handler
 from dragoman.model.errors import Refused
 
-Serve = Callable[..., Awaitable[ControlServer]]
+type Serve = Callable[..., Awaitable[ControlServer]]
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from dragoman.model.errors import Unavailable
 from dragoman.upgrade import forwarding
 from dragoman.upgrade.forwarding import ActiveAgent
 
-Serve = Callable[..., Awaitable[ControlServer]]
+type Serve = Callable[..., Awaitable[ControlServer]]
 
 CLAIMS = [ClaimRef(uid=f"u{n}", namespace="default", name=f"c{n}") for n in range(2)]
 ANSWERS = {

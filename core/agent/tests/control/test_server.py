@@ -15,7 +15,7 @@ from dragoman.control import messages, sockets
 from dragoman.control.client import AgentUnreachable, Connection, call, call_now
 from dragoman.control.server import Call, ControlServer
 
-Serve = Callable[..., Awaitable[ControlServer]]
+type Serve = Callable[..., Awaitable[ControlServer]]
 
 
 async def raw(path: Path, data: bytes) -> list[dict[str, Any]]:

@@ -19,7 +19,7 @@ from dragoman_kit.netlink import Entry, LinkInfo, Netlink
 from .card import TARGETS
 from .world import DRIVER, NIC, TABLES, World, inside
 
-Picture = Mapping[str, Any]
+type Picture = Mapping[str, Any]
 
 _ALL = 0
 _KERNEL_PROTO = 2

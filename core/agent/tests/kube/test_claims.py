@@ -12,7 +12,7 @@ from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.fakes.clock import VirtualClock
 
-Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
+type Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
 SHARE = "3f0c6a1e-52d4-4c55-9c1f-0c8b7f9c2f10"
 CHOICES = [{"name": "first", "deviceClassName": "vf"}, {"name": "sub", "deviceClassName": "macvlan"}]
 REQUESTS = [{"name": "r", "firstAvailable": CHOICES}, {"name": "g", "exactly": {"deviceClassName": "gpu"}}]

@@ -10,7 +10,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.fakes.clock import VirtualClock
 
-Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
+type Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
 POD = Subject(kind="Pod", namespace="ns", name="p", uid="u1")
 CLAIM = Subject(kind="ResourceClaim", namespace="ns", name="c", uid="u2")
 

@@ -16,7 +16,7 @@ from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.fakes.clock import VirtualClock
 from tests.objects import workloads
 
-Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
+type Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
 NODE = "n1"
 
 

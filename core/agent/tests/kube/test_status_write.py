@@ -16,7 +16,7 @@ from tests.fakes.clock import VirtualClock
 
 from .statusclaims import DRIVER, OTHER, SHARE, device, entries, make_claim, mine, result, sent, since
 
-Make = Callable[[TransitionTimes | None], StatusWriter]
+type Make = Callable[[TransitionTimes | None], StatusWriter]
 
 
 @pytest.fixture

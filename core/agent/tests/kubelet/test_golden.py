@@ -34,7 +34,7 @@ VERSIONS = (
 )
 """What each of the recorded registrations offered."""
 
-Recorded = Sequence[tuple[str, bytes]]
+type Recorded = Sequence[tuple[str, bytes]]
 
 
 def connections(name: str) -> list[Recorded]:

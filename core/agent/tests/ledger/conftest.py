@@ -10,8 +10,8 @@ from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import ClaimRef, Consumer
 from dragoman_hookspecs import Device
 
-NewAllocation = Callable[..., AllocationRow]
-NewAttachment = Callable[..., AttachmentRow]
+type NewAllocation = Callable[..., AllocationRow]
+type NewAttachment = Callable[..., AttachmentRow]
 
 
 @pytest.fixture

@@ -16,8 +16,8 @@ from dragoman.model.allocations.codec import Malformed
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman_hookspecs import DragomanError
 
-NewAllocation = Callable[..., AllocationRow]
-NewAttachment = Callable[..., AttachmentRow]
+type NewAllocation = Callable[..., AllocationRow]
+type NewAttachment = Callable[..., AttachmentRow]
 
 COLUMNS = st.lists(st.text("ab-0", max_size=3), min_size=2, max_size=2)
 

@@ -162,7 +162,7 @@ attachment_rows = full(
     failure=words,
 )
 
-NewAllocation = Callable[..., AllocationRow]
+type NewAllocation = Callable[..., AllocationRow]
 
 
 def typed(value: Any) -> Any:

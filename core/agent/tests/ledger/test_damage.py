@@ -11,8 +11,8 @@ import pytest
 from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 
-NewAllocation = Callable[..., AllocationRow]
-NewAttachment = Callable[..., AttachmentRow]
+type NewAllocation = Callable[..., AllocationRow]
+type NewAttachment = Callable[..., AttachmentRow]
 CLAIMS = [f"c{n}" for n in range(40)]
 
 

@@ -16,7 +16,7 @@ from dragoman.ledger.lock import NodeLock
 pytestmark = pytest.mark.variation
 
 SCRIPT = Path(__file__).with_name("agent_process.py")
-Start = Callable[[str], "subprocess.Popen[str]"]
+type Start = Callable[[str], subprocess.Popen[str]]
 
 
 class WallClock:

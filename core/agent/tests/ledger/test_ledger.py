@@ -25,9 +25,9 @@ from dragoman.model.allocations.states import (
 from dragoman.model.claims.claim import Consumer
 from dragoman_hookspecs import Prepared
 
-NewAllocation = Callable[..., AllocationRow]
-NewAttachment = Callable[..., AttachmentRow]
-Open = Callable[..., Ledger]
+type NewAllocation = Callable[..., AllocationRow]
+type NewAttachment = Callable[..., AttachmentRow]
+type Open = Callable[..., Ledger]
 
 PREPARING, PREPARED, FREEING = AllocationState
 ATTACHING, ATTACHED, DETACHING = AttachmentState

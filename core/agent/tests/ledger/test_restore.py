@@ -13,8 +13,8 @@ from dragoman.model.allocations.codec import NotStorable
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState, AttachmentState, IllegalTransition
 
-NewAllocation = Callable[..., AllocationRow]
-NewAttachment = Callable[..., AttachmentRow]
+type NewAllocation = Callable[..., AllocationRow]
+type NewAttachment = Callable[..., AttachmentRow]
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ from dragoman.ledger.schema import Version
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.allocations.states import AllocationState
 
-NewAllocation = Callable[..., AllocationRow]
+type NewAllocation = Callable[..., AllocationRow]
 NEWEST = max(schema.STEPS)
 NEXT_MINOR = Version(NEWEST.major, NEWEST.minor + 1)
 

@@ -14,7 +14,7 @@ mantissa of 64 bits, or *wide*, as a decimal of any size. The *format* (``style`
 
 from collections.abc import Callable
 from functools import lru_cache
-from typing import Final, Self, TypeAlias
+from typing import Final, Self
 
 from dragoman_allocator import amounts, quantity
 from dragoman_allocator.features import Features
@@ -32,7 +32,7 @@ from dragoman_allocator.quantity import (
     _written,
 )
 
-Parser: TypeAlias = Callable[[str | float | Quantity | None], Quantity]
+type Parser = Callable[[str | float | Quantity | None], Quantity]
 
 _NANO: Final = -9
 """The exponent of the smallest amount, 1n."""

@@ -12,7 +12,7 @@ API. A parameter ``kind`` is the Python type to decode into, and not the object'
 import re
 from collections.abc import Callable, Mapping
 from functools import cache
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import msgspec
 
@@ -24,7 +24,7 @@ from dragoman_allocator.objects import PoolStatusRequest, Struct
 from dragoman_allocator.objects.meta import JsonObject
 from dragoman_allocator.quantity import BareNumber, Quantity
 
-Json: TypeAlias = bytes | bytearray | memoryview | str
+type Json = bytes | bytearray | memoryview | str
 """JSON text."""
 
 

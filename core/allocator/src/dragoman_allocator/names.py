@@ -31,7 +31,7 @@ _KEY_RULE: Final = (
     "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character"
 )
 
-Complaints = tuple[str, ...]
+type Complaints = tuple[str, ...]
 """The messages of the rules that a name breaks."""
 
 

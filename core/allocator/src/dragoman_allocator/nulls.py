@@ -6,11 +6,11 @@ each type, a function that does so is built once from the type's annotations.
 
 from collections.abc import Callable, Mapping
 from functools import cache, partial
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from msgspec import inspect
 
-Mend: TypeAlias = Callable[[Any], Any]
+type Mend = Callable[[Any], Any]
 """A function that returns a plain JSON value with its nulls replaced."""
 
 _ZEROS: Final[Mapping[type[inspect.Type], Any]] = {

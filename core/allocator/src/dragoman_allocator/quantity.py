@@ -11,7 +11,7 @@ An amount is ``mantissa * 10**exponent``. Its *format* (``style``) only decides 
 
 import re
 from functools import lru_cache
-from typing import Final, Literal, Self, TypeAlias
+from typing import Final, Literal, Self
 
 from dragoman_allocator import amounts
 from dragoman_allocator.amounts import InvalidQuantity
@@ -28,7 +28,7 @@ __all__ = [
     "parse_text",
 ]
 
-Format: TypeAlias = Literal["BinarySI", "DecimalSI", "DecimalExponent"]
+type Format = Literal["BinarySI", "DecimalSI", "DecimalExponent"]
 BINARY: Final[Format] = "BinarySI"
 DECIMAL: Final[Format] = "DecimalSI"
 EXPONENT: Final[Format] = "DecimalExponent"

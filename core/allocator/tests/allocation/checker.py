@@ -7,7 +7,7 @@ from typing import Any
 
 from .clusters import Json
 
-Key = tuple[str, str, str]
+type Key = tuple[str, str, str]
 
 
 def faults(

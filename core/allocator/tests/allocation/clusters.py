@@ -10,7 +10,7 @@ from dragoman_allocator.decode import decode
 from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceClass, DeviceResult, DeviceTaintRule, Node, ResourceClaim, ResourceSlice
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 DRIVER = "driver-a"
 N1: Json = {"metadata": {"name": "n1", "labels": {"region": "east", "zone": "z1"}}}

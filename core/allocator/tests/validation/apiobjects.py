@@ -5,7 +5,7 @@ from typing import Any
 from dragoman_allocator.features import Features
 from dragoman_allocator.validation import check
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 ALL = Features.of("all")
 DRIVER = "dra.example.com"

@@ -40,7 +40,7 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The types of managers that have settings, but no plugin."""
 
 
-OptionalFacts = Facts | msgspec.UnsetType
+type OptionalFacts = Facts | msgspec.UnsetType
 NO_FACTS: Final = msgspec.UNSET
 """Stands for missing facts. It is false, and left out of JSON."""
 

@@ -22,7 +22,7 @@ from dragoman_kit.sysctl_rules import check_pod_sysctl, check_sysctl
 
 __all__ = ["MAX_ADDRESSES", "MAX_ENTRIES", "MAX_RATE", "MIN_RATE", "check_parameters", "check_values"]
 
-_Findings = Iterator[tuple[str, str | None]]
+type _Findings = Iterator[tuple[str, str | None]]
 """Pairs of a parameter's path and its error message, which is None if the value passed."""
 
 MAX_ADDRESSES = 16

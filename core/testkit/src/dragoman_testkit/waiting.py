@@ -8,7 +8,7 @@ from typing import Any
 
 __all__ = ["Condition", "eventually", "until"]
 
-Condition = Callable[[], object | Awaitable[object]]
+type Condition = Callable[[], object | Awaitable[object]]
 """A function or coroutine function whose result is true once the state is reached."""
 
 

@@ -21,7 +21,7 @@ _ANNOTATIONS = ("projectcalico.org/IPv4Address", "projectcalico.org/IPv6Address"
 _SETTINGS = {4: ("IP_AUTODETECTION_METHOD", "V4"), 6: ("IP6_AUTODETECTION_METHOD", "V6")}
 """For each IP version: calico-node's variable, and how the name of the operator's field ends."""
 
-_Ip = IPv4Address | IPv6Address
+type _Ip = IPv4Address | IPv6Address
 
 
 class CalicoCheck:

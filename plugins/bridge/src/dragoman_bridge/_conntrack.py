@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from dragoman_kit.netlink import Rtnl, nfnetlink
 
-Address = IPv4Address | IPv6Address
+type Address = IPv4Address | IPv6Address
 
 _GET = 0x101  # IPCTNL_MSG_CT_GET, in the subsystem ctnetlink
 _ORIGINAL, _REPLY, _STATUS, _STATUS_MASK = 1, 2, 3, 26  # the attribute types of an entry

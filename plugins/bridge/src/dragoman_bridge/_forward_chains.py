@@ -22,9 +22,9 @@ _ONWARD = frozenset({"accept", "jump", "goto"})
 _NO_CONDITION = _ONWARD | {"counter", "log", "xt_comment"}
 """The expressions that do not restrict which packets a rule matches."""
 
-_Steps = Sequence[Expression]
+type _Steps = Sequence[Expression]
 """The expressions of one rule: its conditions, and at the end its verdict."""
-_RulesByChain = Mapping[str, Sequence[Rule]]
+type _RulesByChain = Mapping[str, Sequence[Rule]]
 
 
 class Chain(NamedTuple):

@@ -10,7 +10,7 @@ from ipaddress import IPv4Interface, IPv4Network, IPv6Interface, IPv6Network, ip
 from dragoman_kit.host import node_endpoints
 from dragoman_kit.netlink import Entry, Netlink, gateway_of
 
-Interface = IPv4Interface | IPv6Interface
+type Interface = IPv4Interface | IPv6Interface
 
 _MAIN_TABLE = 254
 _PRIVATE_RANGES = (ip_network("172.16.0.0/12"), ip_network("192.168.0.0/16"))

@@ -34,7 +34,7 @@ from dragoman_connectivity._places import Direction, Site
 from dragoman_connectivity._words import listed, percent
 from dragoman_hookspecs import DragomanError
 
-DeniedBy = Callable[[Path, str], Sequence[str]]
+type DeniedBy = Callable[[Path, str], Sequence[str]]
 """Returns the policies that deny a protocol on a path. Raises ``DragomanError`` if that cannot be found out."""
 
 _PARENTS_MAC: Final = frozenset({"ipvlan", "vlan"})

@@ -34,7 +34,7 @@ _MAX_SPAN: Final = 1000
 _GATEWAY: Final = ""
 """The title of the gateways' column, which no node or group can have."""
 
-_Cells = Mapping[tuple[str, str], Sequence[Path]]
+type _Cells = Mapping[tuple[str, str], Sequence[Path]]
 """The paths of each cell, by the titles of its row and its column."""
 
 

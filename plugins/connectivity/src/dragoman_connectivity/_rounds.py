@@ -15,7 +15,7 @@ from dragoman_connectivity import _plan
 from dragoman_connectivity._messages import UDP, Count, Reply, Result, Target
 from dragoman_connectivity._model import Node, Path, grouped
 
-Ask = Callable[[Mapping[str, Sequence[Target]]], Mapping[str, Reply]]
+type Ask = Callable[[Mapping[str, Sequence[Target]]], Mapping[str, Reply]]
 """Has nodes measure their targets. A node whose probe has failed is missing from the answer."""
 
 FOLLOW_UPS: Final = 3

@@ -18,7 +18,7 @@ from dragoman_hookspecs import JsonObject, merge_parameters, values
 from dragoman_kit.claims import ReportedDevice, reported_devices
 from dragoman_kit.networks import network_of
 
-Address = ipaddress.IPv4Address | ipaddress.IPv6Address
+type Address = ipaddress.IPv4Address | ipaddress.IPv6Address
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -17,7 +17,7 @@ VERSIONS = ("v1beta1", "v1alpha1")
 
 SUFFIX = "-metadata.json"
 
-Attribute = Mapping[str, Any]
+type Attribute = Mapping[str, Any]
 """One value: an object with exactly one of int, bool, string, version, ints, bools, strings, versions."""
 
 

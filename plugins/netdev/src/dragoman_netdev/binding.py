@@ -25,7 +25,7 @@ GROUP = "vfioGroup"
 MAC = "permanentMac"
 """The key of the prepared state under vfio that has the NIC's permanent MAC."""
 
-Write = Callable[[Path, str], object]
+type Write = Callable[[Path, str], object]
 """Writes a file in sysfs."""
 
 _LINK_SECONDS = 10.0

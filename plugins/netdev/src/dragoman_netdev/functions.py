@@ -20,7 +20,7 @@ from dragoman_netdev.settings import by_entry, fitting, giving_rdma, with_entry
 _NETWORK_CLASS = "0x02"
 """How the PCI class code of a network controller begins."""
 
-_Describe = Callable[[Path, Sequence[Selector], pci.PciDevice], Device | None]
+type _Describe = Callable[[Path, Sequence[Selector], pci.PciDevice], Device | None]
 
 
 def device_name(address: str) -> str:

@@ -8,7 +8,7 @@ from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_add
 
 from dragoman_kit.netlink import Entry, Netlink, nlattr
 
-Ip = IPv4Address | IPv6Address
+type Ip = IPv4Address | IPv6Address
 
 # rtnetlink.h
 _ALL_TABLES, _UNICAST = 0, 1

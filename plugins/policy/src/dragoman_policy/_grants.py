@@ -56,7 +56,7 @@ class Grant:
         return Member(address, port if self.peers.port else 0) in members(self.peers)
 
 
-Grants = Mapping[Direction, Sequence[Grant]]
+type Grants = Mapping[Direction, Sequence[Grant]]
 """The grants of a link. It has a key only for the directions in which the link is isolated."""
 
 

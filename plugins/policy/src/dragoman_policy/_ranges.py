@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Final, NamedTuple
 
-Span = tuple[int, int]
+type Span = tuple[int, int]
 """The first and the last of some consecutive addresses or ports."""
 
 PORT_TYPE: Final = "inet_service"

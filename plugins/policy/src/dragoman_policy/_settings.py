@@ -5,7 +5,7 @@ from typing import Literal
 
 from dragoman_hookspecs import HOST_ONLY
 
-KernelOption = Literal[
+type KernelOption = Literal[
     "NFT_FIB_INET", "NF_TABLES_ARP", "NF_CONNTRACK_LABELS", "NFT_OBJREF", "NF_CT_NETLINK", "INET_DIAG", "INET_UDP_DIAG"
 ]
 """The kernel options without which policies are still enforced."""

@@ -26,7 +26,7 @@ from dragoman_policy._devices import Device, Wire
 from dragoman_policy._peers import Answer, Member, PodQuery
 from dragoman_policy._pods import PodInfo
 
-_Term = tuple[str, ...]
+type _Term = tuple[str, ...]
 """A fact about an endpoint that a query can require, such as ``("label", "app", "db")``."""
 
 

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import Final, TypeAlias
+from typing import Final
 
 from prometheus_client import Metric, generate_latest
 
 from dragoman_allocator.objects import PoolStatus
 from dragoman_allocator.quantity import parse
 
-_Sample: TypeAlias = tuple[str, Mapping[str, str], float]
+type _Sample = tuple[str, Mapping[str, str], float]
 """A metric's name, its labels and its value."""
 
 _HELP: Final = {

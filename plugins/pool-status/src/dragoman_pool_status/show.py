@@ -11,7 +11,7 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 import msgspec
 
@@ -31,7 +31,7 @@ from dragoman_pool_status import live, manifests
 from dragoman_pool_status._usable_shares import usable_shares
 from dragoman_pool_status.objects import Objects
 
-Evictions: TypeAlias = Mapping[tuple[str, str, str, str], Cause]
+type Evictions = Mapping[tuple[str, str, str, str], Cause]
 """The taint that evicts first, by claim (``namespace/name``), driver, pool and device."""
 
 

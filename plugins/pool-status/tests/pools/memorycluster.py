@@ -8,7 +8,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from dragoman_hookspecs import ApiRefused
 
-Body = dict[str, Any]
+type Body = dict[str, Any]
 
 
 class MemoryCluster:

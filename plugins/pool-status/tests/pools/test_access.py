@@ -20,7 +20,7 @@ FILE = Path(__file__).resolve().parents[4] / "deploy" / "manifests" / "controlle
 OBJECTS: dict[str, dict[str, Any]] = {each["kind"]: each for each in yaml.safe_load_all(FILE.read_text("utf-8"))}
 NOW = "2026-03-01T10:00:00Z"
 EARLIER = "2026-03-01T08:00:00Z"
-Right = tuple[str, str, str]
+type Right = tuple[str, str, str]
 """API group, resource with its subresource, verb."""
 
 

@@ -26,7 +26,7 @@ from tests.cluster.harness.tools import Failed
 if TYPE_CHECKING:
     from tests.cluster.harness.nodes.node import Node
 
-Command = Sequence[str | Path]
+type Command = Sequence[str | Path]
 
 
 class PrimaryCni(ABC):

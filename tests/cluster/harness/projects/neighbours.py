@@ -182,7 +182,7 @@ class KubeVirt(Controller):
         return True
 
 
-Mutation = Callable[[Api, Object], Object]
+type Mutation = Callable[[Api, Object], Object]
 """Returns the changed parts of a pod, by their JSON pointers."""
 
 

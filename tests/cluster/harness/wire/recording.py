@@ -14,7 +14,7 @@ THEIRS, OURS = ">", "<"
 """Who sent a frame: the kubelet or runtime, or the agent."""
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 
-Split = Callable[[bytes], int]
+type Split = Callable[[bytes], int]
 """Gives the length of the first frame of some bytes, 0 where it is not there as a whole."""
 
 

@@ -9,7 +9,7 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 
-Work = Callable[[], Coroutine[Any, Any, None]]
+type Work = Callable[[], Coroutine[Any, Any, None]]
 
 
 async def cancel_and_wait(*tasks: asyncio.Future[Any]) -> None:

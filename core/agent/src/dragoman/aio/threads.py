@@ -12,7 +12,7 @@ from functools import partial
 from queue import SimpleQueue
 from typing import Any
 
-_Job = tuple[Callable[[], Any], "asyncio.Future[Any]"]
+type _Job = tuple[Callable[[], Any], asyncio.Future[Any]]
 _SIGNAL_CHECK_SECONDS = 0.2
 START_RETRY = 0.2
 """Seconds between two attempts to start a thread."""

@@ -43,7 +43,7 @@ from dragoman_hookspecs import (
 _SHARED_GROUP = "config"
 """The group of the program to which plugins can add commands."""
 
-Collect = Callable[[Cluster, str], Sequence[JsonObject]]
+type Collect = Callable[[Cluster, str], Sequence[JsonObject]]
 """A plugin's function that returns the objects for one file of the support bundle."""
 
 
@@ -110,7 +110,7 @@ class SourceKind:
     generator: ObjectGenerator
 
 
-PluginCheck = (
+type PluginCheck = (
     KindCheck | ReferenceFinder | SettingsReader | AddressPreview | StaticAddressCheck | NoteSource | SourceKind
 )
 

@@ -23,7 +23,7 @@ from dragoman_kit.commands import kinds
 from dragoman_kit.commands import options as kit_options
 from dragoman_kit.commands.reader import CompactReader
 
-_Command = Callable[..., Any]
+type _Command = Callable[..., Any]
 _DEFAULT = "[default: the node if an agent ran here]"
 
 

@@ -48,7 +48,7 @@ class Call:
     peer: Peer
 
 
-Handler = Callable[[Call], Awaitable[object]]
+type Handler = Callable[[Call], Awaitable[object]]
 """Handles one method and returns JSON or dataclasses. It runs to completion even if the peer disconnects."""
 
 

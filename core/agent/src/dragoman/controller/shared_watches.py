@@ -21,7 +21,7 @@ import zlib
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from concurrent.futures import Future
 from dataclasses import dataclass, field
-from typing import Any, Final, NamedTuple, TypeAlias
+from typing import Any, Final, NamedTuple
 
 import msgspec
 
@@ -57,7 +57,7 @@ class _Packed(NamedTuple):
         return msgspec.json.decode(zlib.decompressobj(zdict=self.dictionary).decompress(self.data), type=dict[str, Any])
 
 
-_Inbox: TypeAlias = queue.SimpleQueue[tuple[str, _Packed] | Future[None]]
+type _Inbox = queue.SimpleQueue[tuple[str, _Packed] | Future[None]]
 """A subscriber's events. If the watch ends, its future follows them, so that the subscriber can raise its error."""
 
 

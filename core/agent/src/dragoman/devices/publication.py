@@ -93,7 +93,7 @@ class _CachedDecision(NamedTuple):
     warnings: Sequence[SliceWarning]
 
 
-DecisionCache = dict[str, _CachedDecision]
+type DecisionCache = dict[str, _CachedDecision]
 """The last decision for each device, by its name."""
 
 

@@ -29,7 +29,7 @@ from dragoman.plugins.hooks import Hooks, PluginError
 from dragoman_hookspecs import DragomanError, Inventory, LinkSource
 from dragoman_kit.reports import ReportedProblem
 
-Adjust = Callable[[Mapping[str, Inventory], Sequence[AllocationRow], Topology | None], Mapping[str, Inventory]]
+type Adjust = Callable[[Mapping[str, Inventory], Sequence[AllocationRow], Topology | None], Mapping[str, Inventory]]
 """Changes the managers' lists before they are merged. It is called often."""
 
 _RESCAN_TIMEOUT, _RESCAN_POLL = 10.0, 0.05

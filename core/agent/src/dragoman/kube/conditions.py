@@ -13,7 +13,7 @@ from typing import Any
 _CLAIMS = 1024
 """Size of the LRU cache. An evicted claim costs one read at its next write."""
 
-EntryKey = tuple[str, str, str, str]
+type EntryKey = tuple[str, str, str, str]
 """Driver, pool, device and share id ("" for none)."""
 
 

@@ -29,7 +29,7 @@ _NODES: Final = "/api/v1/nodes"
 _API_ENDPOINTS: Final = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes"
 _RESOLVE_SECONDS: Final = 5.0
 
-Endpoints = tuple[tuple[str, int], ...]
+type Endpoints = tuple[tuple[str, int], ...]
 """IP addresses, each with a TCP port."""
 
 

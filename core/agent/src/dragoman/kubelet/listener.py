@@ -23,7 +23,7 @@ POLL_SECONDS: Final = 1.0
 KEPT_SERVERS: Final = 4
 """How many servers may exist at once: the current one, and earlier ones that may still have connections."""
 
-Inode = tuple[int, int]
+type Inode = tuple[int, int]
 """The device and inode numbers, which identify a file."""
 
 

@@ -26,7 +26,7 @@ DRAIN_SECONDS: Final = 10.0
 REPLY_SECONDS: Final = 1.0
 """Grace period for responses in flight when the DRA server stops."""
 
-MoreServices = Callable[[asyncio.Event], Mapping[str, Handler]]
+type MoreServices = Callable[[asyncio.Event], Mapping[str, Handler]]
 """Creates further services for the DRA socket, by name. Their streams must end when the event is set."""
 
 

@@ -4,17 +4,17 @@ This replaces generated gRPC code, which would tie the agent to one version of g
 """
 
 from collections.abc import Callable, Mapping
-from typing import Any, TypeAlias
+from typing import Any
 
 import grpc
 from google.protobuf.descriptor import FileDescriptor, MethodDescriptor
 from google.protobuf.message import Message
 from google.protobuf.message_factory import GetMessageClass
 
-Method = Callable[[Any, Any], Any]
+type Method = Callable[[Any, Any], Any]
 """Takes the request message and the gRPC context; a coroutine function, or an async generator for a stream."""
 
-Handler: TypeAlias = "grpc.GenericRpcHandler[Any, Any]"
+type Handler = grpc.GenericRpcHandler[Any, Any]
 
 
 def service(file: FileDescriptor, name: str, methods: Mapping[str, Method]) -> Handler:

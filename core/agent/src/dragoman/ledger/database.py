@@ -15,7 +15,7 @@ from dragoman.ledger import probe
 from dragoman.ledger.errors import LedgerDamaged, LedgerError
 from dragoman.ledger.reserve import Reserve
 
-CommitHook = Callable[[str], None]
+type CommitHook = Callable[[str], None]
 """Called with ``before <label>`` and ``after <label>`` around every commit. The crash test ends the process there."""
 
 _PRIMARY_CODE = 0xFF

@@ -15,7 +15,7 @@ from dragoman_kit.host import identity
 from dragoman_kit.netlink import parse_link
 from dragoman_kit.netlink._subscription import LINKS, REMOVED_LINKS, Subscription
 
-Removed = Callable[[Callable[[str], bool]], None]
+type Removed = Callable[[Callable[[str], bool]], None]
 """A callback. Its argument is a function that takes a ``Link.identity`` and returns whether that link may be gone."""
 
 POLL_INTERVAL = 3.0

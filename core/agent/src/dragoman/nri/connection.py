@@ -16,7 +16,7 @@ from dragoman.nri import ttrpc
 from dragoman.nri.mux import MuxReader, frames
 from dragoman.nri.ttrpc import Call, CallError, Code
 
-Handler = Callable[[Call], Awaitable[bytes]]
+type Handler = Callable[[Call], Awaitable[bytes]]
 """Returns a call's response payload, or raises ``CallError``. Calls run concurrently and start in arrival order."""
 
 

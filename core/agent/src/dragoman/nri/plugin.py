@@ -45,7 +45,7 @@ two locks in opposite orders (containerd/containerd#13733).
 PROBE_TIMEOUT = 10.0
 """Probe timeout in seconds. A runtime calls its plugins one at a time and allows each 2 s."""
 
-_Identity = tuple[int, int, int]
+type _Identity = tuple[int, int, int]
 """Device, inode and ctime. Inode numbers alone are reused."""
 
 

@@ -68,7 +68,7 @@ _RUNTIME_LABELS = frozenset(
 """What the kubelet and the runtimes add to a pod's labels."""
 _CONFIG_SOURCE = "kubernetes.io/config.source"
 """The annotation in which the kubelet notes where it has a pod from: ``api``, ``file`` or ``http``."""
-_Serve = Callable[[Sandbox, float], Awaitable[None]]
+type _Serve = Callable[[Sandbox, float], Awaitable[None]]
 
 
 def sandbox_of(pod: pb.PodSandbox) -> Sandbox:

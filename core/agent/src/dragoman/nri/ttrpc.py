@@ -64,7 +64,7 @@ class Step(enum.Enum):
     ABANDON = "abandon"
 
 
-Table = Mapping[tuple[State, Step], State]
+type Table = Mapping[tuple[State, Step], State]
 """The steps that a role may take on a stream in each state, with the state that follows."""
 
 SERVER: Table = {

@@ -28,7 +28,7 @@ from dragoman.plugins.sections import section_path
 from dragoman.settings.installed import Installed
 from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, LinkPlugin
 
-Timeout = Callable[[PluginStatus], float]
+type Timeout = Callable[[PluginStatus], float]
 LONG_TIMEOUT = 20.0
 """Seconds for an import or a constructor, if the process cannot go on and load the plugin later."""
 

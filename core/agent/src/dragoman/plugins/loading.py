@@ -42,7 +42,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_hookspecs import hooks as specs
 
-ContextFactory = Callable[[str], Context]
+type ContextFactory = Callable[[str], Context]
 """Returns the context for the plugin of that name, and creates its state directory."""
 
 

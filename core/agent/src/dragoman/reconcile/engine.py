@@ -86,5 +86,5 @@ class Engine:
         self.context.links.held_namespaces.release_all()
 
 
-CurrentEngine = Callable[[], Engine]
+type CurrentEngine = Callable[[], Engine]
 """Returns the engine, for the parts that outlive it. Raises ``Unavailable`` while this agent has none."""

@@ -29,7 +29,7 @@ from dragoman_kit.wording import some
 FIRST_RETRY, LAST_RETRY = 0.5, 5.0
 """Seconds until a failed report is repeated."""
 
-Devices = Sequence[tuple[AllocationRow, AttachmentRow | None]]
+type Devices = Sequence[tuple[AllocationRow, AttachmentRow | None]]
 """A pod's devices, each with its attachment. A device that consists only of device nodes has none."""
 
 

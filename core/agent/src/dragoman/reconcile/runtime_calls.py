@@ -14,7 +14,7 @@ from dragoman.model.claims.sandboxes import Sandbox
 REPORT_GRACE = 0.25
 """Seconds that the runtime, which starts no other pod meanwhile, waits for a report."""
 
-ContainerBlockers = Callable[[Sandbox, float], Awaitable[Sequence[str]]]
+type ContainerBlockers = Callable[[Sandbox, float], Awaitable[Sequence[str]]]
 """Returns, within so many seconds, what a pod's containers wait for besides its devices."""
 
 

@@ -21,7 +21,7 @@ UNATTACHED_DELAY = 5.0
 """Seconds before "not attached" is written. Usually the claim is attached or unprepared first, which saves a write."""
 WORKERS = 6
 
-Build = Callable[[], Awaitable[ClaimStatus | None]]
+type Build = Callable[[], Awaitable[ClaimStatus | None]]
 """Builds a claim's status at the time of the write, or returns None if there is nothing to write."""
 
 

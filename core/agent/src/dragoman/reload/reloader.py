@@ -19,7 +19,7 @@ from dragoman.settings.loading import Files
 from dragoman.settings.verdict import evaluate
 from dragoman_hookspecs import DragomanError, JsonObject, json_key
 
-Apply = Callable[[Settings], Awaitable[None]]
+type Apply = Callable[[Settings], Awaitable[None]]
 """Passes settings to the plugins, or raises ``DragomanError`` and leaves the old ones in place."""
 
 

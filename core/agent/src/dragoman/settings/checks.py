@@ -14,7 +14,7 @@ from dragoman.model.devices.pool_attributes import name_faults
 from dragoman.model.devices.pools import PoolConfig
 from dragoman_hookspecs import Fault, InvalidConfig, json_key, rules
 
-Finding = tuple[str, str | None]
+type Finding = tuple[str, str | None]
 """The path of a setting and its error message, which is None if the value is valid."""
 
 _UID = re.compile(r"[A-Za-z0-9][-A-Za-z0-9]{0,62}")

@@ -34,7 +34,7 @@ LAYER_PREFIX = "environment "
 
 SECTIONS = {MANAGER_PART: tuple(MANAGER_TYPES), PLUGIN_PART: PLUGIN_KEYS}
 """The parts with plugins' sections, each with the keys of the standard plugins, which need not be installed."""
-SectionSchemas = Mapping[str, Mapping[str, Schema]]
+type SectionSchemas = Mapping[str, Mapping[str, Schema]]
 """For each of ``SECTIONS`` the schemas of the plugins that are installed, by settings key."""
 
 _ADDRESS = r"(?:[0-9]+(?:\.[0-9]+){3} | [0-9a-f]*:[0-9a-f:.]+)"

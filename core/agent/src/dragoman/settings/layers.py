@@ -27,7 +27,7 @@ from dragoman.settings.unpooled import PoolChange
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.schema import dotted
 
-Path = tuple[str, ...]
+type Path = tuple[str, ...]
 """Keys from the top to a value."""
 DEFAULTS: Final = "defaults"
 """Name of the layer of built-in defaults."""

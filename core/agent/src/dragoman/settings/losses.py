@@ -16,7 +16,7 @@ from dragoman_kit.redaction import redact
 from dragoman_kit.schema import dotted
 from dragoman_kit.wording import some
 
-_Path = tuple[str | int, ...]
+type _Path = tuple[str | int, ...]
 MERGE: Final = "dynaconf_merge"
 
 

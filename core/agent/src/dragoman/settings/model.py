@@ -28,7 +28,7 @@ LIVE = frozenset(
 )
 """Fields that a running agent applies at once; the others keep their value until it restarts."""
 
-Section = Mapping[str, Any]
+type Section = Mapping[str, Any]
 """A plugin's raw section. The schema in its descriptor validates it."""
 
 _NRI_INDEX = Format(expected='two digits, such as "05"', pattern="[0-9]{2}", convert=str, types=("integer",))

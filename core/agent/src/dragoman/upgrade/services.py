@@ -29,7 +29,7 @@ CONTAINER_TIMEOUT = 1.0
 """Seconds to decide on a container. Runtimes give a plugin two by default."""
 
 
-_Event = Callable[[SandboxEvents], Callable[[Sandbox, float], Awaitable[None]]]
+type _Event = Callable[[SandboxEvents], Callable[[Sandbox, float], Awaitable[None]]]
 """Selects the method that handles an event, such as ``run_sandbox``, from this agent's service or the other agent's."""
 
 

@@ -20,7 +20,7 @@ from dragoman_allocator.objects import Container, Pod, RawQuantity
 from dragoman_allocator.objects.pods import ExtraResources, NodeAllocatableClaimStatus, ResourceRequirements
 from dragoman_allocator.quantity import Quantity
 
-Part = Callable[[ResourceRequirements], Mapping[str, RawQuantity] | None]
+type Part = Callable[[ResourceRequirements], Mapping[str, RawQuantity] | None]
 """A function that selects either the requests or the limits of a container's resources."""
 
 _WHOLE_POD = ""

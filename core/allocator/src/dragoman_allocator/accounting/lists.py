@@ -1,13 +1,13 @@
 """Read, add and compare resource lists: maps such as ``{"cpu": "500m"}`` in requests, limits and ``allocatable``."""
 
 from collections.abc import Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 from dragoman_allocator import quantity
 from dragoman_allocator.objects import RawQuantity
 from dragoman_allocator.quantity import Quantity
 
-Amounts: TypeAlias = dict[str, Quantity]
+type Amounts = dict[str, Quantity]
 
 HUGEPAGES: Final = "hugepages-"
 ZERO: Final = quantity.parse("0")

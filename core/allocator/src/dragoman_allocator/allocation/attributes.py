@@ -14,9 +14,9 @@ from dragoman_allocator.cel import CompileError, Environment, EvaluationError
 from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import Attribute
 
-Scalar = tuple[str, int | bool | str]
-ValueSet = tuple[str, frozenset[int | bool | str]]
-Value = Scalar | ValueSet | Literal["unknown"]
+type Scalar = tuple[str, int | bool | str]
+type ValueSet = tuple[str, frozenset[int | bool | str]]
+type Value = Scalar | ValueSet | Literal["unknown"]
 """An attribute as (type, value), or as (type, set of values) if list attributes are on.
 
 It is ``UNKNOWN`` if the attribute has no value of a supported type.

@@ -3,7 +3,7 @@
 from enum import Enum
 from typing import Protocol
 
-DeviceId = tuple[str, str, str]
+type DeviceId = tuple[str, str, str]
 """Driver, pool and device name: what identifies a device everywhere."""
 
 

@@ -11,7 +11,7 @@ from dragoman_allocator.allocation.devices import DeviceRecord
 from dragoman_allocator.objects import CounterSet
 from dragoman_allocator.quantity import parse
 
-Charge = tuple[tuple[int, int], ...]
+type Charge = tuple[tuple[int, int], ...]
 """What a device consumes: pairs of a counter's index and an amount in units of 1n."""
 
 

@@ -17,7 +17,7 @@ from dragoman_allocator.allocation.use import AllocatedState
 from dragoman_allocator.objects import Device, DeviceTaintRule, ResourceSlice
 from dragoman_allocator.quantity import parse
 
-Consumption = tuple[tuple[str, str, int], ...]
+type Consumption = tuple[tuple[str, str, int], ...]
 """What a device consumes: triples of a counter set's name, a counter's name and an amount in units of 1n."""
 
 

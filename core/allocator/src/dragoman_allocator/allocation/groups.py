@@ -9,10 +9,10 @@ from collections.abc import Sequence
 
 from dragoman_allocator.allocation.devices import DeviceRecord
 
-Members = frozenset[str] | None
+type Members = frozenset[str] | None
 """What the devices on a counter set have in common; None if they declare no groups at all."""
 
-Saved = list[tuple[str, Members, bool]]
+type Saved = list[tuple[str, Members, bool]]
 """How to undo ``take``: each counter set's name, its previous groups, and whether it had an entry."""
 
 

@@ -25,7 +25,7 @@ from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import CounterSet, Node
 from dragoman_allocator.quantity import parse
 
-PoolId = tuple[str, str]
+type PoolId = tuple[str, str]
 """Driver and pool name."""
 
 

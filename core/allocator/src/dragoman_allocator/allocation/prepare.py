@@ -40,7 +40,7 @@ from dragoman_allocator.objects import (
 )
 from dragoman_allocator.quantity import parse
 
-Request = ExactRequest | DeviceSubRequest
+type Request = ExactRequest | DeviceSubRequest
 
 
 class Library:

@@ -31,7 +31,7 @@ from dragoman_allocator.objects import (
     ResourceClaim,
 )
 
-ShareIds = Callable[[], str]
+type ShareIds = Callable[[], str]
 """Returns a new share ID, a lower-case UUID."""
 
 

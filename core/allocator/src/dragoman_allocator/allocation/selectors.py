@@ -19,7 +19,7 @@ _MISSING_KEY_HINT = (
 )
 
 
-Expressions = tuple[str | None, ...]
+type Expressions = tuple[str | None, ...]
 """Expressions of selectors in their order; None for one of a kind that this library does not know."""
 
 

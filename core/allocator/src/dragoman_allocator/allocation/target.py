@@ -16,7 +16,7 @@ from dragoman_allocator.allocation.view import Selection
 from dragoman_allocator.allocation.wanted import Wanted
 from dragoman_allocator.objects import ResourceClaim
 
-AttributeLookup = Callable[[DeviceRecord], Value | None]
+type AttributeLookup = Callable[[DeviceRecord], Value | None]
 """A function that returns a device's value for a constraint, or None if it has none. May raise ``AllocationFailed``."""
 
 

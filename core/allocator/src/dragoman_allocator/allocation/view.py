@@ -17,7 +17,7 @@ from dragoman_allocator.allocation.wanted import Wanted
 from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import Node
 
-Member = tuple[DeviceRecord, Pool, Amounts | None]
+type Member = tuple[DeviceRecord, Pool, Amounts | None]
 """A candidate: a device, its pool, and what the request takes of it (None if the device is not yet examined)."""
 
 

@@ -4,13 +4,13 @@ A *batch line* is one line of input to the command ``dragoman-allocator batch``:
 """
 
 from collections.abc import Callable, Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 from dragoman_allocator.batch import allocate, bench, cel, podallocatable, poolstatus, quantity, validate
 from dragoman_allocator.batch.line import Line
 from dragoman_allocator.objects.meta import JsonObject
 
-Answer: TypeAlias = Callable[[Line], JsonObject]
+type Answer = Callable[[Line], JsonObject]
 """Returns the fields of the response. Raises ``InvalidInput`` for a bad line; any other exception is a bug."""
 
 KINDS: Final[Mapping[str, Answer]] = {

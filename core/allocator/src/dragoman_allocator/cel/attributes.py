@@ -12,7 +12,6 @@ An ``Optional`` wraps a value that may be absent. An empty one holds ``MISSING``
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from typing import TypeAlias
 
 from dragoman_allocator.cel.costs import Frame
 from dragoman_allocator.cel.errors import EvaluationError, NoSuchKey
@@ -30,7 +29,7 @@ from dragoman_allocator.cel.values import (
     type_of,
 )
 
-Evaluate: TypeAlias = Callable[[Frame], Value]
+type Evaluate = Callable[[Frame], Value]
 """A compiled part of an expression: a closure that returns its value, and adds its cost to the frame."""
 _KEYS = (str, int, Uint, bool, float)
 

@@ -31,7 +31,7 @@ _SELECTED: Final = (Kind.MAP, Kind.STRUCT, Kind.PARAM)
 """The kinds of type on which selecting a field costs 1."""
 _SCALARS: Final = (Kind.BOOL, Kind.DOUBLE, Kind.DURATION, Kind.INT, Kind.TIMESTAMP, Kind.UINT)
 
-Path = tuple[str, ...]
+type Path = tuple[str, ...]
 """Where a value comes from, such as ``("device", "attributes", "@values")``. Names with ``@`` stand for any entry."""
 
 # The API's limits for a device: the number of attributes and capacities, and the lengths of a name's domain, of the

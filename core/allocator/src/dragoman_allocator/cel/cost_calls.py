@@ -14,7 +14,7 @@ and names with underscores those that it ignores. ``PRICES``, at the end, shows 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from math import ceil
-from typing import Any, Final, NamedTuple, TypeAlias
+from typing import Any, Final, NamedTuple
 
 from dragoman_allocator.cel.spans import FREE, LARGEST, ONE, UNKNOWN, Span
 from dragoman_allocator.cel.types import BYTES, CIDR, FORMAT, IP, QUANTITY, SEMVER, STRING, URL, Type
@@ -58,7 +58,7 @@ class Estimate(NamedTuple):
     size: Span | None = None
 
 
-Price: TypeAlias = Callable[[str, Operand | None, list[Operand]], Estimate | None]
+type Price = Callable[[str, Operand | None, list[Operand]], Estimate | None]
 """Estimates a call from its overload's ID, its target and its arguments. None passes the call to the next table."""
 
 

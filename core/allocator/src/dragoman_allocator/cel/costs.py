@@ -11,7 +11,7 @@ argument is the value before the dot. An *overload* is one signature of a functi
 
 from collections.abc import Callable
 from math import ceil
-from typing import Final, TypeAlias
+from typing import Final
 
 from dragoman_allocator.cel import work
 from dragoman_allocator.cel.errors import Abort, BudgetExceeded
@@ -23,7 +23,7 @@ NEW_MAP: Final = 30
 _WITH_LENGTH: Final = frozenset((str, bytes)) | LISTS | MAPS
 """The classes whose size is their length."""
 
-Price: TypeAlias = Callable[[tuple[Value, ...], Value], int]
+type Price = Callable[[tuple[Value, ...], Value], int]
 """The cost of a call from its arguments and its result."""
 
 

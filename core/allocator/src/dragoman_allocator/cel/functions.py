@@ -7,12 +7,12 @@ implementation serves the whole function, or the function is an operator that th
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import Any, TypeAlias
+from typing import Any
 
 from dragoman_allocator.cel.types import Kind, Type, parse_type, parse_types
 from dragoman_allocator.cel.values import KINDS, LISTS, MAPS, Value
 
-Run: TypeAlias = Callable[..., Value]
+type Run = Callable[..., Value]
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,7 @@ it is not false (``condition``), each element replaces it with ``@result && x > 
 """
 
 from collections.abc import Callable, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 from dragoman_allocator.cel.syntax import Call, Fold, Ident, ListNode, Literal, MapNode, Node, Select
 
@@ -28,7 +28,7 @@ class MacroError(Exception):
         self.at = at
 
 
-_Macro: TypeAlias = Callable[[Node, Sequence[Node], int], Node | None]
+type _Macro = Callable[[Node, Sequence[Node], int], Node | None]
 
 
 def expand(name: str, target: Node | None, args: Sequence[Node], at: int) -> Node | None:

@@ -23,7 +23,7 @@ from dragoman_allocator.cel.macros import UNUSED
 from dragoman_allocator.cel.parser import parse
 from dragoman_allocator.cel.syntax import Call, Fold, Ident, ListNode, Literal, Node, Select
 
-Path = tuple[str, ...]
+type Path = tuple[str, ...]
 
 _DRIVER: Final = ("driver",)
 _ABSENT, _UNKNOWN = object(), object()
@@ -152,7 +152,7 @@ class _Junction:
             yield from part.tests()
 
 
-_Formula = _Test | _Junction
+type _Formula = _Test | _Junction
 
 
 def _all(parts: Iterable[_Formula]) -> _Formula:

@@ -6,7 +6,7 @@ type; ``KINDS`` has the table. *Upstream* is cel-go, the implementation that Kub
 """
 
 from collections.abc import Iterator
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from dragoman_allocator._saturating import SaturatingQuantity
 from dragoman_allocator.cel.errors import Abort, EvaluationError
@@ -31,7 +31,7 @@ from dragoman_allocator.cel.types import (
 from dragoman_allocator.quantity import Quantity
 from dragoman_allocator.semver import Version
 
-Value: TypeAlias = Any
+type Value = Any
 
 INT_MIN: Final = -(2**63)
 INT_MAX: Final = 2**63 - 1

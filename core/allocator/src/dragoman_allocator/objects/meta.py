@@ -1,22 +1,22 @@
 """The base class of the API structs, and the parts that several kinds share: metadata, conditions, node selectors."""
 
-from typing import TYPE_CHECKING, Annotated, Any, TypeAlias, dataclass_transform
+from typing import TYPE_CHECKING, Annotated, Any, dataclass_transform
 
 import msgspec
 
 if TYPE_CHECKING:
     from dragoman_allocator.quantity import Quantity
 
-    RawQuantity: TypeAlias = str | int | float | Quantity
+    type RawQuantity = str | int | float | Quantity
     """A quantity as written in JSON. ``quantity.parse`` accepts a string or a number."""
 else:
     # msgspec passes a number's text only to fields of type Any, and 1e3 and 1000.0 are different quantities.
     RawQuantity = Any
 
-Int64: TypeAlias = Annotated[int, msgspec.Meta(ge=-(2**63), le=2**63 - 1)]
-Int32: TypeAlias = Annotated[int, msgspec.Meta(ge=-(2**31), le=2**31 - 1)]
+type Int64 = Annotated[int, msgspec.Meta(ge=-(2**63), le=2**63 - 1)]
+type Int32 = Annotated[int, msgspec.Meta(ge=-(2**31), le=2**31 - 1)]
 
-JsonObject: TypeAlias = dict[str, Any]
+type JsonObject = dict[str, Any]
 
 
 @dataclass_transform(frozen_default=True, kw_only_default=True, field_specifiers=(msgspec.field,))

@@ -2,7 +2,7 @@
 
 from dragoman_allocator.objects.meta import Metadata, RawQuantity, Struct
 
-Resources = dict[str, RawQuantity]
+type Resources = dict[str, RawQuantity]
 
 
 class ContainerClaim(Struct):

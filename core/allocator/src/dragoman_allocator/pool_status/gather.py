@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from dragoman_allocator.objects import CounterSet, Device
 from dragoman_allocator.pool_status.lean import AnySlice, LeanDevice
 
-PoolKey = tuple[str, str]
+type PoolKey = tuple[str, str]
 """Driver and name of a pool; pools are sorted by it."""
 
 

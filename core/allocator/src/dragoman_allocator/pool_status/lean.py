@@ -5,7 +5,7 @@ most of a slice and are needed for few devices, so they stay JSON text until the
 ``resource.k8s.io/v1`` and v1beta2. For v1beta1, use ``dragoman_allocator.decode`` and the full structs.
 """
 
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import msgspec
 from msgspec import Raw, field
@@ -116,5 +116,5 @@ class LeanClaim(Struct):
     status: LeanClaimStatus = LeanClaimStatus()
 
 
-AnySlice: TypeAlias = ResourceSlice | LeanSlice
-AnyClaim: TypeAlias = ResourceClaim | LeanClaim
+type AnySlice = ResourceSlice | LeanSlice
+type AnyClaim = ResourceClaim | LeanClaim

@@ -21,9 +21,9 @@ from dragoman_allocator.pool_status.views import MAX_ENTRIES, NoView
 from dragoman_allocator.quantity import Quantity, parse
 from dragoman_allocator.quoting import quoted
 
-Costs = Sequence[CounterConsumption]
+type Costs = Sequence[CounterConsumption]
 """What one device consumes of the pool's counters."""
-Counters = dict[tuple[str, str], Quantity]
+type Counters = dict[tuple[str, str], Quantity]
 """What remains by counter set and counter."""
 
 _UNACCOUNTED = "CounterAccountingUnavailable:"

@@ -21,7 +21,7 @@ from dragoman_allocator.reasons.model import Conflict, ConstraintName, RequestNa
 from dragoman_allocator.reasons.trials import Part, Trials, Verdict, reduced
 from dragoman_allocator.reasons.values import Values
 
-Refusals = Mapping[tuple[str, str], Mapping[DeviceId, Counter[Check]]]
+type Refusals = Mapping[tuple[str, str], Mapping[DeviceId, Counter[Check]]]
 """For each claim and request: the checks for which a search rejected each device, and how often."""
 
 

@@ -7,7 +7,6 @@ The library has no clock, so all trials for one node share a budget of search st
 
 from collections.abc import Sequence
 from enum import Enum, auto
-from typing import TypeAlias
 
 from msgspec.structs import replace
 
@@ -15,7 +14,7 @@ from dragoman_allocator.allocation import Allocator, Observer
 from dragoman_allocator.errors import AllocationFailed, FailedOnNode, TooManySteps
 from dragoman_allocator.objects import ClaimDevices, ClaimSpec, DeviceConstraint, Node, ResourceClaim
 
-Part: TypeAlias = tuple[int, int]
+type Part = tuple[int, int]
 """Index of a claim, and of a request or constraint in it."""
 
 

@@ -29,7 +29,7 @@ from dragoman_allocator.validation.errors import (
 )
 from dragoman_allocator.validation.reading import Map, same
 
-Check = Callable[[Any, str], Errors]
+type Check = Callable[[Any, str], Errors]
 """A rule: it takes a value and its path, and returns the errors."""
 
 

@@ -18,7 +18,7 @@ from dragoman_allocator.validation.formats import CASELESS, LABEL_KEY, LONG, MAN
 _EXTENDED: Final = "format=k8s-extended-resource-name"
 _UUID: Final = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
-Check = Callable[[str, str], Errors]
+type Check = Callable[[str, str], Errors]
 
 
 def short(value: str, path: str) -> Errors:

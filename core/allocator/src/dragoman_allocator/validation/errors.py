@@ -69,7 +69,7 @@ class FieldError:
 
 _WITHOUT_VALUE: Final = frozenset({REQUIRED, FORBIDDEN, TOO_LONG, INTERNAL})
 
-Errors = list[FieldError]
+type Errors = list[FieldError]
 
 
 def _shown(value: Any) -> str:

@@ -154,7 +154,7 @@ def shown_key(key: str, limit: int = KEY_SIZE) -> str:
     return (head + b"..." + tail).decode("utf-8", "replace")
 
 
-Check = Callable[[Any, str], Errors]
+type Check = Callable[[Any, str], Errors]
 
 
 def listed(items: list[Any], path: str, most: int | None, check: Check, *, size_covered: bool = True) -> Errors:

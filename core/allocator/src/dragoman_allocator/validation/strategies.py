@@ -33,9 +33,9 @@ class Setting:
     admin: bool = False
 
 
-Create = Callable[[JsonObject, Setting], Errors]
-Update = Callable[[JsonObject, JsonObject, Setting], Errors]
-Prepare = Callable[[JsonObject, JsonObject | None, Setting], None]
+type Create = Callable[[JsonObject, Setting], Errors]
+type Update = Callable[[JsonObject, JsonObject, Setting], Errors]
+type Prepare = Callable[[JsonObject, JsonObject | None, Setting], None]
 
 
 @dataclass(frozen=True, slots=True)

@@ -82,7 +82,7 @@ class Type:
         return self.element
 
 
-Schema = Mapping[str, Mapping[str, Type]]
+type Schema = Mapping[str, Mapping[str, Type]]
 """For each struct, the type of each field."""
 
 

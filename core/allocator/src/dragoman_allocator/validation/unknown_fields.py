@@ -7,12 +7,12 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from difflib import get_close_matches
 from functools import cache
-from typing import Any, TypeAlias
+from typing import Any
 
 from dragoman_allocator.validation import pod_spec
 from dragoman_allocator.validation.types import Type, schema
 
-Structs: TypeAlias = Mapping[str, Mapping[str, str]]
+type Structs = Mapping[str, Mapping[str, str]]
 """By struct, each field and the struct that it holds, alone or in a list."""
 
 

@@ -14,7 +14,7 @@ from dragoman_kit.json_access import object_at
 
 __all__ = ["ClusterReader", "CompactReader", "Forbidden", "once_per_reader"]
 
-_Selector = Mapping[str, str] | None
+type _Selector = Mapping[str, str] | None
 
 
 class Forbidden(ApiRefused):

@@ -16,7 +16,7 @@ from dragoman_kit.generated import COLLECTIONS, annotated, annotation
 _RETIRED: Final = "dragoman.dev/retired"
 """On an outdated pool: tells the address controller that another pool may have taken over its range."""
 
-_Objects = Mapping[tuple[str, str], JsonObject]
+type _Objects = Mapping[tuple[str, str], JsonObject]
 """By kind and name."""
 
 

@@ -34,7 +34,7 @@ _VF_DRIVERS = {"igb": "igbvf", "ixgbe": "ixgbevf", "i40e": "iavf", "ice": "iavf"
 }
 """The network driver of a VF, by the driver of its PF."""
 
-_Write = Callable[[Path, str], object]
+type _Write = Callable[[Path, str], object]
 
 
 @dataclass(frozen=True, slots=True)

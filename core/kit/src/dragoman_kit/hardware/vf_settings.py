@@ -11,8 +11,8 @@ from dragoman_kit.netlink import Rtnl, nested, nlattr, wire
 
 __all__ = ["NO_GUID", "NO_MAC", "LinkState", "VfSettings", "VlanProtocol", "changes", "of_vf", "when_ready"]
 
-VlanProtocol = Literal["802.1Q", "802.1ad"]
-LinkState = Literal["auto", "enable", "disable"]
+type VlanProtocol = Literal["802.1Q", "802.1ad"]
+type LinkState = Literal["auto", "enable", "disable"]
 
 NO_MAC = "00:00:00:00:00:00"
 NO_GUID = "00:00:00:00:00:00:00:00"

@@ -39,8 +39,8 @@ _USE_AUTOCONF = (
     "addresses"
 )
 
-Network = ipaddress.IPv4Network | ipaddress.IPv6Network
-Inheritable = Literal["addresses", "routes", "neighbours"]
+type Network = ipaddress.IPv4Network | ipaddress.IPv6Network
+type Inheritable = Literal["addresses", "routes", "neighbours"]
 
 
 def expires(entry: Entry) -> bool:

@@ -30,7 +30,7 @@ __all__ = [
     "stable_name",
 ]
 
-Choice = str | tuple[Selector, ...]
+type Choice = str | tuple[Selector, ...]
 """How an entry chooses its links: a name or alternative name, or selectors of which any may match."""
 
 _PAIRS = frozenset({"veth", "netkit"})

@@ -42,7 +42,7 @@ _INFO = struct.Struct("=4xiI")
 """The link's index and flags in ``struct ifinfomsg``, which follows the netlink header."""
 _WANTED = nlattr.Selector({*_FIELDS, _LINKINFO, _XDP, _PROP_LIST}, _ATTRIBUTES_OFFSET)
 _CACHED_ATTRIBUTES = 1024
-_Fields = tuple[int, int, tuple[int, ...], tuple[bytes, ...]]
+type _Fields = tuple[int, int, tuple[int, ...], tuple[bytes, ...]]
 """Index, flags, and the types and values of the wanted attributes. Statistics, which always change, are left out."""
 
 

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from dragoman_kit.netlink import nlattr
 from dragoman_kit.netlink.wire import Entry
 
-Prefilter = Callable[[bytes], bool]
+type Prefilter = Callable[[bytes], bool]
 
 # Offsets in a message with its netlink header (rtnetlink(7)).
 _FAMILY = 16

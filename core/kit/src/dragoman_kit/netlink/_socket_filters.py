@@ -5,7 +5,7 @@ import socket
 import struct
 from collections.abc import Sequence
 
-Program = Sequence[tuple[int, int, int, int]]
+type Program = Sequence[tuple[int, int, int, int]]
 """Each instruction is a code, the instructions to skip if true and if false, and an operand."""
 
 LOAD_SHORT, LOAD_BYTE, JUMP_IF_EQUAL = 0x28, 0x30, 0x15

@@ -42,7 +42,7 @@ _SET, _ELEMENTS = 2, 3
 _OBJECT_NAME, _OBJECT_DATA, _COUNTER_PACKETS = 2, 4, 2
 _GENERATION_ID = _LIST_ITEM = _ELEMENT_KEY = _DATA_VALUE = 1
 
-_Request = tuple[int, int, bytes]
+type _Request = tuple[int, int, bytes]
 """A message type, flags, and the packed attributes."""
 
 

@@ -23,7 +23,7 @@ NOT_EMPTY: Final[Mapping[str, object]] = {_KEY: (None, [])}
 NOT_NULL: Final[Mapping[str, object]] = {_KEY: (None,)}
 """The same for a null alone, where an empty list allows nothing."""
 
-Path = tuple[Segment, ...]
+type Path = tuple[Segment, ...]
 
 
 def empty_errors(hint: Any, data: object, path: str = "") -> list[Fault]:

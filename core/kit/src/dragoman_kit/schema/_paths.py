@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from dragoman_kit.wording import similar_names
 
-Segment = str | int
+type Segment = str | int
 """One step of a path: the key of an object, or the index in a list."""
 
 

@@ -352,8 +352,8 @@ class LinkPluginContract:
                 return
 
 
-_State = Callable[..., object]
-_Restart = Callable[[], LinkBench]
+type _State = Callable[..., object]
+type _Restart = Callable[[], LinkBench]
 
 
 def _run_steps(bench: LinkBench, stored: list[Attachment]) -> None:

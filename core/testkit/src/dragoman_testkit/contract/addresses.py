@@ -81,7 +81,7 @@ class RunningProvider:
         self.call("release_addresses", ReleaseAddresses(lease=lease))
 
 
-Restart = Callable[[Sequence[AddressLease]], RunningProvider]
+type Restart = Callable[[Sequence[AddressLease]], RunningProvider]
 
 
 class AddressProviderContract:

@@ -5,7 +5,7 @@ from typing import Any
 
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 
-Fields = Mapping[str, tuple[int, str]]
+type Fields = Mapping[str, tuple[int, str]]
 """Each field's number and type, by its name.
 
 A type is a scalar's name, a message of the same package, ``[...]`` for a repeated field, or ``{}`` for a string map.

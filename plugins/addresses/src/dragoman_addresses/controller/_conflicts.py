@@ -38,7 +38,7 @@ _PROBLEMS = 5
 """The most problems that are reported for duplicates."""
 ONE_RANGE = "have the addresses assigned from one range for all nodes"
 SEPARATE_RANGES = "give the two networks separate ranges, then recreate the pods of the one that you changed"
-DownNode = Callable[[str], NodeState | None]
+type DownNode = Callable[[str], NodeState | None]
 """Returns the state of the node with this name, if that is down."""
 
 

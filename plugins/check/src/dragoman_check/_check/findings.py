@@ -8,7 +8,7 @@ from dragoman.settings import LayeredFault
 from dragoman_check._check.results import Results
 from dragoman_kit.commands.manifests import title
 
-Severity = Literal["error", "warning", "note"]
+type Severity = Literal["error", "warning", "note"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

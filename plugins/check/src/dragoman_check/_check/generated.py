@@ -18,7 +18,7 @@ from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.generated import selectors
 from dragoman_kit.json_access import object_at, text_at
 
-_Identity = tuple[str, str, str]
+type _Identity = tuple[str, str, str]
 """An object's API version, kind and name."""
 
 

@@ -14,7 +14,7 @@ from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
 from dragoman_hookspecs.values import RATE
 from dragoman_kit.schema import dotted
 
-_Path = tuple[str | int, ...]
+type _Path = tuple[str | int, ...]
 
 _UNQUOTED_NUMBER: Final = re.compile(r"(?:[:-] |[\[,]) *+(0\d++|\d++[eE]\d++)(?= *+(?:[,\]}#\r\n]|\Z))", re.ASCII)
 """A YAML value that is digits with a leading zero, such as ``0644``, or with an exponent, such as ``1e3``.

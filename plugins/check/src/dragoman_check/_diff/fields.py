@@ -19,7 +19,7 @@ from dragoman_kit.json_access import object_at
 from dragoman_kit.redaction import redact
 from dragoman_kit.schema import dotted
 
-_Path = tuple[str | int, ...]
+type _Path = tuple[str | int, ...]
 
 _FEATURES: Final = Features.of("all", NEWEST)
 _CRD_DEFAULTS: Final = {"protocol": "TCP", "limit": normal.LIMIT}

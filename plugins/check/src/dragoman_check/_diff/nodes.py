@@ -23,7 +23,7 @@ from dragoman_check._diff.release import AGENT, Release
 from dragoman_hookspecs import JsonObject, ObjectReader, PlannedNodeConfig
 from dragoman_kit.commands import kinds
 
-Labels = Mapping[str, str]
+type Labels = Mapping[str, str]
 _NO_FILES: Final = Files(())
 
 

@@ -38,7 +38,7 @@ _COMPARED: Final = (
 OF_NEW_OBJECTS: Final = {"creationTimestamp": "9999-12-31T23:59:59Z", "generation": 1}
 """A new object is younger than all others, whatever the clocks say."""
 
-_Key = tuple[str, str]
+type _Key = tuple[str, str]
 """A namespace and a name."""
 
 

@@ -31,7 +31,7 @@ _KINDS: Final = (
     ObjectKind("apps/v1", "Deployment", "deployments", namespaced=True),
 )
 
-Parts = Mapping[str, JsonObject]
+type Parts = Mapping[str, JsonObject]
 """A release's objects by component."""
 
 

@@ -28,7 +28,7 @@ from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.wording import some
 
-Shapes = Mapping[str, str]
+type Shapes = Mapping[str, str]
 """The shape of each of a node's devices, by device name."""
 
 

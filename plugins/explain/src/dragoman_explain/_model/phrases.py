@@ -10,7 +10,7 @@ from typing import Self
 
 from dragoman_allocator.errors import Reason
 
-Titles = Mapping[tuple[str, str], str]
+type Titles = Mapping[tuple[str, str], str]
 """What the user calls generated objects, by their kind and name."""
 
 

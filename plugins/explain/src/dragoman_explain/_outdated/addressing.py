@@ -16,8 +16,8 @@ from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_add
 from dragoman_explain._outdated.records import MALFORMED, Change, PodLink, compare
 from dragoman_hookspecs import JsonObject, Route, values
 
-_Address = IPv4Address | IPv6Address
-_Subnet = IPv4Network | IPv6Network
+type _Address = IPv4Address | IPv6Address
+type _Subnet = IPv4Network | IPv6Network
 _PREFIX, _GATEWAY = "prefix", "gateway"
 _DEFAULT = {4: "0.0.0.0/0", 6: "::/0"}
 

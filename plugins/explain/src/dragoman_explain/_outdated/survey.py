@@ -37,9 +37,9 @@ from dragoman_hookspecs import (
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, PODS, RESOURCE_CLAIMS, RESOURCE_SLICES
 from dragoman_kit.json_access import object_at, objects_at, text_at
 
-Outdated = Mapping[PodLink, Sequence[Change]]
+type Outdated = Mapping[PodLink, Sequence[Change]]
 """The changes for each outdated link."""
-ReadSlices = Callable[[Collection[str], Iterable[str]], Sequence[JsonObject] | None]
+type ReadSlices = Callable[[Collection[str], Iterable[str]], Sequence[JsonObject] | None]
 """Reads ResourceSlices, or returns None if they cannot be listed.
 
 Its arguments are the nodes of all links, and the nodes on which the parameters alone show that a link is outdated.

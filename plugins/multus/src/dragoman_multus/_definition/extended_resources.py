@@ -37,7 +37,7 @@ HOST_SETS_PF_UP = (
     "whose VFs it creates, and the VFs of a PF that is down get no pods"
 )
 
-_Choice = tuple[str, tuple[str, ...]]
+type _Choice = tuple[str, tuple[str, ...]]
 """A PF's name or address, and the indexes of its VFs, or none for all."""
 
 

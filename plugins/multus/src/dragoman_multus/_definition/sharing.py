@@ -23,7 +23,7 @@ from dragoman_multus._definition.main_plugins import offered, parent_use
 from dragoman_multus._definition.names import split_vlan_link
 from dragoman_multus._definition.network import Network
 
-Trunks = Mapping[str, Sequence[int | str]]
+type Trunks = Mapping[str, Sequence[int | str]]
 """By link: the VLAN IDs and ranges that it carries on every node."""
 
 _ALL_VLANS: Final = "1-4094"

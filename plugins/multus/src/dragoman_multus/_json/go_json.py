@@ -9,7 +9,7 @@ import json
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, NoReturn, TypeAlias
+from typing import Any, NoReturn
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_kit.parameter_rules import MAX_ENTRIES
@@ -18,9 +18,9 @@ from dragoman_multus._json import syntax_faults
 from dragoman_multus._json.syntax_faults import SyntaxFault
 from dragoman_multus._json.unknown_keys import HarmlessKey, is_suspect
 
-Ip: TypeAlias = ipaddress.IPv4Address | ipaddress.IPv6Address
-Cidr: TypeAlias = ipaddress.IPv4Interface | ipaddress.IPv6Interface
-Subnet: TypeAlias = ipaddress.IPv4Network | ipaddress.IPv6Network
+type Ip = ipaddress.IPv4Address | ipaddress.IPv6Address
+type Cidr = ipaddress.IPv4Interface | ipaddress.IPv6Interface
+type Subnet = ipaddress.IPv4Network | ipaddress.IPv6Network
 
 MAX_LENGTH = 256 * 1024
 """Characters of one JSON text; Kubernetes has the same limit for all annotations of an object."""

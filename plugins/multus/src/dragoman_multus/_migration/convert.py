@@ -67,7 +67,7 @@ class Result:
     """The translation of a definition."""
 
 
-_Step = Callable[[JsonObject, Findings], Sequence[JsonObject]]
+type _Step = Callable[[JsonObject, Findings], Sequence[JsonObject]]
 """Converts one object: records errors and notes, and returns the objects that replace it."""
 
 

@@ -30,7 +30,7 @@ _FLAG_ADVICE: Final = {
     Flag.PLUGINS: program_advice.NETWORK_PLUGINS,
 }
 
-_ConfigMaps = Callable[[str], JsonObject | Absent]
+type _ConfigMaps = Callable[[str], JsonObject | Absent]
 """Returns the ConfigMap of this name in the daemon's namespace."""
 
 

@@ -18,7 +18,7 @@ from dragoman_kit import netns
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink
 from dragoman_kit.pod import announce
 
-Address = IPv4Address | IPv6Address
+type Address = IPv4Address | IPv6Address
 
 _LOOPBACK_INDEX: Final = 1
 _NO_ARP: Final = 0x80  # the link flag IFF_NOARP

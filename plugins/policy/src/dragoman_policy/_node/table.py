@@ -24,7 +24,7 @@ from dragoman_policy._node.ruleset import Ruleset, peer_set
 from dragoman_policy._peers import Member, canonical
 from dragoman_policy._ranges import ADDRESS_TYPES, PORT_TYPE
 
-Transaction = list[JsonObject]
+type Transaction = list[JsonObject]
 
 _FIXED_SETS: Final[Mapping[str, JsonObject]] = {
     LINK_SET: {"type": "ifname"},

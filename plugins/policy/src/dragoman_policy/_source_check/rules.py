@@ -27,8 +27,8 @@ from dragoman_policy._source_check.parameters import SourceCheckParameters
 ENTRY: Final = "check"
 """The chain that gets every frame."""
 
-Chains = Mapping[str, Sequence[NftRule]]
-_Matches = list[JsonObject]
+type Chains = Mapping[str, Sequence[NftRule]]
+type _Matches = list[JsonObject]
 
 _UDP, _ICMP, _ICMPV6 = (PROTOCOLS[name] for name in ("UDP", "ICMP", "ICMPv6"))
 _IPV4, _ARP, _IPV6, _DOT1Q = 0x0800, 0x0806, 0x86DD, 0x8100

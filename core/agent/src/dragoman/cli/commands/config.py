@@ -44,7 +44,7 @@ class _Setting(NamedTuple):
     value: Any = None
 
 
-_Leaves = Mapping[Path, _Setting]
+type _Leaves = Mapping[Path, _Setting]
 """The settings by path. An object with keys appears only as those keys."""
 
 

@@ -35,7 +35,7 @@ from dragoman_kit.commands.terminal import printable, status_line
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.redaction import described, redact, redact_text
 
-_Parts = Mapping[str, Callable[[], Any]]
+type _Parts = Mapping[str, Callable[[], Any]]
 """File names, and the functions that collect their content. An iterator becomes a JSON array."""
 
 _SUFFIXES = (".gz", ".tgz", ".tar", ".zip")

@@ -8,7 +8,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import object_at, objects_at, text_at
 
 _MANAGER: Final = "deviceManager"
-_Values = frozenset[tuple[str, object]]
+type _Values = frozenset[tuple[str, object]]
 """Some attributes of a device, by name. The value is None if selectors cannot be compared with it, as for a version."""
 
 

@@ -42,7 +42,7 @@ _TAKEOVER: Final = 25
 """Seconds after a Lease's last renewal by which another replica of the controller should have taken it over."""
 _COMPARE_CLOCKS: Final = "compare the clocks of its node, the API server and this machine"
 
-_ByNode = Mapping[str, Sequence[ReportedProblem]]
+type _ByNode = Mapping[str, Sequence[ReportedProblem]]
 
 
 def overview(found: ClusterObjects, driver: str) -> ClusterOverview:

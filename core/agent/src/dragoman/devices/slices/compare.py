@@ -94,7 +94,7 @@ def _without_empty(value: Any) -> Any:
     return value
 
 
-_Count = Callable[[JsonObject], int]
+type _Count = Callable[[JsonObject], int]
 """Returns how many items of one field a device has. If the stored device has fewer, the server has dropped some."""
 
 

@@ -7,7 +7,7 @@ has seen the pod, and otherwise with a request. ``may_route`` answers from the s
 import asyncio
 from collections import ChainMap
 from collections.abc import Container, Iterator
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 import msgspec
 from loguru import logger
@@ -33,7 +33,7 @@ _REMEMBERED_PODS = 256
 _FORBIDDEN_RETRY = 300.0
 """Seconds until a watch that the server has forbidden is tried again."""
 
-Name: TypeAlias = tuple[str, str]
+type Name = tuple[str, str]
 """Namespace and name of a claim."""
 
 

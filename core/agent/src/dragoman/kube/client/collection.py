@@ -27,7 +27,7 @@ memory of their JSON, so they must not pile up."""
 _FINAL: Final = frozenset({401, 403, 404, 405})
 """Statuses that end a watch: access is denied or the kind is not served."""
 
-Emit = Callable[[str, JsonObject], None]
+type Emit = Callable[[str, JsonObject], None]
 
 
 async def follow(

@@ -21,7 +21,7 @@ cuts, and later requests are kept shorter. A cut that it *explains* is no sign o
 import math
 import random
 from collections.abc import Awaitable, Callable, Container, Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 from loguru import logger
@@ -50,7 +50,7 @@ _SERVER_START: Final = 20.0
 RELIST_WINDOW: Final = (30, 300)
 """Range of seconds after which a watch that resumed after an interruption lists anyway. See ``continuity``."""
 
-Position: TypeAlias = tuple[str, Mapping[str, str]]
+type Position = tuple[str, Mapping[str, str]]
 """Path and parameters of a watch."""
 
 

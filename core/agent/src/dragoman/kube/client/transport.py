@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from http import HTTPStatus
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 from urllib.parse import SplitResult, unquote_to_bytes, urlsplit
 
 from kubernetes.client import ApiClient
@@ -27,7 +27,7 @@ from dragoman.kube.client.credentials import RELOAD_SECONDS, Credentials, impers
 from dragoman.kube.client.errors import AccessError, failure, redact
 from dragoman.kube.client.kubeconfig import Context
 
-Timeouts: TypeAlias = tuple[float, float]
+type Timeouts = tuple[float, float]
 """Seconds to connect, and to wait for data."""
 
 _TCP = {"TCP_KEEPIDLE": 30, "TCP_KEEPINTVL": 10, "TCP_KEEPCNT": 3, "TCP_USER_TIMEOUT": 60_000}

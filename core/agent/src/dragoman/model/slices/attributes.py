@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Mapping
 from dragoman.model.slices.limits import VALUES_PER_DEVICE, cut, is_qualified_name, is_semver
 from dragoman_hookspecs import AttributeValue, Version
 
-Warn = Callable[[str, str], None]
+type Warn = Callable[[str, str], None]
 """Receives what was changed and why."""
 
 CORE_ATTRIBUTES = ("deviceManager", "pool")

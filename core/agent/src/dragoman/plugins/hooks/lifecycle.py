@@ -39,9 +39,9 @@ from dragoman_hookspecs import (
     WatchHealth,
 )
 
-OnChange = Callable[[str], None]
-OnHealth = Callable[[str, Sequence[HealthReport] | None], None]
-RunRequest = Callable[[str, Event], RunController]
+type OnChange = Callable[[str], None]
+type OnHealth = Callable[[str, Sequence[HealthReport] | None], None]
+type RunRequest = Callable[[str, Event], RunController]
 """Builds the request for the controller of that name, which runs until the event is set."""
 
 

@@ -110,7 +110,7 @@ class Call:
         return error
 
 
-_Queue = SimpleQueue[tuple[asyncio.AbstractEventLoop, Call] | None]
+type _Queue = SimpleQueue[tuple[asyncio.AbstractEventLoop, Call] | None]
 
 
 class Worker:

@@ -39,7 +39,7 @@ from dragoman_hookspecs import DragomanError
 from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_kit.wording import some
 
-ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]
+type ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]
 """Reads the claims of the node's pods, except those with the given namespaces and names."""
 
 _FIRST_RETRY = 0.5

@@ -17,7 +17,7 @@ from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink, step
 
-ReadAddresses = Callable[[Netns], Awaitable[Collection[str]]]
+type ReadAddresses = Callable[[Netns], Awaitable[Collection[str]]]
 
 _ALL_LINKS, _LOOPBACK = 0, 1
 """Interface indices: 0 asks for the addresses of all links, and 1 is always ``lo``."""

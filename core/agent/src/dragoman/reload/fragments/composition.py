@@ -20,7 +20,7 @@ from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig
 from dragoman_kit import schema
 from dragoman_kit.wording import some
 
-EntryKey = tuple[str, str]
+type EntryKey = tuple[str, str]
 """The type of a manager and the name of an entry."""
 
 _OWN = "the node's settings"

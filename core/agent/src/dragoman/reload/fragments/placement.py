@@ -30,7 +30,7 @@ from dragoman_kit.networks import DefinitionEntry
 DEFAULT_POOL: Final = PoolConfig(name=FRAGMENTS_POOL, filter=PoolFilter())
 """The pool of a fragment's device that matches none of that fragment's pools. No other pool can have this name."""
 
-Lists = Mapping[str, Inventory]
+type Lists = Mapping[str, Inventory]
 """What each manager's last scan has listed, by the manager's type."""
 
 

@@ -28,7 +28,7 @@ _DURATIONS, _ERRORS = "dragoman_operation_duration_seconds", "dragoman_operation
 _BUCKETS: Final = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 30)
 _TURNED_OFF: Final = frozenset({PluginState.DISABLED, PluginState.BLOCKED, PluginState.NOT_AVAILABLE})
 
-_Samples = Mapping[tuple[str, ...], float]
+type _Samples = Mapping[tuple[str, ...], float]
 """The values of one metric, by the values of its labels. A metric without labels has the key ``()``."""
 FAMILIES: Final[Mapping[str, tuple[tuple[str, ...], str]]] = {
     _DURATIONS: (("operation",), "Duration of calls by the kubelet (prepare, unprepare) and runtime (attach, detach)."),

@@ -12,7 +12,7 @@ import re
 from collections.abc import Callable, Sequence
 from decimal import Decimal
 from math import isinf, isnan
-from typing import Final, TypeAlias
+from typing import Final
 
 from dragoman_allocator.cel import temporal, work
 from dragoman_allocator.cel.errors import EvaluationError
@@ -37,7 +37,7 @@ _ESCAPES: Final = {
     "\\": "\\\\", '"': '\\"',
 }  # fmt: skip
 
-Clause: TypeAlias = Callable[[Value, int | None], str]
+type Clause = Callable[[Value, int | None], str]
 """Formats one value, given the clause's precision if it has one."""
 
 

@@ -7,14 +7,14 @@ each function, with Kubernetes' ID for it and the Python function that runs it.
 import re
 from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv6Address
-from typing import Final, TypeAlias
+from typing import Final
 
 from dragoman_allocator.cel import costs, operators, values
 from dragoman_allocator.cel.errors import EvaluationError
 from dragoman_allocator.cel.functions import function, method
 from dragoman_allocator.cel.types import CIDR, IP
 
-_Address: TypeAlias = IPv4Address | IPv6Address
+type _Address = IPv4Address | IPv6Address
 _BITS: Final = re.compile(r"0|[1-9][0-9]{0,2}")
 """A prefix length, without leading zeros."""
 _MAPPED: Final = 0xFFFF

@@ -33,7 +33,7 @@ Other kinds name their peer there, or repeat their own index.
 _NETNS_MOUNT = re.compile(rb" net:\[(\d+)\] (\S+) ")
 """Root and mount point of a network namespace in mountinfo (proc(5))."""
 
-_Mount = tuple[bytes, bytes]
+type _Mount = tuple[bytes, bytes]
 """A mounted namespace: its inode number and its mount point."""
 
 

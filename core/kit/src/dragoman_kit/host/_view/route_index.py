@@ -35,7 +35,7 @@ _KEPT_BITS = {4: 16, 16: 32}
 _MAX_NEW_HOPS = 1024
 """After this many new next hops from events, the index is loaded again."""
 
-Hops = tuple[bytes | None, ...]
+type Hops = tuple[bytes | None, ...]
 """The raw attributes that describe a route's next hops, as ``destination_and_hops`` returns them."""
 
 

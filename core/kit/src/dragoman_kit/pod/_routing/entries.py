@@ -13,7 +13,7 @@ import threading
 from dragoman_kit.netlink import Entry, Netlink, _configure, _prefilters
 from dragoman_kit.pod._routing.numbers import BEFORE_MAIN
 
-Subnet = ipaddress.IPv4Network | ipaddress.IPv6Network
+type Subnet = ipaddress.IPv4Network | ipaddress.IPv6Network
 
 LOCK = threading.RLock()
 """Held from reading a pod's routes to changing them: its links may be attached at the same time."""

@@ -12,7 +12,7 @@ from typing import Any
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver.errors import StatusError
 
-DeviceKey = tuple[str, str, str, str | None]
+type DeviceKey = tuple[str, str, str, str | None]
 """Driver, pool, device and share id: the map key of ``status.devices``."""
 
 

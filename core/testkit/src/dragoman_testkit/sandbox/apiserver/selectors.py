@@ -11,7 +11,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver.errors import bad_request
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 
-Matcher = Callable[[JsonObject], bool]
+type Matcher = Callable[[JsonObject], bool]
 
 _FIELD_PATHS = {"source": "source.component"}
 """The field selectors whose name is not the path of their field."""

@@ -12,7 +12,7 @@ from dragoman_testkit.sandbox.apiserver.resources import Resource
 _LOG = 20_000
 """The most changes that the log keeps."""
 
-Key = tuple[str, str]
+type Key = tuple[str, str]
 """Namespace ("" for cluster-wide kinds) and name."""
 
 

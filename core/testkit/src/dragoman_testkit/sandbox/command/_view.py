@@ -10,8 +10,8 @@ from dragoman_kit.documents import to_yaml
 from dragoman_kit.json_access import text_at
 from dragoman_testkit.sandbox.cdi import NODE_NOT_GIVEN
 
-Row = Sequence[Any]
-View = tuple[Sequence[str], Callable[[JsonObject], Row]]
+type Row = Sequence[Any]
+type View = tuple[Sequence[str], Callable[[JsonObject], Row]]
 """The table of one kind: its column names, and a function that returns an object's row."""
 
 

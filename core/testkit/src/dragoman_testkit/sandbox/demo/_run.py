@@ -15,7 +15,7 @@ from dragoman_testkit.sandbox.demo._story import Story
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from dragoman_testkit.sandbox.pods import Pauses
 
-Step = Callable[[Scene], Awaitable[None]]
+type Step = Callable[[Scene], Awaitable[None]]
 
 STEPS: Sequence[Step] = (
     _steps.publish,

@@ -11,7 +11,7 @@ STATES: Final = ("Unknown", "Healthy", "Unhealthy")
 UNKNOWN: Final = ("Unknown", "")
 MESSAGE_LIMIT: Final = 1024
 
-Device = tuple[str, str, str]
+type Device = tuple[str, str, str]
 """Driver, pool and device: shares of a device have one health."""
 
 

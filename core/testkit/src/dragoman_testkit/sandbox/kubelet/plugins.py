@@ -20,7 +20,7 @@ from dragoman_testkit.sandbox.kubelet.connection import registration_channel
 from dragoman_testkit.sandbox.kubelet.drivers import Drivers, Instance, InvalidPlugin
 from dragoman_testkit.sandbox.kubelet.pods import Timings
 
-Stamp = tuple[int, int]
+type Stamp = tuple[int, int]
 """A socket file's inode and ctime, which distinguish it from a later socket at the same path."""
 
 

@@ -6,10 +6,10 @@ from typing import Any
 
 from dragoman.model.claims.claim import ClaimRef
 
-ClaimReader = Callable[[str, str], Awaitable[Mapping[str, Any] | None]]
+type ClaimReader = Callable[[str, str], Awaitable[Mapping[str, Any] | None]]
 """Reads a ResourceClaim's JSON by namespace and name; None if there is none."""
 
-Wipe = Callable[[str | None], Awaitable[None]]
+type Wipe = Callable[[str | None], Awaitable[None]]
 """Deletes the node's ResourceSlices of a driver, or with None of all drivers."""
 
 

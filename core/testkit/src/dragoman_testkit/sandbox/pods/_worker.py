@@ -29,7 +29,7 @@ from dragoman_testkit.sandbox.runtime import (
 from dragoman_testkit.sandbox.runtime._confinement import user_of
 from dragoman_testkit.sandbox.scheduler import Scheduler
 
-BeforeSandbox = Callable[[JsonObject], Awaitable[None]]
+type BeforeSandbox = Callable[[JsonObject], Awaitable[None]]
 _HEALTH_SECONDS = 1.0
 """How often the health of a running container's devices is read."""
 
