@@ -51,7 +51,8 @@ def config_fragment() -> str:
 
 def network() -> str:
     """Return ``deploy/crds/networks.yaml``."""
-    spec = _structural(schema_of(network_spec.NetworkSpec)) | {"required": ["type"]}
+    spec = _structural(schema_of(network_spec.NetworkSpec))
+    spec["required"] = ["type"]
     selector = spec["properties"]["nodeSelector"]["properties"]
     selector["matchLabels"]["description"] = "The labels that a node must have."
     selector["matchExpressions"]["description"] = "Further conditions on a node's labels, all of which must hold."

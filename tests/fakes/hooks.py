@@ -208,7 +208,8 @@ class FakeHooks(Hooks):
         self, type_: str, device: Device, allocation: Allocation, siblings: Sequence[Allocation] = ()
     ) -> InvalidConfig | None:
         """Accept any parameters."""
-        return await self._run("check_config", type_, device.name, lambda: None, device, allocation)
+        await self._run("check_config", type_, device.name, lambda: None, device, allocation)
+        return None
 
     async def plan_device(self, type_: str, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
         """Plan to use the device's link, or a link of its name."""

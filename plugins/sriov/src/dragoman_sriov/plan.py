@@ -6,6 +6,7 @@ The ledger stores this *plan*, from which ``configure`` restores the VF when the
 import contextlib
 from collections.abc import Collection
 from dataclasses import asdict, dataclass, replace
+from typing import Any
 
 from dragoman_hookspecs import Allocation, DeviceError, Fault, HostPaths, InvalidConfig, JsonObject
 from dragoman_kit.hardware import SriovKernel, pci_drivers, rdma
@@ -57,7 +58,8 @@ class Plan:
     @classmethod
     def from_json(cls, plan: JsonObject) -> Plan:
         """Read what ``to_json`` returned."""
-        return cls(**plan | {"settings": VfSettings(**plan["settings"]), "binding": Binding(**plan["binding"])})
+        records: dict[str, Any] = {"settings": VfSettings(**plan["settings"]), "binding": Binding(**plan["binding"])}
+        return cls(**plan | records)
 
     @property
     def instance(self) -> str | None:

@@ -5,11 +5,11 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 
 from dragoman.ledger.database import Database
 from dragoman.ledger.index import Index
-from dragoman.ledger.rows import Damaged, K, Layout, R
+from dragoman.ledger.rows import Damaged, Layout, Row
 from dragoman.model.allocations.states import IllegalTransition
 
 
-class Table[K: Hashable, R, S: enum.StrEnum]:
+class Table[K: Hashable, R: Row, S: enum.StrEnum]:
     """A table that writes to disk first, then to memory, and reads from memory.
 
     ``check(old, new)`` raises ``IllegalTransition`` for a forbidden change of state. ``groupings`` go to the ``Index``.

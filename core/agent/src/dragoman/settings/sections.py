@@ -73,6 +73,7 @@ def _decode_in_time(cls: Schema, section: object, path: str) -> Any:
             return settings
 
     name = "the plugin's check of its settings"
-    settings = overdue.call(name, lambda: decode(cls, section, path), overdue.TIMEOUT, key=(cls, text))
+    key: tuple[object, str] = (cls, text)
+    settings = overdue.call(name, lambda: decode(cls, section, path), overdue.TIMEOUT, key=key)
     _accepted[cls] = ((text, settings), *accepted)[:_REMEMBERED]
     return settings

@@ -8,7 +8,7 @@ whether to go on, ``step`` yields the next accumulator, and ``result`` the value
 slot holds ``MISSING`` until it is first read.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from dragoman_allocator.cel.attributes import Evaluate
 from dragoman_allocator.cel.costs import Frame
@@ -102,10 +102,12 @@ def loop(over: Evaluate, slots: tuple[int, int], condition: Evaluate, step: Eval
 
 def _elements(value: Value) -> Iterator[Value]:
     if type(value) in LISTS:
-        return iter(value)
-    if type(value) in MAPS:
-        return iter(value.cel_keys())
-    raise EvaluationError(f"got '{type_of(value).name}', expected iterable type")
+        elements: Iterable[Value] = value
+    elif type(value) in MAPS:
+        elements = value.cel_keys()
+    else:
+        raise EvaluationError(f"got '{type_of(value).name}', expected iterable type")
+    return iter(elements)
 
 
 def loop_over_entries(

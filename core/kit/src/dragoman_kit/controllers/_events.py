@@ -28,7 +28,8 @@ def warn(
     """
     # The event's name is derived from its content, so the API server refuses a duplicate with a conflict.
     digest = hashlib.sha256(repr((subject["uid"], reason, message)).encode()).hexdigest()
-    event = _event(digest[:20], subject, "Warning", reason, message) | {"source": {"component": component}}
+    event = _event(digest[:20], subject, "Warning", reason, message)
+    event["source"] = {"component": component}
     if annotations:
         event["metadata"]["annotations"] = dict(annotations)
     try:

@@ -156,7 +156,7 @@ def _claim(cluster: ClusterState, claim: ResourceClaim) -> JsonObject:
 
     The allocator's objects lack what drivers report about devices, which has the same form in every version.
     """
-    body = to_json(claim) | {"apiVersion": f"{GROUP}/v1", "kind": "ResourceClaim"}
+    body: JsonObject = to_json(claim) | {"apiVersion": f"{GROUP}/v1", "kind": "ResourceClaim"}
     if claim.status.devices:
         stored = cluster.store.objects[Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name)]
         body["status"]["devices"] = stored.body["status"]["devices"]

@@ -156,7 +156,10 @@ class Live:
                 # Move the claim to the end, so that the store keeps the order in which the API server lists claims.
                 store.objects[key] = store.objects.pop(key)
             elif status.get("allocation"):
-                slim = claim | {"metadata": metadata | {"managedFields": []}, "status": status | {"devices": []}}
+                slim: JsonObject = claim | {
+                    "metadata": metadata | {"managedFields": []},
+                    "status": status | {"devices": []},
+                }
                 self._add(store, [slim])
 
     def check_right(self, store: Store, kind: str) -> None:

@@ -8,6 +8,7 @@ patch normalises them too; protobuf carries them as raw bytes.
 import datetime as dt
 from collections.abc import Sequence
 from http import HTTPStatus
+from typing import Any
 
 import msgspec
 from google.protobuf.message import DecodeError
@@ -130,4 +131,5 @@ def _canonical(data: JsonObject) -> bytes:
 def _condition(condition: JsonObject) -> claim_pb2.Condition:
     since = dt.datetime.fromisoformat(condition["lastTransitionTime"])
     time = claim_pb2.Time(seconds=int(since.timestamp()))
-    return claim_pb2.Condition(**condition | {"lastTransitionTime": time})
+    fields: dict[str, Any] = condition | {"lastTransitionTime": time}
+    return claim_pb2.Condition(**fields)

@@ -83,7 +83,7 @@ def _parameters(values: JsonObject, own: Schema | None) -> Parameters:
     decoded, mutable = _cached(msgspec.json.encode(values), cast("Hashable", own))
     # Other claims share the cached object, so what a plugin could change in place is copied. Most such values are
     # empty mappings, for which a new dict is much faster than ``deepcopy``.
-    copies = {name: {} if decoded[name] == {} else deepcopy(decoded[name]) for name in mutable}
+    copies: dict[str, Any] = {name: {} if decoded[name] == {} else deepcopy(decoded[name]) for name in mutable}
     return Parameters(**decoded | copies)
 
 

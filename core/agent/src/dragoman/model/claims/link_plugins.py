@@ -24,7 +24,8 @@ def named(parameters: Mapping[str, Any]) -> dict[str, Any]:
 
 def schema_of(plugins: Iterable[LinkPlugin]) -> Schema:
     """Return a class whose only parameter is ``linkPlugins``, so that decoding and class rules treat it like others."""
-    return _schema(tuple(sorted((plugin.type, plugin.parameters) for plugin in plugins)))
+    classes: list[tuple[str, Any]] = sorted((plugin.type, plugin.parameters) for plugin in plugins)
+    return _schema(tuple(classes))
 
 
 @cache

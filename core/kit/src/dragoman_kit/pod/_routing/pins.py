@@ -61,7 +61,7 @@ def _wanted_rules(inside: Netlink) -> dict[str, list[Entry]]:
     for index in sorted(pinned):
         of_link = list(_detours(inside, owners, index, winners))
         for host in map(subnets.host, filter(subnets.is_routable, inside.addresses(index))):
-            common = entries.selector("src", host) | {"protocol": numbers.PIN}
+            common: Entry = entries.selector("src", host) | {"protocol": numbers.PIN}
             of_family = [detour for detour in of_link if detour.destination.version == host.version]
             rules_by_source[common["src"]] = detours.rules(of_family, common)
     return rules_by_source
