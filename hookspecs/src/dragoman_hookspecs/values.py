@@ -410,7 +410,7 @@ DURATION = Format(
 """The normal form is a number of seconds."""
 
 
-# Not `type` aliases, so that `Annotated[Seconds, check]` is one flat annotation, whose metadata pydantic reads in order.
+# Not `type` aliases, so that pydantic reads `Annotated[Seconds, check]` as one flat annotation.
 MacAddress = Annotated[str, MAC]
 LinkAddress = Annotated[str, LINK_ADDRESS]
 Guid = Annotated[str, GUID]

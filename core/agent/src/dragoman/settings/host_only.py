@@ -8,10 +8,10 @@ have, which are several for a union.
 import dataclasses
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import PurePath
-from typing import Any, get_args
+from typing import Any
 
 from dragoman_hookspecs import HOST_ONLY, json_key
-from dragoman_kit.schema import Segment, field_types, keys, types_at
+from dragoman_kit.schema import Segment, field_types, keys, nested_types, types_at
 
 
 def host_only_keys(hint: Any) -> set[str]:
@@ -64,4 +64,4 @@ def _reset_paths(hint: Any, base: tuple[Segment, ...], enclosing: tuple[Any, ...
 
 
 def _holds_path(hint: Any) -> bool:
-    return (isinstance(hint, type) and issubclass(hint, PurePath)) or any(map(_holds_path, get_args(hint)))
+    return any(isinstance(each, type) and issubclass(each, PurePath) for each in nested_types(hint))

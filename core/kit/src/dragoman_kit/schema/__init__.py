@@ -9,7 +9,7 @@ that a ``__post_init__`` raises as ``InvalidConfig``.
 and ``below`` format the path of an error, and ``close_keys`` finds the keys that a misspelt one resembles.
 """
 
-from dragoman_kit.schema._annotations import annotations_at, field_types, keys, types_at
+from dragoman_kit.schema._annotations import annotations_at, field_types, keys, nested_types, types_at
 from dragoman_kit.schema._empty_values import NOT_EMPTY, NOT_NULL, empty_error, empty_errors, empty_paths
 from dragoman_kit.schema._encoding import encode
 from dragoman_kit.schema._json import json_errors
@@ -38,6 +38,7 @@ __all__ = [
     "format_of",
     "json_errors",
     "keys",
+    "nested_types",
     "normalise",
     "type_errors",
     "types_at",

@@ -11,10 +11,10 @@ nothing. For example, the selector ``{drivers: [ice], macs: []}`` is read as one
 import dataclasses
 import functools
 from collections.abc import Iterator, Mapping
-from typing import Any, Final, get_args
+from typing import Any, Final
 
 from dragoman_hookspecs import Fault, json_key
-from dragoman_kit.schema._annotations import field_types, types_at
+from dragoman_kit.schema._annotations import field_types, nested_types, types_at
 from dragoman_kit.schema._paths import Segment, below, dotted
 
 _KEY: Final = "refused"
@@ -81,22 +81,22 @@ def _parts(hint: Any, data: object) -> Iterator[tuple[Segment, Any, list[Any] | 
 
 def _has_restrictions(hint: Any) -> bool:
     """Return whether a type has such a field at any depth. Most have none, and their data need not be searched."""
-    if isinstance(hint, type) and dataclasses.is_dataclass(hint):
-        return _class_has_restrictions(hint)
-    return any(map(_has_restrictions, get_args(hint)))
+    return any(map(_class_has_restrictions, _dataclasses_in(hint)))
+
+
+def _dataclasses_in(hint: Any) -> list[type]:
+    return [each for each in nested_types(hint) if isinstance(each, type) and dataclasses.is_dataclass(each)]
 
 
 @functools.cache
 def _class_has_restrictions(cls: type) -> bool:
     seen: set[type] = set()  # a class may contain itself
-    hints: list[Any] = [cls]
-    while hints:
-        hint = hints.pop()
-        if not (isinstance(hint, type) and dataclasses.is_dataclass(hint)):
-            hints += get_args(hint)
-        elif hint not in seen:
-            if any(_KEY in field.metadata for field in dataclasses.fields(hint)):
+    pending = [cls]
+    while pending:
+        cls = pending.pop()
+        if cls not in seen:
+            if any(_KEY in field.metadata for field in dataclasses.fields(cls)):
                 return True
-            seen.add(hint)
-            hints += field_types(hint).values()
+            seen.add(cls)
+            pending += [inner for hint in field_types(cls).values() for inner in _dataclasses_in(hint)]
     return False

@@ -11,7 +11,7 @@ from types import NoneType
 from typing import Annotated, Any, Literal, get_args, get_origin
 
 from dragoman_hookspecs import values
-from dragoman_kit.schema._annotations import annotations_at, types_at
+from dragoman_kit.schema._annotations import annotations_at, types_at, unaliased
 from dragoman_kit.schema._paths import Segment
 
 _BY_TYPE: dict[Any, values.Format[Any]] = {int: values.INTEGER, float: values.NUMBER, bool: values.BOOLEAN}
@@ -24,6 +24,7 @@ def normalise(hint: Any, data: Any, path: Sequence[Segment] = ()) -> Any:
 
 def format_of(hint: Any) -> values.Format[Any] | None:
     """Return the format of a type that is not a union, or None if its values have only one spelling."""
+    hint = unaliased(hint)
     if get_origin(hint) is not Annotated:
         return _format_of_type(hint)
     base, *metadata = get_args(hint)

@@ -15,6 +15,7 @@ import itertools
 import json
 import keyword
 import re
+from annotationlib import Format
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -178,7 +179,8 @@ class LinkPluginContract:
         assert not (methods.keys() & (_STEPS | _OTHER_HOOKS)) - marked, "these hooks lack @hookimpl"
         assert marked & _STEPS, "a link plugin must have before_attach or after_attach"
         for name in marked:
-            assert set(inspect.signature(getattr(bench.plugin, name)).parameters) <= {"request"}, name
+            signature = inspect.signature(getattr(bench.plugin, name), annotation_format=Format.STRING)
+            assert set(signature.parameters) <= {"request"}, name
 
     def test_check_and_plan_change_nothing(self, bench: LinkBench, link: Attachment, state: _State) -> None:
         before = state(link)
