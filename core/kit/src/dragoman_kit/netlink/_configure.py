@@ -53,7 +53,7 @@ def is_subnet_route(route: Entry, address: Entry) -> bool:
     """Return whether a route leads directly to the subnet of an address, or to its peer."""
     if route["dst_len"] != address["prefixlen"] or route.keys() & {"gateway", "via", "multipath"}:
         return False
-    ips: set[str] = {address["address"], address.get("local", address["address"])}
+    ips = {address["address"], address.get("local") or address["address"]}
     return any(str(ipaddress.ip_network((ip, route["dst_len"]), strict=False)[0]) == route.get("dst") for ip in ips)
 
 
