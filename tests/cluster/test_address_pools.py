@@ -8,9 +8,9 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from dragoman_addresses import ipset
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_kit.pools import ipset
 from tests.cluster.harness import objects
 from tests.cluster.harness.driver import controller
 from tests.cluster.harness.driver.agent import DRIVER

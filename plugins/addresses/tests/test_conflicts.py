@@ -2,14 +2,14 @@
 
 import pytest
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import Conflicts, problems
 from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import read_pool, read_pools
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.nodes import NodeState
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from tests.objects.addresses import address_pool, claim
 
 IP = "192.0.2.5"

@@ -2,10 +2,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller.status import Counts, pool_status
 from dragoman_addresses.spec import Pool, RefusedPool, read_pool, read_pools
 from dragoman_hookspecs import InvalidConfig, Route
+from dragoman_kit.pools import ipset
 
 STORAGE = {"cidr": "192.0.2.0/24", "gateway": "192.0.2.1", "exclude": ["192.0.2.0/28"]}
 

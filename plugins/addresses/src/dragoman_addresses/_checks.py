@@ -12,9 +12,9 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface
 
-from dragoman_addresses import _static, ipset
+from dragoman_addresses import _static
 from dragoman_addresses.settings import pool_name_error
-from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, is_on_link_default, read_pool
+from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, read_pool
 from dragoman_hookspecs import (
     AssignedAddresses,
     CheckAddresses,
@@ -27,6 +27,8 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import list_at, object_at, objects_at
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.spec import is_on_link_default
 from dragoman_kit.schema import unknown_key
 
 LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024}

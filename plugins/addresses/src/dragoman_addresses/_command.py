@@ -8,7 +8,6 @@ from typing import Any
 
 import click
 
-from dragoman_addresses import ipset
 from dragoman_hookspecs import (
     Connect,
     Context,
@@ -19,6 +18,7 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_kit.commands import options
+from dragoman_kit.pools import ipset
 
 
 class AddressCommands:

@@ -9,11 +9,9 @@ A ``request`` is the question to answer. Its ``subject`` is the waiting pod, ``c
 
 from collections.abc import Iterator
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import DownNode
 from dragoman_addresses.controller._watches import block_record
 from dragoman_addresses.controller.claims import usages
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._identity import machine_instance
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, IPAM_CLAIM, MACHINE_INSTANCE, Owner, Reservation
 from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS
@@ -23,6 +21,8 @@ from dragoman_kit.commands.kinds import ADDRESS_POOLS, NODES, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.nodes import NODE_DOWN, NodeState
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 
 def down_nodes(objects: ObjectReader) -> DownNode:

@@ -11,17 +11,18 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import node_addresses
 from dragoman_addresses.controller.claims import Usage, usages
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
-from dragoman_addresses.spec import Pool, StoredPool, network_named, read_pools
+from dragoman_addresses.spec import Pool, StoredPool, read_pools
 from dragoman_hookspecs import Connect, JsonObject
 from dragoman_kit.commands import kinds, manifests
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.spec import network_named
 
 
 def _kept(body: JsonObject) -> list[Usage]:

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator, Mapping
 
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import Consequence, PreviewChange
 from dragoman_kit.commands.kinds import ADDRESS_POOLS
 from dragoman_kit.generated import ORIGIN_ANNOTATION, annotation
+from dragoman_kit.pools.ipset import IpSet
 
 
 def preview(request: PreviewChange) -> Iterator[Consequence]:

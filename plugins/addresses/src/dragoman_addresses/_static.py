@@ -9,9 +9,9 @@ eth1, but not on eth1. If ``lan`` never had a pod, a claim may have them nowhere
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
-from dragoman_addresses import ipset
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import CheckAddresses, NetworkLink
+from dragoman_kit.pools import ipset
 
 
 class Clash(NamedTuple):

@@ -6,10 +6,10 @@ import jsonschema
 import pytest
 import yaml
 
-from dragoman_addresses import ipset
 from dragoman_addresses._checks import LIMITS
-from dragoman_addresses.spec import _PoolSpec, _RangeSpec, _RouteSpec
 from dragoman_kit import schema
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.spec import PoolSpec, RangeSpec, RouteSpec
 
 CRDS = Path(__file__).parents[4] / "deploy" / "crds"
 
@@ -23,13 +23,13 @@ POOL = spec_of("addresspools")["properties"]
 RANGE, ROUTE = (POOL[key]["items"]["properties"] for key in ("ranges", "routes"))
 
 
-@pytest.mark.parametrize(("fields", "model"), [(POOL, _PoolSpec), (RANGE, _RangeSpec), (ROUTE, _RouteSpec)])
+@pytest.mark.parametrize(("fields", "model"), [(POOL, PoolSpec), (RANGE, RangeSpec), (ROUTE, RouteSpec)])
 def test_it_has_the_same_fields_and_no_defaults(fields, model):
     assert set(fields) == set(schema.keys(model))
     assert not [name for name, each in fields.items() if "default" in each]
 
 
-@pytest.mark.parametrize(("fields", "model"), [(POOL, _PoolSpec), (RANGE, _RangeSpec)])
+@pytest.mark.parametrize(("fields", "model"), [(POOL, PoolSpec), (RANGE, RangeSpec)])
 def test_the_api_server_keeps_each_null_that_is_an_error(fields, model):
     refused = {fault.path for fault in schema.empty_errors(model, dict.fromkeys(fields))}
     assert {name for name, each in fields.items() if each.get("nullable")} == refused

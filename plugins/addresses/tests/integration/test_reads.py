@@ -5,13 +5,13 @@ from functools import partial
 
 import pytest
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool import _whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import POOLS, read_pool
 from dragoman_hookspecs import ApiRefused, DeviceError
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from tests.objects.addresses import address_pool, claim
 
 from .whereabouts import IP_POOLS, Whereabouts

@@ -5,7 +5,6 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses import ipset
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, POOLS
@@ -13,6 +12,7 @@ from dragoman_hookspecs import (
     DeviceError,
     DragomanError,
 )
+from dragoman_kit.pools import ipset
 from tests.objects.addresses import NODES, OUT_OF_SERVICE, address_pool, claim
 
 from .world import CLAIMS, DRIVER, OWNER, PODS, SETS, identity, until

@@ -1,8 +1,8 @@
 """Starts and trims the allocator of a node."""
 
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
+from dragoman_kit.pools.ipset import IpSet
 from tests.objects.addresses import NODES, node_object
 
 from .cluster import Observed

@@ -7,10 +7,10 @@ from collections import Counter
 
 import pytest
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import DeviceError, DragomanError
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from plugins.addresses.tests.pool.allocators import join, restart, trim
 from tests.objects.addresses import address_pool
 

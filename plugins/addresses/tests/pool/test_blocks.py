@@ -4,11 +4,11 @@ import hashlib
 
 import pytest
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, WANTED, NodeBlocks, State, network_of
 from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import ApiRefused, DeviceError
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from tests.objects.addresses import NODES, node_object
 
 from .cluster import Observed, node_blocks

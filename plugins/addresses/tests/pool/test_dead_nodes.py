@@ -7,7 +7,6 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._dead_nodes import DeadNodes
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.controller.claims import CLAIMS
@@ -15,6 +14,7 @@ from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import BLOCKS, POOLS, read_pool
 from dragoman_hookspecs import ApiRefused, DragomanError
 from dragoman_kit.json_access import text_at
+from dragoman_kit.pools import ipset
 from dragoman_testkit.bench import context
 from plugins.addresses.tests.pool.allocators import join, restart, trim
 from tests.objects.addresses import NODES, address_pool, node_object

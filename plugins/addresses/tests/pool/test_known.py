@@ -5,8 +5,8 @@ import ipaddress
 from hypothesis import given
 from hypothesis import strategies as st
 
-from dragoman_addresses import ipset
 from dragoman_addresses.pool._known import _common_start
+from dragoman_kit.pools import ipset
 
 GROUPS = st.lists(st.sampled_from([0, 0, 1, 0xAB, 0xFD00]), min_size=8, max_size=8)
 IPV6 = GROUPS.map(lambda groups: ipaddress.ip_address(":".join(f"{group:x}" for group in groups)))

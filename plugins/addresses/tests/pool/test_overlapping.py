@@ -2,8 +2,8 @@
 
 import pytest
 
-from dragoman_addresses import ipset
 from dragoman_addresses.pool._overlapping import OverlappingReservation, OverlappingReservations
+from dragoman_kit.pools import ipset
 
 from .cluster import Observed
 

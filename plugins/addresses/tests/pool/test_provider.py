@@ -6,11 +6,12 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses import ipset, pool_provider
+from dragoman_addresses import pool_provider
 from dragoman_addresses.pool._ip_pools import IP_POOLS
 from dragoman_addresses.settings import PoolSettings
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, ApplySettings, DeviceError, DragomanError, RecoverAddresses, Route
+from dragoman_kit.pools import ipset
 from dragoman_testkit.contract import AddressProviderContract
 from tests.cluster.harness.waiting import until
 from tests.objects.addresses import NODES, address_pool, node_object

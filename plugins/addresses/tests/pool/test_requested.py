@@ -2,13 +2,13 @@
 
 import pytest
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._requested import obtain, requested
 from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.pool.blocks import WANTED, State
 from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import AddressLease, Allocation, ApiRefused, AssignAddresses, Device, DragomanError, Parameters
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from tests.objects.addresses import address_pool
 
 from .cluster import Observed, node_blocks

@@ -2,7 +2,6 @@
 
 import pytest
 
-from dragoman_addresses import ipset
 from dragoman_addresses.pool._reservations import (
     RESERVATIONS,
     Holder,
@@ -12,6 +11,7 @@ from dragoman_addresses.pool._reservations import (
     read_reservation,
 )
 from dragoman_hookspecs import ApiRefused
+from dragoman_kit.pools import ipset
 
 MEMBER, CLAIM = Owner(kind="StatefulSet", name="db", ordinal=0), Owner(kind="ResourceClaim", name="uplink")
 HOLDER = Holder(node="a", lease="lease", pod="db-0", pod_uid="uid", label="label")

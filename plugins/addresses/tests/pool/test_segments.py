@@ -5,16 +5,16 @@ import random
 
 import pytest
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._segments import Segments
 from dragoman_addresses.controller._tallies import Tallies
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.controller.claims import CLAIMS
 from dragoman_addresses.controller.status import Occupancy
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import POOLS
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from tests.objects.addresses import NODES, address_pool, claim, node_object
 
 

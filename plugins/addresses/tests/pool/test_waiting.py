@@ -4,9 +4,9 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 import pytest
 
 from dragoman_addresses import pool_provider
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
 from dragoman_addresses.spec import read_pool
+from dragoman_kit.pools.ipset import IpSet
 
 
 def test_the_last_error_is_raised_when_the_time_is_up():

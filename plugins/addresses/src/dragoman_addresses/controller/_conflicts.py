@@ -22,15 +22,15 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._wiring import Wiring
 from dragoman_addresses.controller.claims import Usage
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, SPEC_KEY, STATE_KEY
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import Problem
 from dragoman_kit.json_access import text_at
 from dragoman_kit.nodes import NodeState
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.wording import some
 
 REASON = "DuplicateAddress"

@@ -19,7 +19,6 @@ import time
 from collections.abc import Callable, Collection, Iterable, Sequence
 from http import HTTPStatus
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, Shutdowns, read_node
 from dragoman_addresses.controller._watches import (
     BATCH_SECONDS,
@@ -29,7 +28,6 @@ from dragoman_addresses.controller._watches import (
     Watches,
     block_record,
 )
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._pods import has_ended
 from dragoman_addresses.pool._reservations import find_claim
 from dragoman_addresses.pool.blocks import SHUT_DOWN_LABEL
@@ -37,6 +35,8 @@ from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, api_path
 from dragoman_kit.claims import claim_names
 from dragoman_kit.controllers import Index, WorkQueue
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 _ALL = "the blocks of dead nodes"
 """The only key of the expiry queue, whose every pass covers all nodes."""

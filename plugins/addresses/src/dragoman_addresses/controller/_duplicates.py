@@ -10,7 +10,6 @@ from collections.abc import Iterator
 from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import REASON, Duplicate, problems
 from dragoman_addresses.controller._segments import Segments, segment_of
 from dragoman_addresses.controller._watches import BATCH_SECONDS, Watches
@@ -18,6 +17,7 @@ from dragoman_addresses.controller.claims import Usage
 from dragoman_hookspecs import ApiRefused, Cluster, Context
 from dragoman_kit.controllers import WorkQueue, warn
 from dragoman_kit.nodes import NodeState
+from dragoman_kit.pools import ipset
 
 _KEY = "duplicate addresses"
 """The only key of the search queue."""

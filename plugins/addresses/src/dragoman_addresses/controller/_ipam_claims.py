@@ -10,7 +10,6 @@ copies the *restored* reservation to the new name. That copy is its *successor*.
 from dataclasses import replace
 from http import HTTPStatus
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.pool._ipam_claims import API_VERSION, IPAM_CLAIMS, ipam_claim_path, reservation_name
 from dragoman_addresses.pool._reservations import IPAM_CLAIM, Reservation, find
@@ -18,6 +17,7 @@ from dragoman_addresses.pool.cache import ANY_REFUSAL
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject
 from dragoman_kit.controllers import Informer, WorkQueue
+from dragoman_kit.pools import ipset
 
 _RECHECK_SECONDS = 30.0
 

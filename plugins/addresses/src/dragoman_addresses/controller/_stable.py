@@ -16,7 +16,6 @@ import time
 from collections import defaultdict
 from typing import NamedTuple
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, Shutdowns, read_node
 from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, PoolRecord, Watches
 from dragoman_addresses.pool._ipam_claims import ipam_claim_path
@@ -35,6 +34,7 @@ from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, Context, Problem, api_path
 from dragoman_kit.controllers import WorkQueue
+from dragoman_kit.pools import ipset
 from dragoman_kit.wording import some
 
 _OWNER_SECONDS = 30.0

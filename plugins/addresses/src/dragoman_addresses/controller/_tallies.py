@@ -14,14 +14,14 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller._segments import Segment, Segments, segment_of
 from dragoman_addresses.controller._watches import BlockRecord
 from dragoman_addresses.controller.status import Counts, Occupancy
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._ip_pools import IpPool, plain_subnets
 from dragoman_addresses.pool.blocks import SEGMENT, whole_segments
 from dragoman_addresses.spec import Pool
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

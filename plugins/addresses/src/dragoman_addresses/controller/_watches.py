@@ -15,7 +15,6 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller import claims
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.pool.blocks import network_of
@@ -24,6 +23,7 @@ from dragoman_hookspecs import Cluster, JsonObject, values
 from dragoman_kit.controllers import Informer
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.nodes import NodeState
+from dragoman_kit.pools import ipset
 
 NODES = "/api/v1/nodes"
 BATCH_SECONDS = 1.0

@@ -9,8 +9,8 @@ A ``Usage`` is one address of one device, with its node and its ``Link``: the ho
 from collections import Counter
 from collections.abc import Hashable, Iterable
 
-from dragoman_addresses import ipset
 from dragoman_addresses.controller.claims import Link, Usage
+from dragoman_kit.pools import ipset
 
 
 class Wiring:

@@ -8,12 +8,12 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, dataclass
 from typing import NamedTuple
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool, RefusedPool
 from dragoman_hookspecs import JsonObject, Problem
 from dragoman_kit.json_access import object_at, objects_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 LARGEST_COUNT = 2**53 - 1
 """Counts are capped at the largest integer that every JSON reader keeps exactly; an IPv6 /64 has more addresses."""

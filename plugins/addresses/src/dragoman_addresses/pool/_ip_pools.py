@@ -16,10 +16,10 @@ from dataclasses import dataclass, replace
 from http import HTTPStatus
 from urllib.parse import urlencode
 
-from dragoman_addresses import ipset
 from dragoman_addresses.pool._overlapping import API_VERSION, OWN
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject
+from dragoman_kit.pools import ipset
 
 IP_POOLS = f"/apis/{API_VERSION}/ippools"
 _OFFSETS = 2**63

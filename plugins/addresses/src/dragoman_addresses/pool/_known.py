@@ -10,10 +10,10 @@ import struct
 from collections.abc import Iterable, Sequence
 from itertools import takewhile
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool, StoredPool, addresses_of
 from dragoman_hookspecs import AssignAddresses, AssignedAddresses
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 
 def held(request: AssignAddresses, pool: Pool) -> IpSet:

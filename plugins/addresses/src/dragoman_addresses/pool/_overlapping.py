@@ -21,9 +21,9 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from http import HTTPStatus
 
-from dragoman_addresses import ipset
 from dragoman_addresses.pool.blocks import HOLDER_LABEL
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
+from dragoman_kit.pools import ipset
 
 API_VERSION = "whereabouts.cni.cncf.io/v1alpha1"
 OWN = "dragoman/"

@@ -4,13 +4,13 @@ Such an address may be in another node's *block*, the part of the pool which tha
 asked to return the address, and the claim waits. Addresses are integers, see ``ipset``.
 """
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.pool.blocks import NodeBlocks, State
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AssignAddresses, DeviceError
 from dragoman_kit.nodes import shutdown_advice
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 
 def requested(request: AssignAddresses, pool: Pool, held: IpSet) -> dict[int, int]:

@@ -21,11 +21,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 
-from dragoman_addresses import ipset
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks
 from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, api_path
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
+from dragoman_kit.pools import ipset
 
 KIND = "AddressReservation"
 RESERVATIONS = f"/apis/{API_VERSION}/addressreservations"

@@ -19,8 +19,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from http import HTTPStatus
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._identity import Identity
 from dragoman_addresses.pool._ip_pools import IpPoolReader
 from dragoman_addresses.pool._ipam_claims import check_one_interface, check_user, inherit_restored, is_migration
@@ -55,6 +53,8 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.nodes import NodeState, shutdown_advice
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 _NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
 """The API server's answers if the CRD is missing, RBAC denies the request, or the CRD's schema refuses the object."""

@@ -13,10 +13,11 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.spec import Pool, Subnet
+from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import DeviceError
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
+from dragoman_kit.pools.spec import Subnet
 
 _MAX_WAITERS = 240
 """The most claims that wait at once. Each takes one of the provider's threads, and the rest stay free for others."""

@@ -16,8 +16,6 @@ import time
 from collections.abc import Callable, Collection, Iterable, Sequence
 from http import HTTPStatus
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._entry_watch import EntryWatch, Interest, Reading
 from dragoman_addresses.pool._ip_pools import IpPool, IpPoolReader, container_id, plain_subnets, range_name
 from dragoman_addresses.pool._overlapping import API_VERSION, OverlappingReservation, OverlappingReservations
@@ -25,6 +23,8 @@ from dragoman_addresses.pool._pods import find_pod
 from dragoman_addresses.pool.blocks import holder_label
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, Problem, api_path
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 _NETWORK_STATUS = "k8s.v1.cni.cncf.io/network-status"
 _GRANT = "set the chart value plugins.addresses.writeWhereabouts=true, or apply this release's RBAC rules"

@@ -11,12 +11,12 @@ import functools
 import math
 from collections.abc import Callable, Iterable, Mapping
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted
 from dragoman_addresses.pool.blocks import Block, NodeBlocks, State
 from dragoman_addresses.spec import Pool
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 FIRST_BLOCK, LARGEST_BLOCK = 2, 16
 """The bounds of a new block's size. Within them, it is as large as the number of addresses that the node uses. A /24

@@ -26,10 +26,10 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from urllib.parse import urlencode
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import API_VERSION, BLOCKS
 from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, ObjectKind, api_path
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 ADDRESS_BLOCKS = ObjectKind(API_VERSION, "AddressBlock", "addressblocks")
 HOLDER_LABEL = "dragoman.dev/holder"

@@ -16,12 +16,12 @@ import time
 from collections.abc import Callable, Collection, Iterable
 from http import HTTPStatus
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.blocks import SHARED_POOL, NodeBlocks
 from dragoman_addresses.spec import POOLS, Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, api_path
 from dragoman_kit.controllers import Informer
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 ANY_REFUSAL = range(HTTPStatus.BAD_REQUEST, HTTPStatus.INTERNAL_SERVER_ERROR)
 """All 4xx statuses. An informer that nothing restarts must tolerate them, or one refusal would end it for good."""

@@ -17,8 +17,6 @@ import time
 from collections.abc import Callable, Iterator
 from http import HTTPStatus
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool import _ipam_claims, _known
 from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
@@ -52,6 +50,8 @@ from dragoman_hookspecs import (
     ReleaseAddresses,
     hookimpl,
 )
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.wording import some
 
 _PAUSE = 1.0

@@ -13,6 +13,23 @@ import ipaddress
 from collections.abc import Iterable, Iterator
 from operator import attrgetter
 
+__all__ = [
+    "START",
+    "STOP",
+    "IpSet",
+    "cidr",
+    "enclosing",
+    "family",
+    "ip",
+    "label",
+    "network_name",
+    "number",
+    "on_network",
+    "overlap",
+    "parse",
+    "prefix_length",
+]
+
 _IPV4 = 1 << 129
 """The bit that marks an IPv4 address. It leaves a gap after the last IPv6 address, so the families never touch."""
 _NETWORK = 1 << 130

@@ -11,8 +11,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
+
+__all__ = ["Footprint", "overlaps"]
 
 
 class Footprint(NamedTuple):

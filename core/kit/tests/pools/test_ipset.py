@@ -2,8 +2,8 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 
 INTERVAL = st.builds(range, st.integers(0, 40), st.integers(0, 40))
 INTERVALS = st.lists(INTERVAL, max_size=5)

@@ -1,0 +1,4 @@
+"""What the address provider, and a controller that generates AddressPools, must read in the same way.
+
+``spec`` validates a pool, ``ipset`` calculates with its addresses, and ``overlap`` compares pools.
+"""
