@@ -17,6 +17,9 @@ from dragoman.kubelet.environment import prepare_environment
 from dragoman_hookspecs import DragomanError
 from dragoman_testkit.sandbox import private
 from tests.bench.figures import Figure, write_table
+lazy from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
+lazy from tests.bench import asking, attaching, busy, preparing, recovering, starting, unused, work
+lazy from tests.bench.node import DEVICES, BenchNode, furnish, settings
 
 type Part = Callable[..., Awaitable[list[Figure]]]
 
@@ -32,7 +35,7 @@ def main() -> int:
         sys.stderr.write(f"The benchmark cannot run: {error}\n")
         return 2
     _hide_other_namespaces()
-    prepare_environment()
+    prepare_environment()  # before the lazy imports, which import gRPC
     logs.configure("error")
     began = time.monotonic()
     figures, failures = asyncio.run(_measure(options.parts or PARTS))
@@ -62,8 +65,6 @@ def _options() -> argparse.Namespace:
 
 
 async def _measure(names: Collection[str]) -> tuple[Sequence[Figure], Sequence[str]]:
-    from tests.bench import busy, unused, work  # noqa: PLC0415 - gRPC reads the environment when it is imported
-
     with_own_node = {"unused": unused.unused_plugins, "busy": busy.busy, "work": work.work_of_a_claim}
     figures, failures = await _on_one_node(names) if set(names) - with_own_node.keys() else ([], [])
     for name, part in with_own_node.items():
@@ -76,11 +77,6 @@ async def _measure(names: Collection[str]) -> tuple[Sequence[Figure], Sequence[s
 
 
 async def _on_one_node(names: Collection[str]) -> tuple[list[Figure], list[str]]:
-    # gRPC reads the environment when it is imported.
-    from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder  # noqa: PLC0415
-    from tests.bench import asking, attaching, preparing, recovering, starting  # noqa: PLC0415
-    from tests.bench.node import DEVICES, BenchNode, furnish, settings  # noqa: PLC0415
-
     parts: Mapping[str, Part] = {
         "start": starting.starts,
         "idle": starting.idle,

@@ -22,6 +22,8 @@ from tests.cluster.harness.tools import Failed, environment
 from tests.cluster.sriov.cluster import SriovCluster
 from tests.cluster.sriov.guest import DISK_IMAGE
 from tests.cluster.sriov.site import SRIOV_POOL, Site
+lazy from tests.bench.cluster import dranet, multus, pods, slow_api
+lazy from tests.cluster.harness.wire import record
 
 DISK = Path("/tmp/dragoman-cluster")
 _FORWARDED: Mapping[str, str] = {
@@ -78,15 +80,11 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
             _down()
         case "record":
             _quietly()
-            from tests.cluster.harness.wire import record  # noqa: PLC0415  # see _quietly
-
             record.record()
         case "bench":
             if given.against and not given.dranet:
                 raise Failed("--against works only with --dranet")
             _quietly()
-            from tests.bench.cluster import dranet, multus, pods, slow_api  # noqa: PLC0415  # see _quietly
-
             if given.multus:
                 return multus.bench(given.multus)
             if given.slow_api:

@@ -1,4 +1,5 @@
 import asyncio
+import os
 from typing import Any
 
 import grpc
@@ -96,7 +97,5 @@ def test_the_environment_of_grpc_is_set_unless_the_operator_has_set_it(monkeypat
     monkeypatch.delenv("GRPC_ENABLE_FORK_SUPPORT", raising=False)
     monkeypatch.setenv("GRPC_VERBOSITY", "DEBUG")
     prepare_environment()
-    import os  # noqa: PLC0415 - read after the change
-
     assert os.environ["GRPC_ENABLE_FORK_SUPPORT"] == GRPC_ENVIRONMENT["GRPC_ENABLE_FORK_SUPPORT"] == "false"
     assert os.environ["GRPC_VERBOSITY"] == "DEBUG"

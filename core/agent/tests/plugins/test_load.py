@@ -1,5 +1,6 @@
 """Which plugins load, and the reasons reported for the others."""
 
+import sys
 from typing import Any
 
 import pytest
@@ -130,8 +131,6 @@ def test_a_plugin_for_another_api_is_not_even_imported(fault: str, site: Any, lo
     assert bad.state is PluginState.INCOMPATIBLE
     assert reason in bad.reason
     assert "dragoman-bad" in bad.reason
-    import sys  # noqa: PLC0415  # the flag that the module would have set
-
     assert not hasattr(sys, "was_imported")
 
 

@@ -71,7 +71,7 @@ def _may_enter() -> bool:
 @functools.cache
 def _obstacle() -> str | None:
     """Return why network namespaces cannot be created, or None if they can."""
-    from dragoman_kit import netns  # noqa: PLC0415 - not for sessions without kernel tests
+    from dragoman_kit import netns  # noqa: PLC0415 - pytest would resolve a lazy import in every session
 
     try:
         os.close(netns.fresh())

@@ -8,26 +8,35 @@ This module has their *descriptors*, the records that tell Dragoman each part's 
 ``dragoman`` command imports this module, so the implementations are imported only when they are created.
 """
 
-from collections.abc import Callable, Iterable
-from pkgutil import resolve_name
+from collections.abc import Iterable
 
 from dragoman_addresses.cni._source import source_error
 from dragoman_addresses.settings import CniSettings, ControllerSettings, PoolSettings, pool_name_error
 from dragoman_hookspecs import AddressProvider, Commands, Consequence, Context, Controller, PreviewChange
+lazy from dragoman_addresses._command import AddressCommands
+lazy from dragoman_addresses._preview import preview
+lazy from dragoman_addresses.cni.provider import CniProvider
+lazy from dragoman_addresses.controller.loop import AddressController
+lazy from dragoman_addresses.pool.provider import PoolProvider
 
 
-def _lazy(name: str) -> Callable[[Context, object], object]:
-    """Return a factory that imports the class ``module:Class`` of this package when it is called."""
+def _create_pool_provider(context: Context, settings: PoolSettings) -> object:
+    return PoolProvider(context, settings)
 
-    def create(context: Context, settings: object) -> object:
-        return resolve_name(f"{__name__}.{name}")(context, settings)
 
-    return create
+def _create_cni_provider(context: Context, settings: CniSettings) -> object:
+    return CniProvider(context, settings)
+
+
+def _create_controller(context: Context, settings: ControllerSettings) -> object:
+    return AddressController(context, settings)
+
+
+def _create_commands(context: Context, settings: ControllerSettings) -> object:
+    return AddressCommands(context, settings)
 
 
 def _preview_change(request: PreviewChange) -> Iterable[Consequence]:
-    from dragoman_addresses._preview import preview  # noqa: PLC0415 - too slow for --help
-
     return preview(request)
 
 
@@ -35,7 +44,7 @@ pool_provider = AddressProvider(
     type="pool",
     settings_key="addressPools",
     settings=PoolSettings,
-    create=_lazy("pool.provider:PoolProvider"),
+    create=_create_pool_provider,
     concurrent=256,  # Every pod of a node may wait for an address. Threads start on demand.
     check_source=pool_name_error,
 )
@@ -43,7 +52,7 @@ cni_provider = AddressProvider(
     type="cni",
     settings_key="cniIpam",
     settings=CniSettings,
-    create=_lazy("cni.provider:CniProvider"),
+    create=_create_cni_provider,
     concurrent=8,
     check_source=source_error,
 )
@@ -53,9 +62,9 @@ plugin = (
     Controller(
         settings_key="addressController",
         settings=ControllerSettings,
-        create=_lazy("controller.loop:AddressController"),
+        create=_create_controller,
         preview=_preview_change,
     ),
     # The commands share the controller's section, so that no key is added to the settings.
-    Commands(settings_key="addressController", settings=ControllerSettings, create=_lazy("_command:AddressCommands")),
+    Commands(settings_key="addressController", settings=ControllerSettings, create=_create_commands),
 )

@@ -19,6 +19,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.commands import options
 from dragoman_kit.pools import ipset
+lazy from dragoman_addresses import _bundle, _checks, _explainer, _listing, _missing_pools
 
 
 class AddressCommands:
@@ -35,22 +36,16 @@ class AddressCommands:
     @hookimpl
     def register_checks(self, request: RegisterChecks) -> None:
         """Register the checks of AddressPools, and of the references to them."""
-        from dragoman_addresses import _checks  # noqa: PLC0415 - too slow for --help
-
         _checks.register(request)
 
     @hookimpl
     def register_bundle(self, request: RegisterBundle) -> None:
         """Register the pools, blocks and reservations."""
-        from dragoman_addresses import _bundle  # noqa: PLC0415 - too slow for --help
-
         _bundle.register(request)
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
         """Register the searches for duplicates, for the holder of a wanted address, and for missing pools."""
-        from dragoman_addresses import _explainer, _missing_pools  # noqa: PLC0415 - too slow for --help
-
         request.add(_explainer.explain_duplicates)
         request.add(_explainer.explain_holders)
         request.add(_explainer.explain_pool_names)
@@ -85,8 +80,6 @@ def command(connect: Connect) -> click.Command:
     )
     def addresses(output: str, all_namespaces: bool, **arguments: Any) -> None:
         """Show who has which IP address, or who has ADDRESS: one address, a subnet, or a range FIRST-LAST."""
-        from dragoman_addresses import _listing  # noqa: PLC0415 - too slow for --help
-
         if all_namespaces:
             arguments["namespace"] = None
         report = _listing.report(_listing.Query(**arguments), connect)

@@ -12,6 +12,8 @@ from dragoman_hookspecs import (
     RunController,
     hookimpl,
 )
+lazy from dragoman_cluster_config._preview import preview
+lazy from dragoman_cluster_config.controller import Reconciler
 
 
 class ClusterConfigPlugin:
@@ -24,14 +26,10 @@ class ClusterConfigPlugin:
     def run_controller(self, request: RunController) -> None:
         """Reconcile until stopped."""
         request.ready(lambda: "it is being loaded")
-        from dragoman_cluster_config.controller import Reconciler  # noqa: PLC0415 - node agents never need it
-
         Reconciler(request, self._logger).run()
 
 
 def _preview_change(request: PreviewChange) -> Iterable[PlannedNodeConfig | Consequence]:
-    from dragoman_cluster_config._preview import preview  # noqa: PLC0415 - as above
-
     return preview(request)
 
 

@@ -12,6 +12,7 @@ from dragoman_connectivity._reference import kind_named
 from dragoman_hookspecs import Connect
 from dragoman_hookspecs.values import DURATION
 from dragoman_kit.commands import options
+lazy from dragoman_connectivity import _html, _output, _run
 
 _MIN_TIMEOUT, _MAX_TIMEOUT = 60, 3600
 """In seconds."""
@@ -95,8 +96,6 @@ def command(connect: Connect) -> click.Command:
         Exits with 0 if the network works and 3 if it has a fault. 4 means that no fault was found, but a node or
         gateway could not be tested.
         """
-        from dragoman_connectivity import _html, _output, _run  # noqa: PLC0415 - too slow for --help
-
         report = _run.run(_run.Options(config=ctx.find_root().params.get("config"), **arguments), connect)
         if report:
             click.echo(_html.page(report) if output == "html" else _output.text(report, output))

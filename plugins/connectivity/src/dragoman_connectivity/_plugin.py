@@ -15,6 +15,9 @@ from dragoman_hookspecs import (
     RegisterExplainers,
     hookimpl,
 )
+lazy from dragoman_connectivity._address_holders import observe
+lazy from dragoman_connectivity._command import command
+lazy from dragoman_connectivity._explainer import suggest_test
 
 
 class ConnectivityCommands:
@@ -26,15 +29,11 @@ class ConnectivityCommands:
     @hookimpl
     def register_commands(self, request: RegisterCommands) -> None:
         """Register ``dragoman connectivity``."""
-        from dragoman_connectivity._command import command  # noqa: PLC0415 - not in the agent
-
         request.add(command(request.connect))
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
         """Have ``explain`` suggest the command for a pod that runs."""
-        from dragoman_connectivity._explainer import suggest_test  # noqa: PLC0415 - not in the agent
-
         request.add(suggest_test)
 
 
@@ -47,8 +46,6 @@ class ProbeService:
     @hookimpl
     def observe_pod(self, request: ObservePod) -> Observation:
         """Find the other hosts that have the pod's addresses."""
-        from dragoman_connectivity._address_holders import observe  # noqa: PLC0415 - slow to import, and seldom needed
-
         return observe(self._context, request)
 
 

@@ -1,6 +1,8 @@
 """Controller that keeps the EndpointSlices of headless Services which name a network, so cluster DNS resolves them."""
 
 from dragoman_hookspecs import Commands, Context, Controller, NoSettings, RegisterChecks, RunController, hookimpl
+lazy from dragoman_endpoints._checks import check_services, references
+lazy from dragoman_endpoints._controller import run
 
 __all__ = ["controller", "plugin"]
 
@@ -12,8 +14,6 @@ class _Plugin:
     @hookimpl
     def run_controller(self, request: RunController) -> None:
         """Reconcile until stopped."""
-        from dragoman_endpoints._controller import run  # noqa: PLC0415 - node agents never need it
-
         run(request, self._context)
 
 
@@ -24,8 +24,6 @@ class _Checks:
     @hookimpl
     def register_checks(self, request: RegisterChecks) -> None:
         """Register the check of Services."""
-        from dragoman_endpoints._checks import check_services, references  # noqa: PLC0415 - too slow for --help
-
         request.add("v1", "Service", check_services)
         request.add_references(references)
 

@@ -25,6 +25,8 @@ from dragoman_hookspecs import (
     RegisterExplainers,
     hookimpl,
 )
+lazy from dragoman_explain import _fragments
+lazy from dragoman_explain._outdated import findings
 
 
 class ExplainCommands:
@@ -52,14 +54,10 @@ class _Plugin(ExplainCommands):
 def _outdated_pods(request: ExplainStatus) -> Iterable[Problem | Cause]:
     if request.is_local:
         return ()
-    from dragoman_explain._outdated import findings  # noqa: PLC0415 - too slow for every command
-
     return findings.problems(request)
 
 
 def _fragments_without_links(request: ExplainStatus) -> Iterable[Problem]:
-    from dragoman_explain import _fragments  # noqa: PLC0415 - too slow for every command
-
     return _fragments.problems(request)
 
 

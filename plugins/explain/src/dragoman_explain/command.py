@@ -8,6 +8,8 @@ from click.shell_completion import CompletionItem
 
 from dragoman_hookspecs import CheckParameters, Connect, DeviceManager, Explainer, ParameterFindings
 from dragoman_kit.commands import options
+lazy from dragoman_explain import _main
+lazy from dragoman_explain._model import store
 
 _HELP = """Say why a pod waits or cannot connect, or what would be allocated for a pod or claim.
 
@@ -89,9 +91,6 @@ def command(
     @click.option("-o", "--output", type=click.Choice(["text", "json", "yaml"]), default="text", show_default=True)
     @click.pass_context
     def explain(ctx: click.Context, /, output: str, nodes: int, devices: int, *, details: bool, **params: Any) -> None:
-        from dragoman_explain import _main  # noqa: PLC0415 - would slow down every other command
-        from dragoman_explain._model import store  # noqa: PLC0415 - would slow down every other command
-
         if params.pop("all_namespaces") and not params["subjects"]:
             params["namespace"] = None
         try:

@@ -27,6 +27,10 @@ from dragoman_hookspecs import (
 from dragoman_multus import _node_tags, _status
 from dragoman_multus._command import command
 from dragoman_multus._controller.settings import MultusSettings
+lazy from dragoman_multus import _checks, _explain
+lazy from dragoman_multus._bundle import definitions
+lazy from dragoman_multus._controller import loop
+lazy from dragoman_multus._controller.preview import preview
 
 
 class _Commands:
@@ -41,23 +45,17 @@ class _Commands:
     @hookimpl
     def register_checks(self, request: RegisterChecks) -> None:
         """Register the checks of definitions, and of the annotation of pods and workloads."""
-        from dragoman_multus._checks import register  # noqa: PLC0415
-
-        register(request)
+        _checks.register(request)
 
     @hookimpl
     def register_bundle(self, request: RegisterBundle) -> None:
         """Add the NetworkAttachmentDefinitions to the support bundle."""
-        from dragoman_multus._bundle import definitions  # noqa: PLC0415
-
         request.add("network-attachment-definitions", definitions)
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
         """Register what ``explain`` and ``status`` show about annotations and definitions."""
-        from dragoman_multus._explain import register  # noqa: PLC0415
-
-        register(request)
+        _explain.register(request)
 
 
 class _Controller:
@@ -71,14 +69,10 @@ class _Controller:
         if self._settings.namespaces is None:
             request.stopped.wait()
             return
-        from dragoman_multus._controller import loop  # noqa: PLC0415
-
         loop.run(request, self._context, self._settings)
 
 
 def _preview(request: PreviewChange) -> Iterable[Consequence]:
-    from dragoman_multus._controller.preview import preview  # noqa: PLC0415
-
     return preview(request)
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -10,9 +10,11 @@ from dragoman_hookspecs import Connect
 from dragoman_kit.commands import options
 from dragoman_kit.networks import numa_token
 from dragoman_multus._controller.settings import trunk_error
-
-if TYPE_CHECKING:
-    from dragoman_multus._migration.output import Output
+lazy from dragoman_kit.commands.manifests import or_files
+lazy from dragoman_multus import _cleanup
+lazy from dragoman_multus._migration.convert import Options
+lazy from dragoman_multus._migration.file_report import report_on
+lazy from dragoman_multus._migration.output import Output, of_cluster, of_files, of_quotas
 
 _driver = click.option(
     "--driver",
@@ -119,11 +121,6 @@ def _convert_command(connect: Connect) -> click.Command:
         """
         if files and quotas:
             raise click.UsageError("--quotas reads the cluster; with -f, the output has the replacements already")
-        from dragoman_kit.commands.manifests import or_files  # noqa: PLC0415 - not for every start of dragoman
-        from dragoman_multus._migration.convert import Options  # noqa: PLC0415 - as above
-        from dragoman_multus._migration.file_report import report_on  # noqa: PLC0415 - as above
-        from dragoman_multus._migration.output import of_cluster, of_files, of_quotas  # noqa: PLC0415 - as above
-
         chosen = Options(namespace=namespace or "default", in_cluster=not files, **translation)
         if files:
             printed = report_on(files, chosen, output, namespace) if report else of_files(files, chosen, output)
@@ -157,8 +154,6 @@ def _clean_command(connect: Connect) -> click.Command:
 
         `helm uninstall` runs this last. Refuses while claims are in use. A controller that still runs recreates them.
         """
-        from dragoman_multus import _cleanup  # noqa: PLC0415 - not for every start of dragoman
-
         with connect(kubeconfig, context, request_timeout) as cluster:
             for change in _cleanup.clean(cluster, driver):
                 click.echo(change)

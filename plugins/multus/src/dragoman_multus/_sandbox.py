@@ -5,6 +5,7 @@ policy that converts pods. The sandbox finds it through the entry point group ``
 """
 
 from dragoman_hookspecs import JsonObject
+lazy from dragoman_multus._pod import admission
 
 _ANY = {key: ["*"] for key in ("parents", "bridges", "devices", "resources", "nvIpamPools", "privileged", "usableBy")}
 
@@ -30,8 +31,6 @@ SETTINGS = {"pluginConfigs": {"multus": {"namespaces": ["*"], "rules": _RULES, "
 
 def objects(settings: JsonObject) -> list[JsonObject]:
     """Return as much of the chart's policy as ``explain`` reads: the namespaces that it covers."""
-    from dragoman_multus._pod import admission  # noqa: PLC0415  # each sandbox command imports this module
-
     names = list(_section(settings).get("namespaces") or ())
     terms = [] if "*" in names else [{"key": "kubernetes.io/metadata.name", "operator": "In", "values": names}]
     policy = {
@@ -49,8 +48,6 @@ def _section(settings: JsonObject) -> JsonObject:
 
 def admit_pod(pod: JsonObject, settings: JsonObject) -> JsonObject:
     """Return the pod as the chart's policies would store it. Raises ``DragomanError``."""
-    from dragoman_multus._pod import admission  # noqa: PLC0415  # each sandbox command imports this module
-
     section = _section(settings)
     served = section.get("namespaces") or ()
     namespace = pod["metadata"].get("namespace") or "default"

@@ -29,6 +29,7 @@ from dragoman_hookspecs.values import Seconds
 from dragoman_kit import entries
 from dragoman_kit.networks import NETWORK_ENTRY
 from dragoman_network import _pods
+lazy from dragoman_network import _bundle, _checks, _controller, _explain, _overview, _preview
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,8 +52,6 @@ class _Controller:
     @hookimpl
     def run_controller(self, request: RunController) -> None:
         """Reconcile Networks until stopped."""
-        from dragoman_network import _controller  # noqa: PLC0415 - node agents never need it
-
         _controller.run(request, self._context, self._settings.grace_seconds)
 
 
@@ -63,29 +62,21 @@ class _Commands:
     @hookimpl
     def register_checks(self, request: RegisterChecks) -> None:
         """Register the checks of Networks, and of the pods and quotas that use them."""
-        from dragoman_network import _checks  # noqa: PLC0415 - too slow for every command
-
         _checks.register(request)
 
     @hookimpl
     def register_bundle(self, request: RegisterBundle) -> None:
         """Add the Networks to the support bundle."""
-        from dragoman_network import _bundle  # noqa: PLC0415 - too slow for every command
-
         request.add("networks", _bundle.networks)
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
         """Register the causes for ``dragoman explain``, and the rows of ``dragoman status``."""
-        from dragoman_network import _explain, _overview  # noqa: PLC0415 - too slow for every command
-
         request.add(_explain.explain)
         request.add_status(_overview.explain_status)
 
 
 def _predict(request: PreviewChange) -> Iterable[Consequence]:
-    from dragoman_network import _preview  # noqa: PLC0415 - too slow for every command
-
     return _preview.preview(request)
 
 

@@ -3,14 +3,12 @@
 Every command imports this module, so the others are imported on use.
 """
 
-from typing import TYPE_CHECKING
-
 from dragoman_hookspecs import ApplySettings, Context, NoSettings, RegisterExplainers, hookimpl
 from dragoman_numa._alignment import read_cpu_nodes
 from dragoman_numa._settings import NumaSettings
-
-if TYPE_CHECKING:
-    from dragoman_numa._offers import Offers
+lazy from dragoman_numa._check import NumaCheck
+lazy from dragoman_numa._explain import misalignment, missing_tokens
+lazy from dragoman_numa._offers import Offers
 
 
 class NumaService:
@@ -26,8 +24,6 @@ class NumaService:
         """Offer the listed resources, and those that the previous run offered."""
         state_file = self._context.state_dir / "resources"
         if self._settings.resources or state_file.exists():
-            from dragoman_numa._offers import Offers  # noqa: PLC0415 - gRPC is slow to import
-
             self._offers = Offers(self._context, self._settings, state_file)
             self._offers.start()
 
@@ -53,8 +49,6 @@ def create_check(context: Context, _settings: NoSettings) -> object:
     cpu_nodes = read_cpu_nodes(context.host.sys)
     if len(set(cpu_nodes.values())) < 2:
         return _NothingToCheck()
-    from dragoman_numa._check import NumaCheck  # noqa: PLC0415 - gRPC is slow to import
-
     return NumaCheck(context, cpu_nodes)
 
 
@@ -74,7 +68,5 @@ class NumaCommands:
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
         """Register the causes of a pod that waits for tokens, or is not aligned."""
-        from dragoman_numa._explain import misalignment, missing_tokens  # noqa: PLC0415 - too slow for --help
-
         request.add(missing_tokens)
         request.add(misalignment)

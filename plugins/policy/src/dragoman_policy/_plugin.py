@@ -3,29 +3,37 @@
 Every ``dragoman`` command imports this module, so an implementation is imported only when it is created.
 """
 
-from collections.abc import Callable
-from pkgutil import resolve_name
-
-from dragoman_hookspecs import Commands, Context, Controller, LinkPlugin
+from dragoman_hookspecs import Commands, Context, Controller, LinkPlugin, NoSettings
 from dragoman_policy._names import PLUGIN_TYPE
 from dragoman_policy._settings import PolicySettings
 from dragoman_policy._source_check import parameters
+lazy from dragoman_policy._commands.plugin import PolicyCommands
+lazy from dragoman_policy._controller.loop import PolicyController
+lazy from dragoman_policy._node.plugin import PolicyPlugin
+lazy from dragoman_policy._source_check.plugin import SourceCheck
 
 
-def _lazy(name: str) -> Callable[[Context, object], object]:
-    """Return a factory that imports the class ``module:Class`` of this package when it is called."""
+def _create_link_plugin(context: Context, settings: PolicySettings) -> object:
+    return PolicyPlugin(context, settings)
 
-    def create(context: Context, settings: object) -> object:
-        return resolve_name(f"dragoman_policy.{name}")(context, settings)
 
-    return create
+def _create_source_check(context: Context, settings: parameters.SourceCheckSettings) -> object:
+    return SourceCheck(context, settings)
+
+
+def _create_controller(context: Context, settings: NoSettings) -> object:
+    return PolicyController(context, settings)
+
+
+def _create_commands(context: Context, settings: PolicySettings) -> object:
+    return PolicyCommands(context, settings)
 
 
 link_plugin = LinkPlugin(
     type=PLUGIN_TYPE,
     settings_key="policy",
     settings=PolicySettings,
-    create=_lazy("_node.plugin:PolicyPlugin"),
+    create=_create_link_plugin,
     all_links=True,
     protective=True,
     order=-100,  # first in and last out, so that no other plugin's step sends or receives unfiltered
@@ -36,13 +44,13 @@ source_check = LinkPlugin(
     settings_key=parameters.TYPE,
     settings=parameters.SourceCheckSettings,
     parameters=parameters.SourceCheckParameters,
-    create=_lazy("_source_check.plugin:SourceCheck"),
+    create=_create_source_check,
     protective=True,
     locked=True,
     order=-110,  # first, because an older kernel takes the rules only once the link is in the pod
     concurrent=4,
 )
 # It has a settings section of its own, because it reports the selected pods while the link plugin is turned off.
-controller = Controller(settings_key="policyController", create=_lazy("_controller.loop:PolicyController"))
-commands = Commands(settings_key="policy", settings=PolicySettings, create=_lazy("_commands.plugin:PolicyCommands"))
+controller = Controller(settings_key="policyController", create=_create_controller)
+commands = Commands(settings_key="policy", settings=PolicySettings, create=_create_commands)
 plugin = (link_plugin, source_check, controller, commands)

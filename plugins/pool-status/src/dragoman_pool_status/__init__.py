@@ -17,6 +17,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_hookspecs.values import Seconds
 from dragoman_pool_status.command import command
+lazy from dragoman_pool_status.controller import PoolStatusController
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,8 +57,6 @@ class PoolController:
         # The import is slow, so the readiness check is registered first, and finds the controller here once it exists.
         started: list[PoolStatusController] = []
         request.ready(lambda: started[0].unready() if started else "it is being loaded")
-        from dragoman_pool_status.controller import PoolStatusController  # noqa: PLC0415 - only where a controller runs
-
         controller = PoolStatusController(request.cluster, self._logger, grace=self._grace)
         started.append(controller)
         request.metrics(controller.metrics)

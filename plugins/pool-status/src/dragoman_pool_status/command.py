@@ -6,6 +6,7 @@ import click
 
 from dragoman_hookspecs import Connect
 from dragoman_kit.commands import options
+lazy from dragoman_pool_status import show
 
 
 def command(connect: Connect) -> click.Command:
@@ -27,8 +28,6 @@ def command(connect: Connect) -> click.Command:
     @click.option("-o", "--output", type=click.Choice(["table", "json", "yaml"]), default="table", show_default=True)
     def pools(output: str, **arguments: Any) -> None:
         """Count each node's free devices, for any DRA driver."""
-        from dragoman_pool_status import show  # noqa: PLC0415 - not for every start of dragoman
-
         report = show.report(show.Question(**arguments), connect)
         click.echo({"table": report.table, "json": report.json, "yaml": report.yaml}[output]())
         if report.note:

@@ -38,6 +38,7 @@ from dragoman_rdma import _plan, _workload
 from dragoman_rdma._leftovers import Leftovers
 from dragoman_rdma._parameters import TYPE, RdmaSettings
 from dragoman_rdma._plan import Plan
+lazy from dragoman_rdma._counters import Scrape
 
 _NOT_SET = "cannot set the RDMA traffic class"
 
@@ -156,6 +157,4 @@ class Rdma:
         return ""
 
     def _metrics(self, devices: Sequence[HeldDevice]) -> str:
-        from dragoman_rdma._counters import Scrape  # noqa: PLC0415 - commands need not load Prometheus's client
-
         return Scrape(self._sys, devices).text()

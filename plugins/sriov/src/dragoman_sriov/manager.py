@@ -64,6 +64,7 @@ from dragoman_sriov.plan import Plan
 from dragoman_sriov.provisioning import Provisioner
 from dragoman_sriov.settings import SriovSettings
 from dragoman_sriov.verify import Inspection
+lazy from dragoman_sriov._counters import Scrape
 
 
 class Sriov(NetdevManager[SriovSettings]):
@@ -291,8 +292,6 @@ class Sriov(NetdevManager[SriovSettings]):
             return held.prepared.state
 
     def _metrics(self, devices: Sequence[HeldDevice]) -> str:
-        from dragoman_sriov._counters import Scrape  # noqa: PLC0415 - commands need not load Prometheus's client
-
         return Scrape(self._kernel, [device for device in devices if device.manager == self.type]).text()
 
     def _inspect(self) -> Inspection:

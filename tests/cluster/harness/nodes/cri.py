@@ -5,6 +5,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+lazy import grpc
+
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.messages import make
 from tests.cluster.harness.programs import image
@@ -144,8 +146,6 @@ class Cri:
         self._ask("StartContainer", container_id=container)
 
     def _ask(self, method: str, **fields: Any) -> Any:
-        import grpc  # noqa: PLC0415  # see _quietly of __main__
-
         # A channel for each call: a kept one would back off while the runtime restarts.
         options = [("grpc.default_authority", "localhost"), ("grpc.use_local_subchannel_pool", 1)]
         with grpc.insecure_channel(f"unix:{self._socket}", options=options) as channel:

@@ -18,6 +18,7 @@ from dragoman.control import sandboxes
 from dragoman.kube.client.access import Access
 from dragoman.settings import Settings, cluster_wide
 from dragoman_hookspecs import Connection, DragomanError
+lazy from dragoman.kube.blocking_client import connected
 
 
 def cluster_settings(options: Options) -> Settings:
@@ -35,8 +36,6 @@ def open_cluster(
     ctx: click.Context, kubeconfig: Path | None, context: str | None, request_timeout: float | None = None
 ) -> AbstractContextManager[Connection]:
     """Connect to the API server that the arguments name, or else the settings, the environment or a sandbox."""
-    from dragoman.kube.blocking_client import connected  # noqa: PLC0415 - commands on a node need no API client
-
     timeout = request_timeout or DEFAULT_WAIT.timeout
     access = named_access(kubeconfig, context) or _default_access(ctx)
     wait_policy = WaitPolicy(timeout=timeout, notify=waiting(timeout))

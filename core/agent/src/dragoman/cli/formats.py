@@ -11,6 +11,7 @@ import msgspec
 
 from dragoman.cli import narrow_tables
 from dragoman_kit.commands.terminal import table
+lazy from dragoman_kit.documents import to_yaml
 
 
 def output_option(*more: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
@@ -48,8 +49,6 @@ def waiting(timeout: float) -> Callable[[str], None]:
 def dump(value: Any, output: str) -> None:
     """Print a JSON value as ``json`` or ``yaml``."""
     if output == "yaml":
-        from dragoman_kit.documents import to_yaml  # noqa: PLC0415 - not needed for --help
-
         click.echo(to_yaml(value), nl=False)
     else:
         # A file name that is not UTF-8 has surrogates, which must become JSON's escapes instead of raw bytes.

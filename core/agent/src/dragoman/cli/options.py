@@ -4,16 +4,15 @@ import functools
 import os
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
 from dragoman.settings.installed import section_schemas
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.commands.terminal import printable
-
-if TYPE_CHECKING:
-    from dragoman.settings import Loaded, SectionSchemas, Source  # not imported for every command
+lazy from dragoman.cli import descriptors
+lazy from dragoman.settings import DEFAULT_FILE, Loaded, SectionSchemas, Source
+lazy from dragoman.settings.last_good import LocalLayers
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -27,16 +26,12 @@ class Options:
     @property
     def source(self) -> Source:
         """Where the settings are."""
-        from dragoman.settings import DEFAULT_FILE, Source  # noqa: PLC0415 - costs 0.3 s
-
         main = self.config or DEFAULT_FILE
         return Source(main, environ=os.environ, required=self.config is not None, sections=self._schemas)
 
     @functools.cached_property
     def control_socket(self) -> Path:
         """The socket of the running agent, which has to be found even if the settings have an error."""
-        from dragoman.settings.last_good import LocalLayers  # noqa: PLC0415 - as above
-
         try:
             return LocalLayers(self.source).load().settings.paths.run_dir / "control.sock"
         except DragomanError:
@@ -47,8 +42,6 @@ class Options:
 
         If they are invalid, use the last good version that the agent has saved, as the agent itself does.
         """
-        from dragoman.settings.last_good import LocalLayers  # noqa: PLC0415 - as above
-
         local = LocalLayers(self.source)
         loaded = local.load(node_config)
         error = local.files_error or local.environment_error
@@ -58,6 +51,4 @@ class Options:
 
     @staticmethod
     def _schemas() -> SectionSchemas:
-        from dragoman.cli import descriptors  # noqa: PLC0415 - imports all plugins
-
         return section_schemas(descriptors.installed())

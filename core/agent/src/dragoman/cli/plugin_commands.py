@@ -11,6 +11,8 @@ import click
 
 from dragoman.cli import command_plugins, descriptors
 from dragoman_hookspecs import DeviceManager, Explainer, ParameterFindings
+lazy from dragoman.cli.connection import open_cluster
+lazy from dragoman.cli.parameter_check.for_plugins import check
 
 
 def discover_commands(ctx: click.Context, taken: Collection[str]) -> Mapping[str, click.Command]:
@@ -51,13 +53,9 @@ def _warn(problems: list[str]) -> None:
 
 
 def _connect(*arguments: Any, **keywords: Any) -> Any:
-    from dragoman.cli.connection import open_cluster  # noqa: PLC0415 - too slow for --help
-
     return open_cluster(*arguments, **keywords)
 
 
 def check_parameters(*arguments: Any, **keywords: Any) -> ParameterFindings:
     """Implement ``CheckParameters``."""
-    from dragoman.cli.parameter_check.for_plugins import check  # noqa: PLC0415 - too slow for --help
-
     return check(*arguments, **keywords)

@@ -8,6 +8,7 @@ import click
 from dragoman.cli.lazy import LazyCommand, LazyGroup, words_of
 from dragoman.model.packages import package_note
 from dragoman.standard.plugins import COMMAND_FOLDERS, PACKAGES
+lazy from dragoman.cli import plugin_commands
 
 _PLUGINS = f"{__name__}.plugins"
 """The key under which the context has the plugins' commands, so that each plugin is loaded, and warned of, once."""
@@ -48,8 +49,6 @@ class PluginGroup(LazyGroup):
 
     def of_plugins(self, ctx: click.Context) -> Mapping[str, click.Command]:
         """Return the commands that plugins add to this group, by name. Warns about those that are left out."""
-        from dragoman.cli import plugin_commands  # noqa: PLC0415 - the program's own commands start without it
-
         if _PLUGINS not in ctx.meta:
             ctx.meta[_PLUGINS] = plugin_commands.discover_commands(ctx, taken=self.paths())
         by_name = {}
@@ -61,9 +60,7 @@ class PluginGroup(LazyGroup):
 
     def _of_plugin(self, ctx: click.Context, name: str) -> click.Command | None:
         # A group's commands run in users' CI, and must not wait for, or warn about, the commands of other plugins.
-        if group := words_of(ctx):
-            from dragoman.cli import plugin_commands  # noqa: PLC0415 - the program's own commands start without it
-
-            if command := plugin_commands.find_command(ctx, " ".join([*group, name]), taken=self.paths()):
-                return command
+        group = words_of(ctx)
+        if group and (command := plugin_commands.find_command(ctx, " ".join([*group, name]), taken=self.paths())):
+            return command
         return self.of_plugins(ctx).get(name)

@@ -19,6 +19,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
+lazy from dynaconf import Dynaconf, get_history
+
 from dragoman.settings import list_items
 from dragoman.settings.errors import LayeredFault
 from dragoman.settings.installed import MANAGER_PART
@@ -57,8 +59,6 @@ class Stack:
     """Layers of settings merged in order, with a record of which layer set each value."""
 
     def __init__(self, layers: Sequence[Layer]) -> None:
-        from dynaconf import Dynaconf  # noqa: PLC0415 - slow, and a check of manifests merges no settings
-
         # Turn off dynaconf's loaders, which would run Python files that the environment names. Also turn off auto_cast,
         # which would evaluate tokens in values, such as @read_file.
         self._settings = Dynaconf(dynaconf_skip_loaders=True, load_dotenv=False, auto_cast=False, dynaboxify=False)
@@ -91,8 +91,6 @@ class Stack:
 
         For a list with items from several layers, all of those are named, and each item gets an entry of its own.
         """
-        from dynaconf import get_history  # noqa: PLC0415 - as above
-
         history = get_history(self._settings, filter_callable=lambda source: source.identifier in self._names)
         layer_by_path = {}
         for change in history:

@@ -13,7 +13,6 @@ ones through ethtool's generic netlink *family*.
 
 import contextlib
 import errno
-import importlib
 import logging
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -26,6 +25,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink, nested
 from dragoman_kit.netlink._configure import noting
 from dragoman_kit.netlink._genl import GenericNetlink
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
+lazy from dragoman_kit.hardware import _ethtool_messages
 
 _REFUSED = (errno.EOPNOTSUPP, errno.EINVAL, errno.ERANGE, errno.ENOENT)
 """The errors with which a driver refuses a value for good."""
@@ -63,7 +63,7 @@ def record(netlink: Netlink, link: LinkInfo) -> JsonObject:
 
     # The family exists since Linux 5.6, and lists RSS contexts since 6.12.
     with contextlib.suppress(OSError), GenericNetlink("ethtool") as family:
-        for name in _messages().GROUPS:
+        for name in _ethtool_messages.GROUPS:
             with contextlib.suppress(OSError):
                 if options := _read_options(family, link.index, name):
                     state[name] = options
@@ -125,7 +125,7 @@ def _steps(ioctl: Ioctl, index: int, state: JsonObject) -> Iterator[tuple[str, C
     for name in state.keys() - _SETTINGS.keys():
         if name == _CONTEXTS:
             yield name, partial(_delete_other_contexts, ioctl, index, state[name])
-        elif name in _messages().GROUPS:
+        elif name in _ethtool_messages.GROUPS:
             yield name, partial(_write_options, index, name, state[name])
 
 
@@ -135,14 +135,14 @@ def _write(ioctl: Ioctl, setting: _Setting, wanted: Any) -> None:
 
 
 def _read_options(family: GenericNetlink, index: int, name: str) -> dict[str, int]:
-    command, kind = _messages().GROUPS[name]
+    command, kind = _ethtool_messages.GROUPS[name]
     (reply,) = family.request(kind, command, _header(index))
     # ``nla_map`` lists the message's attributes. The first is the header, which only names the link.
     return {key: value for _, key, _ in kind.nla_map[1:] if (value := reply.get_attr(key)) is not None}
 
 
 def _write_options(index: int, name: str, wanted: dict[str, int]) -> None:
-    command, kind = _messages().GROUPS[name]
+    command, kind = _ethtool_messages.GROUPS[name]
     with GenericNetlink("ethtool") as family:
         present = _read_options(family, index, name)
         # The kernel leaves out some options while they are zero.
@@ -152,7 +152,7 @@ def _write_options(index: int, name: str, wanted: dict[str, int]) -> None:
 
 
 def _read_contexts(family: GenericNetlink, index: int) -> list[int]:
-    replies = family.dump(_messages().RSS, _messages().RSS_GET, _header(index))
+    replies = family.dump(_ethtool_messages.RSS, _ethtool_messages.RSS_GET, _header(index))
     return [context for reply in replies if (context := reply.get_attr("CONTEXT"))]
 
 
@@ -164,8 +164,3 @@ def _delete_other_contexts(ioctl: Ioctl, index: int, wanted: list[int]) -> None:
 
 def _header(index: int) -> JsonObject:
     return {"HEADER": nested(ETHTOOL_A_HEADER_DEV_INDEX=index)}
-
-
-def _messages() -> Any:
-    """Import the netlink message classes on first use, because they need pyroute2, which is slow to import."""
-    return importlib.import_module("dragoman_kit.hardware._ethtool_messages")

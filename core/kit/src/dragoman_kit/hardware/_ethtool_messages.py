@@ -7,6 +7,8 @@ pyroute2.
 from pyroute2.netlink import genlmsg
 from pyroute2.netlink.generic.ethtool import ethtoolheader
 
+from dragoman_kit.netlink.wire import MessageClass
+
 
 def _message(name: str, **attributes: tuple[int, str]) -> type:
     """Return a pyroute2 message class. Each keyword is an attribute's name, with its number and its type."""
@@ -16,7 +18,7 @@ def _message(name: str, **attributes: tuple[int, str]) -> type:
 
 # By the name of a group of settings: the command that gets it, and its message class. The command that sets a group is
 # one more. The numbers are those of ethtool_netlink.h.
-GROUPS = {
+GROUPS: dict[str, tuple[int, MessageClass]] = {
     "ring options": (15, _message(
         "Rings", RX_BUF_LEN=(10, "uint32"), TCP_DATA_SPLIT=(11, "uint8"), CQE_SIZE=(12, "uint32"),
         TX_PUSH=(13, "uint8"), RX_PUSH=(14, "uint8"), TX_PUSH_BUF_LEN=(15, "uint32"), HDS_THRESH=(17, "uint32"),

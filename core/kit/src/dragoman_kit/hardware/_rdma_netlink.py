@@ -5,7 +5,8 @@ from typing import Any
 
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.netlink import Rtnl, wire
-from dragoman_kit.netlink._genl import messages, open_socket
+from dragoman_kit.netlink._genl import open_socket
+lazy from dragoman_kit.netlink._extra_messages import RdmaDevice
 
 _NETLINK_RDMA = 20
 # rdma_netlink.h: a message type is the client (RDMA_NL_NLDEV) in the upper bits and the command in the lower ten.
@@ -21,7 +22,7 @@ def connect() -> Rtnl:
 
 def index_of(socket: Rtnl, name: str) -> int | None:
     """Return the index of an RDMA device, or None if the socket's namespace has no such device."""
-    kind = messages().RdmaDevice
+    kind = RdmaDevice
     listed = (wire.decode(kind, reply) for reply in socket.dump(kind, _GET, {}))
     return next((device.get_attr("RDMA_INDEX") for device in listed if device.get_attr("RDMA_NAME") == name), None)
 
@@ -47,7 +48,7 @@ def move(socket: Rtnl, name: str, destination: int) -> bool:
     if index is None:
         return False
     try:
-        socket.request(messages().RdmaDevice, _SET, {"RDMA_INDEX": index, "RDMA_NET_NS_FD": destination})
+        socket.request(RdmaDevice, _SET, {"RDMA_INDEX": index, "RDMA_NET_NS_FD": destination})
     except OSError as error:
         if error.errno != errno.EOPNOTSUPP:
             raise
@@ -59,6 +60,6 @@ def move(socket: Rtnl, name: str, destination: int) -> bool:
 def _of_each_port(socket: Rtnl, name: str, attribute: str) -> list[Any]:
     if (index := index_of(socket, name)) is None:
         return []
-    kind = messages().RdmaDevice
+    kind = RdmaDevice
     replies = socket.dump(kind, _PORT_GET, {"RDMA_INDEX": index})
     return [wire.decode(kind, reply).get_attr(attribute) for reply in replies]

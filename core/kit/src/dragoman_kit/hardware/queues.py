@@ -12,7 +12,8 @@ from typing import Any
 from dragoman_kit.hardware import _steering
 from dragoman_kit.hardware._ethtool_ioctl import Ioctl
 from dragoman_kit.netlink import Rtnl, nested, wire
-from dragoman_kit.netlink._genl import GenericNetlink, messages
+from dragoman_kit.netlink._genl import GenericNetlink
+lazy from dragoman_kit.netlink._extra_messages import NetdevQueue, NetnsId
 
 __all__ = ["Lease", "RxQueue", "can_lease", "lease", "netns_id", "rss_queues", "rx_queues"]
 
@@ -57,7 +58,7 @@ def can_lease() -> bool:
 def rx_queues(index: int) -> dict[int, RxQueue]:
     """Return the active RX queues of a link by id. A link that is down has none."""
     with GenericNetlink("netdev") as netdev:
-        replies = netdev.dump(messages().NetdevQueue, _QUEUE_GET, {"IFINDEX": index})
+        replies = netdev.dump(NetdevQueue, _QUEUE_GET, {"IFINDEX": index})
     return {message.get_attr("ID"): _queue(message) for message in replies if message.get_attr("TYPE") == _RX}
 
 
@@ -71,9 +72,7 @@ def lease(index: int, nic_index: int, queue: int, nic_netns_id: int) -> int:
     """Lease a queue of a NIC in another namespace to the netkit interface ``index``; return the queue's id there."""
     source = nested(IFINDEX=nic_index, QUEUE=nested(ID=queue, TYPE=_RX), NETNS_ID=nic_netns_id)
     with GenericNetlink("netdev") as netdev:
-        (reply,) = netdev.request(
-            messages().NetdevQueue, _QUEUE_CREATE, {"IFINDEX": index, "TYPE": _RX, "LEASE": source}
-        )
+        (reply,) = netdev.request(NetdevQueue, _QUEUE_CREATE, {"IFINDEX": index, "TYPE": _RX, "LEASE": source})
     return int(reply.get_attr("ID"))
 
 
@@ -81,9 +80,9 @@ def netns_id(handle: int) -> int:
     """Return the id under which this namespace knows the one behind a file descriptor, assigning one if needed."""
     with Rtnl() as rtnl:
         with contextlib.suppress(FileExistsError):
-            rtnl.request(messages().NetnsId, _RTM_NEWNSID, {"NSID": _ANY_ID, "FD": handle})
-        (reply,) = rtnl.request(messages().NetnsId, _RTM_GETNSID, {"FD": handle})
-    return int(wire.decode(messages().NetnsId, reply).get_attr("NSID"))
+            rtnl.request(NetnsId, _RTM_NEWNSID, {"NSID": _ANY_ID, "FD": handle})
+        (reply,) = rtnl.request(NetnsId, _RTM_GETNSID, {"FD": handle})
+    return int(wire.decode(NetnsId, reply).get_attr("NSID"))
 
 
 def _queue(message: Any) -> RxQueue:

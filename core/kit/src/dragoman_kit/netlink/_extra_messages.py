@@ -1,4 +1,4 @@
-"""Netlink messages that pyroute2 lacks. Reached through ``_genl.messages()``, which imports it on first use."""
+"""Netlink messages that pyroute2 lacks. Import this module lazily, because pyroute2 is slow to import."""
 
 from pyroute2.netlink import NLA_F_NESTED, genlmsg, nla, nlmsg
 

@@ -2,9 +2,10 @@
 
 import errno
 import functools
-import importlib
 import socket
 from typing import Any, Self
+
+lazy from pyroute2.netlink import CTRL_CMD_GETFAMILY, GENL_ID_CTRL, NETLINK_GENERIC, ctrlmsg
 
 from dragoman_kit.netlink import wire
 from dragoman_kit.netlink._rtnl import Rtnl
@@ -20,8 +21,6 @@ class GenericNetlink:
     """
 
     def __init__(self, family: str) -> None:
-        from pyroute2.netlink import CTRL_CMD_GETFAMILY, GENL_ID_CTRL, NETLINK_GENERIC, ctrlmsg  # noqa: PLC0415 - lazy
-
         self._socket = Rtnl(connection=open_socket(NETLINK_GENERIC))
         # The first request goes to the kernel's controller family, which looks up the wanted family's number.
         self._id, self._version = GENL_ID_CTRL, 1
@@ -71,11 +70,6 @@ class GenericNetlink:
 def _prefixed(kind: wire.MessageClass) -> wire.MessageClass:
     """Return the class with an attribute prefix. ``wire.encode`` needs one, and pyroute2's generic classes lack it."""
     return kind if kind.prefix else type(kind.__name__, (kind,), {"prefix": "_"})
-
-
-def messages() -> Any:
-    """Return the module ``_extra_messages``, which imports pyroute2."""
-    return importlib.import_module("dragoman_kit.netlink._extra_messages")
 
 
 def nested(**attributes: Any) -> wire.Entry:

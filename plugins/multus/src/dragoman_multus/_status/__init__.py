@@ -6,6 +6,7 @@
 from dataclasses import dataclass
 
 from dragoman_hookspecs import Context, ReportPod, Writer, hookimpl
+lazy from dragoman_multus._status import annotation
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -24,8 +25,6 @@ class _NetworkStatus:
     @hookimpl
     def report_pod(self, request: ReportPod) -> None:
         """Write the annotation."""
-        from dragoman_multus._status import annotation  # noqa: PLC0415 - netlink is slow to import
-
         annotation.write(request, required=self._required, logger=self._logger)
 
 

@@ -4,6 +4,7 @@ import click
 
 from dragoman.cli.lazy import LazyGroup
 from dragoman.kubelet.environment import prepare_environment
+lazy from dragoman.app import startup
 
 
 @click.group("agent", cls=LazyGroup, invoke_without_command=True)
@@ -11,7 +12,5 @@ from dragoman.kubelet.environment import prepare_environment
 def agent(ctx: click.Context) -> None:
     """Run the node agent until SIGTERM. SIGHUP reloads the settings, SIGUSR1 logs all thread stacks."""
     if ctx.invoked_subcommand is None:
-        prepare_environment()
-        from dragoman.app import startup  # noqa: PLC0415 - gRPC reads that environment at import
-
+        prepare_environment()  # before the first use of `startup`, which imports gRPC
         startup.main(ctx.obj.source, debug=ctx.obj.debug)

@@ -13,7 +13,7 @@ from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
 from functools import partial
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Final, Self
+from typing import Any, Final, Self
 from urllib.parse import unquote, urlencode
 
 import msgspec
@@ -29,9 +29,8 @@ from dragoman.kube.client.decoding import read
 from dragoman.kube.client.errors import AccessError, ApiError, ServerUnavailable, certificate_advice
 from dragoman.kube.client.watch import WatchStream
 from dragoman_hookspecs import ApiRefused
-
-if TYPE_CHECKING:
-    from dragoman.kube.client.transport import Timeouts, Transport
+lazy from dragoman.kube.client.configuration import open_transport
+lazy from dragoman.kube.client.transport import Timeouts, Transport
 
 JSON = "application/json"
 MERGE_PATCH = "application/merge-patch+json"
@@ -84,8 +83,6 @@ class KubeClient:
 
     async def connect(self) -> None:
         """Find the API server and load the credentials. Raises ``Refused`` without a usable configuration."""
-        from dragoman.kube.client.configuration import open_transport  # noqa: PLC0415 - takes 0.3 s
-
         self._transport = await open_transport(self._access, connections=self._connections)
 
     @property

@@ -17,9 +17,9 @@ from typing import NamedTuple
 from dragoman_kit import netns
 from dragoman_kit.host._view.part import Part
 from dragoman_kit.netlink import LinkInfo, Netlink, nlattr
-from dragoman_kit.netlink._genl import messages
 from dragoman_kit.netlink._rtnl import DumpInterrupted
 from dragoman_kit.netlink._subscription import DELNSID, LINKS, NAMESPACE_IDS, Event, Subscription
+lazy from dragoman_kit.netlink._extra_messages import NetnsId
 
 _RTM_GETNSID = 90
 _NSID_ATTRIBUTES = 20
@@ -115,7 +115,7 @@ class Namespaces(Part):
 
 def _id_of(netlink: Netlink, handle: int) -> int:
     """Return the id that a namespace has in that of ``netlink``, or -1."""
-    (reply,) = netlink.request(messages().NetnsId, _RTM_GETNSID, {"FD": handle})
+    (reply,) = netlink.request(NetnsId, _RTM_GETNSID, {"FD": handle})
     return _id_in(reply)
 
 

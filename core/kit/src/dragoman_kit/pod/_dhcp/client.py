@@ -13,6 +13,8 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+lazy from pyroute2.dhcp.dhcp4msg import dhcp4msg
+
 from dragoman_kit.pod._dhcp import timing
 from dragoman_kit.pod._packets import BROADCAST, IPV4, PacketSocket, PortSocket, checksum, receive
 
@@ -357,6 +359,4 @@ def _classless_routes(data: bytes) -> Iterator[tuple[str, str]]:
 
 
 def _encode(content: dict[str, Any]) -> bytes:
-    from pyroute2.dhcp.dhcp4msg import dhcp4msg  # noqa: PLC0415 - commands that load plugins must not import pyroute2
-
     return bytes(dhcp4msg(content).encode().buf)

@@ -16,6 +16,12 @@ from typing import Any
 import click
 
 from dragoman_hookspecs import Commands, Context, DragomanError, NoSettings, RegisterCommands, hookimpl
+lazy from dragoman.control import client, sandboxes
+lazy from dragoman_kit.commands import manifests
+lazy from dragoman_testkit._starter import new_plugin
+lazy from dragoman_testkit.sandbox import private
+lazy from dragoman_testkit.sandbox.command import _serve, _view
+lazy from dragoman_testkit.sandbox.command._kinds import KINDS
 
 _START = "run dragoman sandbox, and set DRAGOMAN_CONFIG as it says"
 _TIMEOUT = 90.0
@@ -40,12 +46,8 @@ class NoSandbox(DragomanError):
 def sandbox(ctx: click.Context, settings_file: Path | None) -> None:
     """Run a local node in private namespaces until Ctrl-C. Subcommands talk to the running node."""
     if ctx.invoked_subcommand is None:
-        from dragoman_testkit.sandbox import private  # noqa: PLC0415
-
         private.enter()
         click.echo("creating the node's links …")
-        from dragoman_testkit.sandbox.command import _serve  # noqa: PLC0415
-
         _serve.serve(settings_file)
 
 
@@ -63,9 +65,6 @@ def sandbox(ctx: click.Context, settings_file: Path | None) -> None:
 @click.pass_obj
 def apply(options: Any, files: Sequence[Path]) -> None:
     """Create or change objects."""
-    from dragoman_kit.commands import manifests  # noqa: PLC0415
-    from dragoman_testkit.sandbox.command._kinds import KINDS  # noqa: PLC0415
-
     objects = [manifest.body for manifest in manifests.unique(manifests.read(files, {kind.kind for kind in KINDS}))]
     if not objects:
         raise click.ClickException(f"no object in {', '.join(map(manifests.source_name, files))}")
@@ -105,8 +104,6 @@ def delete(options: Any, kind: str, name: str | None, namespace: str) -> None:
 @click.pass_obj
 def get(options: Any, kind: str, name: str | None, *, namespace: str | None, all_namespaces: bool, output: str) -> None:
     """Show objects: pods, claims, templates, classes, slices, events, deployments, addresspools and more."""
-    from dragoman_testkit.sandbox.command import _view  # noqa: PLC0415
-
     kind, name = _split(kind, name)
     answer = _ask(options, "get", kind=kind, name=name, namespace=None if all_namespaces else namespace)
     click.echo(_view.render(answer["kind"], answer["objects"], output, answer["events"], named=bool(name)))
@@ -206,8 +203,6 @@ def agent(options: Any, what: str) -> None:
 
 def _ask(options: Any, method: str, *, seconds: float = _TIMEOUT, **params: Any) -> Any:
     """Call a method of the running sandbox, and return its result. Raises ``DragomanError``."""
-    from dragoman.control import client  # noqa: PLC0415
-
     socket = _settings_file(options).parent / "sandbox.sock"
     try:
         return client.call_now(socket, method, params, seconds=seconds)
@@ -218,16 +213,12 @@ def _ask(options: Any, method: str, *, seconds: float = _TIMEOUT, **params: Any)
 
 
 def _no_sandbox(folder: Path) -> NoSandbox:
-    from dragoman.control import sandboxes  # noqa: PLC0415
-
     advice = " or ".join(map(sandboxes.export, sandboxes.running())) or _START
     return NoSandbox(f"no sandbox is running in {folder}: {advice}")
 
 
 def _settings_file(options: Any) -> Path:
     """Return the file that the user has named, or that of the only running sandbox. Raises ``DragomanError``."""
-    from dragoman.control import sandboxes  # noqa: PLC0415
-
     if options.config:
         return Path(options.config)
     if folder := sandboxes.only():
@@ -244,8 +235,6 @@ class SandboxCommands:
     @hookimpl
     def register_commands(self, request: RegisterCommands) -> None:
         """Register ``dragoman sandbox`` and ``dragoman new-plugin``."""
-        from dragoman_testkit._starter import new_plugin  # noqa: PLC0415
-
         request.add(sandbox)
         request.add(new_plugin)
 

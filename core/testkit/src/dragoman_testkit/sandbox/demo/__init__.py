@@ -10,6 +10,7 @@ import sys
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_hookspecs import DragomanError
 from dragoman_testkit.sandbox import private
+lazy from dragoman_testkit.sandbox.demo._run import run
 
 
 def main() -> int:
@@ -19,11 +20,8 @@ def main() -> int:
     except DragomanError as error:
         sys.stderr.write(f"The demo cannot run: {error}\n")
         return 2
-    prepare_environment()
+    prepare_environment()  # before the first use of `run`, which imports gRPC
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    # gRPC reads the environment when it is imported.
-    from dragoman_testkit.sandbox.demo._run import run  # noqa: PLC0415
-
     try:
         return run()
     except KeyboardInterrupt:
