@@ -23,7 +23,7 @@ async def connection(path: Path) -> tuple[Streams, Streams]:
     server = await asyncio.start_unix_server(lambda *streams: arrived.set_result(streams), str(path))
     client = await asyncio.open_unix_connection(str(path))
     ours = await arrived
-    server.close()  # Its end is not waited for: from Python 3.12 on that takes as long as the connection.
+    server.close()  # Waiting for its end would take as long as the connection.
     return ours, client
 
 

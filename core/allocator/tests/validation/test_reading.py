@@ -16,7 +16,7 @@ from dragoman_allocator.validation import DecodeError, check
 from .apiobjects import Json, allocated, claim, class_, device, pool_request, request, result, rule, shareable, slice_
 
 TOO_DEEP = 1_000_000
-"""From Python 3.14 on, only the size of the stack limits the depth, and 8 MB hold over 100,000 levels."""
+"""Only the size of the stack limits the depth, and 8 MB hold over 100,000 levels."""
 
 TAINTED = device("t", attributes={"a": {"int": 1}}, taints=[{"key": "k", "effect": "None"}])
 GOOD = [

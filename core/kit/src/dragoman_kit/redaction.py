@@ -70,7 +70,7 @@ _NO_VALUE: Final = re.compile(rf" ?(?:null|None|[Tt]rue|[Ff]alse)(?=[,}}]|\n|\Z)
 """A value that needs no redaction: null, a boolean, or one that is redacted already."""
 _COMPLAINT: Final = re.compile(
     r" (?:is missing|is required|is not a known key|is locked by the device class|(?P<value_follows>must be"
-    r"(?>(?: (?:text|a whole number|a number|a list|an object|true|false|null|or))+), not(?= )))"
+    r"(?: (?:text|a whole number|a number|a list|an object|true|false|null|or))++, not(?= )))"
 )
 """Matches a validator's message after a key, as in "password: is missing".
 

@@ -52,7 +52,7 @@ _COMPOSED: Final = {
 }  # fmt: skip
 """Classes that Go has since 1.25 and RE2 lacks: their members, and whether the class is their complement."""
 _TOKEN: Final = re.compile(
-    rf"(?P<brackets>\[\^?+\]?+(?>(?:\[:\^?\w+:\]|\\.|[^\]\\])*)\]?)|{_QUOTED_OR_ESCAPED.pattern}", re.DOTALL
+    rf"(?P<brackets>\[\^?+\]?+(?:\[:\^?\w+:\]|\\.|[^\]\\])*+\]?)|{_QUOTED_OR_ESCAPED.pattern}", re.DOTALL
 )
 """Matches a whole class in brackets, or else one escape. An escape is translated differently inside brackets."""
 

@@ -21,7 +21,7 @@ MAX_BYTES: Final = 4 << 20
 _BLANK: Final = " \t\r\n\x85\u2028\u2029"
 _BLANK_ESCAPES: Final = frozenset({*_BLANK, *"tnrNLP"})
 """What follows the backslash in an escape that stands for a blank."""
-_PROPERTIES: Final = re.compile(r"(?>(?:[&!]\S*+\s++)*)")
+_PROPERTIES: Final = re.compile(r"(?:[&!]\S*+\s++)*+")
 """The anchor (``&a``) and the tag (``!t``) that may precede a scalar."""
 _ANY: Final = re.compile(".", re.DOTALL)
 _CHARACTER: Final = {"'": re.compile("''|.", re.DOTALL), '"': re.compile(r"\\(?:x..|u.{4}|U.{8}|.)|.", re.DOTALL)}

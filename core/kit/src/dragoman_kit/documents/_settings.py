@@ -11,7 +11,7 @@ from dragoman_kit.documents._yaml_events import MAX_DEPTH
 
 _SPACE: Final = r"[\xa0\u2000-\u200a\u202f\u205f\u3000]"
 _INVISIBLE: Final = r"[\xad\u200b\u200e\u200f\u2060]|(?<=[^\n])\ufeff"
-_STRING: Final = r""" "(?>(?:[^"\\\n]++|\\.)*)" | '[^'\n]*+' """
+_STRING: Final = r""" "(?:[^"\\\n]++|\\.)*+" | '[^'\n]*+' """
 # Finds invisible characters and unusual spaces; strings and comments are matched only to skip them. Between two words
 # such a space is text. Elsewhere YAML would silently make it part of a key or value.
 _MISPLACED: Final = re.compile(

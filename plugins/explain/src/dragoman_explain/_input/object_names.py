@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from os.path import exists
+from pathlib import Path
 from typing import Final
 
 from dragoman_explain._model.store import ALL_WORKLOADS, CUSTOM_WORKLOADS, NAMESPACED, Key, Misused
@@ -36,7 +36,7 @@ _REMOVABLE: Final = tuple(kind for kind in _WORDS if kind not in ALL_WORKLOADS)
 
 def is_file(text: str) -> bool:
     """Return whether a subject names a file, a folder or standard input."""
-    return text == "-" or exists(text)  # noqa: PTH110 - before Python 3.14, Path.exists raises for a long name
+    return text == "-" or (bool(text) and Path(text).exists())
 
 
 def joined(words: Sequence[str]) -> Sequence[str]:

@@ -18,7 +18,7 @@ _VARIABLE: Final = re.compile(
     | <[A-Za-z][\w .-]{0,60}> | \b__[A-Z][A-Z_0-9]{0,60}__  # placeholders in guides and for sed""",
     re.VERBOSE,
 )
-_STRING: Final = r'"(?>(?:[^"\\]++|\\.)*)"'
+_STRING: Final = r'"(?:[^"\\]++|\\.)*+"'
 """A JSON string with its quotes and escapes. The pattern never backtracks."""
 _TOKEN: Final = re.compile(rf"(?P<string>{_STRING})(?P<colon>\s*+:)?|[][{{}}]")
 """A JSON string or a bracket. A string that is followed by a colon is a key."""
@@ -68,7 +68,7 @@ def _causes(error: json.JSONDecodeError) -> Iterator[tuple[int, str]]:
             yield variable.start(), _render_it(variable[0])
     if rest.startswith(("//", "/*", "#")):
         yield at, "has a comment, which JSON does not allow; remove it"
-    # Python 3.13 points at the comma, and earlier versions at what follows it.
+    # The parser points at a comma before a bracket, but behind one at the end of the text.
     comma = len(before) - 1 if before.endswith(",") else at
     if re.match(r",\s*+(?:[]}]|\Z)", text[comma:]):
         yield comma, "has a trailing comma, which JSON does not allow; remove it"

@@ -1,4 +1,4 @@
-"""Builds the TLS context for the API server. It trusts what Go clients such as kubectl trust, on any Python."""
+"""Builds the TLS context for the API server. It trusts what Go clients such as kubectl trust."""
 
 import contextlib
 import re
@@ -17,7 +17,7 @@ def create_context(configuration: Any) -> ssl.SSLContext:
     context = create_urllib3_context(cert_reqs=ssl.CERT_REQUIRED if configuration.verify_ssl else ssl.CERT_NONE)
     # A cluster's authority may be an intermediate, whose root is not in the file.
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
-    # Python turns strict checking on from 3.13, which would refuse the authorities of older MicroK8s and EKS clusters.
+    # Strict checking, which is the default, would refuse the authorities of older MicroK8s and EKS clusters.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
 
     if configuration.verify_ssl:
