@@ -93,7 +93,7 @@ def write_certificates(folder):
     issue(folder, "other-name", "root", "subjectAltName = DNS:api.example.com")
     issue(folder, "common-name", "root", "extendedKeyUsage = serverAuth")
     issue(folder, "client", "root", f"{server}\nextendedKeyUsage = clientAuth")
-    (folder / "comment.crt").write_text("# Zürich\r\n", encoding="utf-8")
+    (folder / "comment.crt").write_text("# Zürich\r\n")
     (folder / "damaged.crt").write_text("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n")
     return folder
 

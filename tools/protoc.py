@@ -40,7 +40,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 def wrong_compiler() -> str | None:
     """Return an error message if the installed compiler is not the pinned one."""
-    match = re.search(r"grpcio-tools==([\d.]+)", Path(__file__).read_text(encoding="utf-8"))
+    match = re.search(r"grpcio-tools==([\d.]+)", Path(__file__).read_text())
     wanted = match.group(1) if match else "?"
     installed = importlib.metadata.version("grpcio-tools")
     return None if installed == wanted else f"grpcio-tools {installed} is installed; install grpcio-tools=={wanted}"

@@ -1,6 +1,5 @@
 """Agents and controllers that can be started in other namespaces."""
 
-import ctypes
 import os
 import subprocess
 from collections.abc import Sequence
@@ -10,7 +9,6 @@ from dragoman_testkit.sandbox.runtime import enter_network
 from tests.forks import ForkedAgent
 
 _NETNS, _MOUNTS = "FAULTS_NETNS", "FAULTS_MOUNTS"
-_CLONE_NEWNS = 0x20000
 
 
 class Daemon(ForkedAgent):
@@ -33,6 +31,5 @@ def enter_namespaces() -> None:
         with Path(path).open() as namespace:
             enter_network(namespace.fileno())
     if script := os.environ[_MOUNTS]:
-        if ctypes.CDLL(None, use_errno=True).unshare(_CLONE_NEWNS):
-            raise OSError(ctypes.get_errno(), "cannot create a mount namespace")
+        os.unshare(os.CLONE_NEWNS)
         subprocess.run(["sh", "-ec", f"mount --make-rprivate /; {script}"], check=True)

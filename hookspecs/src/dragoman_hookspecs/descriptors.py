@@ -10,7 +10,6 @@ import logging
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from pathlib import Path
-from types import MappingProxyType
 from typing import Any, Literal
 
 from dragoman_hookspecs._cluster import Cluster, NoCluster
@@ -23,7 +22,7 @@ from dragoman_hookspecs.naming import json_key
 type Schema = type[Any]
 """A frozen dataclass that describes a JSON object: settings or parameters."""
 
-HOST_ONLY = MappingProxyType({"host_only": True})
+HOST_ONLY = frozendict(host_only=True)
 """Metadata of a settings field that names a host path, a program or a credential: ``field(metadata=HOST_ONLY)``.
 
 Only the node's settings files and environment can set such a field, never a NodeConfig. A field of type ``Path`` is

@@ -154,7 +154,7 @@ def test_output_on_a_full_disk_is_one_line_and_exit_code_1(
     tmp_path: Path, arguments: list[str], unbuffered: str
 ) -> None:
     put(tmp_path, "resourceclaims/c/r/d-metadata.json", one("d", "a"))
-    with Path("/dev/full").open("w", encoding="utf-8") as full:
+    with Path("/dev/full").open("w") as full:
         done = run(tmp_path, arguments, unbuffered, full.fileno())
     assert (done.returncode, done.stderr) == (1, "dragoman-metadata: cannot write: No space left on device\n")
 

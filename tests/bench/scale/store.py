@@ -22,7 +22,7 @@ def write(spaces: Spaces, objects: Iterable[Object]) -> None:
         connection.connect()
     puts = map(_put, objects)
     with contextlib.closing(connection):
-        while batch := list(itertools.islice(puts, _BATCH)):
+        for batch in itertools.batched(puts, _BATCH, strict=False):
             connection.request("POST", "/v3/kv/txn", json.dumps({"success": batch}).encode())
             response = connection.getresponse()
             text = response.read()

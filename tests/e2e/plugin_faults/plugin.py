@@ -16,7 +16,7 @@ from dragoman_hookspecs.hooks import HOOKS
 from dragoman_kit.managers import NetdevManager
 
 TEXTS = {"huge": "x" * 5_000_000, "latin1": os.fsdecode(b"caf\xe9")}
-_NO_FAULT = object()
+_NO_FAULT = sentinel("_NO_FAULT")
 _ONLY_AS_POINT = {
     "apply_settings",
     "check_addresses",

@@ -101,10 +101,10 @@ TEXTS = st.text(min_size=1, max_size=8) | st.sampled_from(
 def test_show_as_yaml_is_read_as_what_was_set_and_drives_no_terminal(section: dict[str, object]) -> None:
     with TemporaryDirectory() as folder:
         first, second = Path(folder) / "settings.yaml", Path(folder) / "again.yaml"
-        first.write_text(yaml.safe_dump({"pluginConfigs": {"x": section}}), encoding="utf-8")
+        first.write_text(yaml.safe_dump({"pluginConfigs": {"x": section}}))
         shown = show(Path(folder), "-o", "yaml").stdout
         assert all(line.isprintable() for line in shown.split("\n"))
-        second.write_text(shown, encoding="utf-8")
+        second.write_text(shown)
         assert check_file(second).settings.plugin_configs == check_file(first).settings.plugin_configs
 
 

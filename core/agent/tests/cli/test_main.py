@@ -152,7 +152,7 @@ def test_a_plugin_that_cannot_be_created_prints_one_line_for_any_command(
 def test_output_on_a_full_disk_is_one_line_and_exit_code_1(arguments: list[str], unbuffered: str) -> None:
     command = [sys.executable, "-m", "dragoman", *arguments]
     environ = {**os.environ, "PYTHONUNBUFFERED": unbuffered}
-    with Path("/dev/full").open("w", encoding="utf-8") as full:
+    with Path("/dev/full").open("w") as full:
         done = subprocess.run(command, stdout=full, stderr=subprocess.PIPE, text=True, check=False, env=environ)
     assert (done.returncode, done.stderr) == (1, "Error: cannot write: No space left on device\n")
 

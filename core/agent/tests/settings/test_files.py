@@ -82,14 +82,14 @@ BROKEN = {
 @pytest.mark.parametrize("name", BROKEN)
 def test_unreadable_text_is_refused_with_file_and_cause(tmp_path: Path, name: str) -> None:
     text, expected = BROKEN[name]
-    (tmp_path / name).write_text(text, encoding="utf-8")
+    (tmp_path / name).write_text(text)
     found = message(tmp_path / name)
     assert found.startswith(f"{tmp_path / name}: ")
     assert expected in found
 
 
 def test_no_break_space_is_text_in_quotes_and_comments_and_between_words(tmp_path: Path) -> None:
-    (tmp_path / "s.yaml").write_text("a: '\xa0'  #\xa0it's fine\nb: \"\\\"\xa0\"\nc: rack\xa07", encoding="utf-8")
+    (tmp_path / "s.yaml").write_text("a: '\xa0'  #\xa0it's fine\nb: \"\\\"\xa0\"\nc: rack\xa07")
     assert settings(tmp_path / "s.yaml") == {"a": "\xa0", "b": '"\xa0', "c": "rack\xa07"}
 
 

@@ -18,7 +18,6 @@ from dragoman_hookspecs import Netns
 
 __all__ = ["cookie", "create", "entered", "fresh", "identify", "opened", "own", "remove", "same"]
 
-_CLONE_NEWNET = 0x40000000
 _NS_GET_NSTYPE = 0xB703
 _MS_BIND, _MNT_DETACH = 0x1000, 0x2
 _OWN = "/proc/thread-self/ns/net"
@@ -102,9 +101,10 @@ def fresh() -> int:
 
     def make() -> None:
         try:
-            _check(_libc.unshare(_CLONE_NEWNET), "a new network namespace")
+            os.unshare(os.CLONE_NEWNET)
             handles.append(os.open(_OWN, os.O_RDONLY))
         except OSError as error:
+            error.filename = "a new network namespace"
             errors.append(error)
 
     # Unshare in a short-lived thread, so that the caller never leaves its own namespace.
@@ -146,13 +146,17 @@ def _cookie(status: os.stat_result) -> str:
 
 def _is_network_namespace(handle: int) -> bool:
     try:
-        return fcntl.ioctl(handle, _NS_GET_NSTYPE) == _CLONE_NEWNET
+        return fcntl.ioctl(handle, _NS_GET_NSTYPE) == os.CLONE_NEWNET
     except OSError:
         return False
 
 
 def _setns(handle: int) -> None:
-    _check(_libc.setns(handle, _CLONE_NEWNET), "the network namespace")
+    try:
+        os.setns(handle, os.CLONE_NEWNET)
+    except OSError as error:
+        error.filename = "the network namespace"
+        raise
 
 
 def _check(result: int, what: str) -> None:

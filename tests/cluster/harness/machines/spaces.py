@@ -1,7 +1,6 @@
 """Programs started inside the namespaces of a process, as children of this one, with the ids that this one sees."""
 
 import contextlib
-import ctypes
 import os
 import subprocess
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,9 +9,6 @@ from typing import Any
 
 from dragoman_kit import netns
 from tests.cluster.harness.tools import Failed, environment
-
-_NEWPID = 0x20000000
-_libc = ctypes.CDLL(None, use_errno=True)
 
 
 class Spaces:
@@ -79,7 +75,6 @@ _ENTERED = {"mount": "mnt", "net": "net", "ipc": "ipc", "uts": "uts", "cgroup": 
 def _enter_pids(path: str) -> None:
     handle = os.open(path, os.O_RDONLY)
     try:
-        if _libc.setns(handle, _NEWPID):
-            raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()), path)
+        os.setns(handle, os.CLONE_NEWPID)
     finally:
         os.close(handle)

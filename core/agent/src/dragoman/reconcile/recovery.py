@@ -12,6 +12,7 @@ random MACs differ between boots. CDI specs that have survived are removed or re
 """
 
 import asyncio
+import itertools
 from collections import defaultdict
 from collections.abc import Coroutine, Iterable, Sequence
 from dataclasses import replace
@@ -192,9 +193,8 @@ class NodeRecovery:
 
     async def _reconcile(self, rows: Iterable[AllocationRow]) -> None:
         """Reconcile the claims of these rows in batches, without trusting anything that was observed before."""
-        uids = list(dict.fromkeys(row.claim.uid for row in rows))
-        for start in range(0, len(uids), BATCH):
-            batch = uids[start : start + BATCH]
+        uids = dict.fromkeys(row.claim.uid for row in rows)
+        for batch in itertools.batched(uids, BATCH, strict=False):
             for uid in batch:
                 observer = self._workers[uid].observer
                 observer.invalidate_files()

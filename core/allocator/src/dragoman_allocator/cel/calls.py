@@ -19,7 +19,7 @@ from dragoman_allocator.cel.operators import WRAPPERS, Members, equal
 from dragoman_allocator.cel.regexes import InvalidPattern, compiled
 from dragoman_allocator.cel.values import KINDS, MISSING, Optional, Value
 
-FAILED = object()
+FAILED = sentinel("FAILED")
 """Stands in for an argument or a result that is an error, when a call's cost is computed."""
 _ALL_EVALUATED = 2
 """With up to this many arguments, upstream evaluates all of them and charges for the call, even if one fails."""

@@ -26,8 +26,10 @@ from dragoman_allocator.cel.syntax import Call, Fold, Ident, ListNode, Literal, 
 type Path = tuple[str, ...]
 
 _DRIVER: Final = ("driver",)
-_ABSENT, _UNKNOWN = object(), object()
-"""Placeholders for a value: the attribute is missing, or it has a value that the expression does not spell out."""
+_ABSENT = sentinel("_ABSENT")
+"""Stands for the value of a missing attribute."""
+_UNKNOWN = sentinel("_UNKNOWN")
+"""Stands for a value that the expression does not spell out."""
 _MAX_STEPS: Final = 10_000
 """The limit for reducing one expression, because variables and conditionals can double the formula at each level."""
 

@@ -36,7 +36,7 @@ type Value = Any
 INT_MIN: Final = -(2**63)
 INT_MAX: Final = 2**63 - 1
 UINT_MAX: Final = 2**64 - 1
-MISSING: Final = object()
+MISSING = sentinel("MISSING")
 """Stands for the absence of a value, because None is CEL's null."""
 
 

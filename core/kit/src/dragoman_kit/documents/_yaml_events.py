@@ -32,7 +32,7 @@ _ALWAYS_ALIASED = 100_000
 _COLLECTION_TAGS: Final = frozenset({None, "!", f"{_scalars.TAG}map", f"{_scalars.TAG}seq"})
 """The tags that a mapping or a list may have: none, or the standard ones."""
 _TOO_DEEP: Final = f"it is nested too deeply: the limit is {MAX_DEPTH} levels"
-_UNFINISHED: Final = object()
+_UNFINISHED = sentinel("_UNFINISHED")
 """Stands for an anchor whose value is still being read, so that an alias inside that value can be refused."""
 _QUOTED_INPUT: Final = re.compile(r"""(?:, but found|(?<=character)|(?<=handle)) (['"]).*\1""")
 """Matches the piece of input that PyYAML quotes in an error if it runs without libyaml. Messages leave that out."""

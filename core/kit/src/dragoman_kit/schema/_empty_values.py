@@ -18,9 +18,9 @@ from dragoman_kit.schema._annotations import field_types, nested_types, types_at
 from dragoman_kit.schema._paths import Segment, below, dotted
 
 _KEY: Final = "refused"
-NOT_EMPTY: Final[Mapping[str, object]] = {_KEY: (None, [])}
+NOT_EMPTY: Final[Mapping[str, object]] = frozendict({_KEY: (None, [])})
 """Metadata of a field for which a null and an empty list are errors, because they would lift a restriction."""
-NOT_NULL: Final[Mapping[str, object]] = {_KEY: (None,)}
+NOT_NULL: Final[Mapping[str, object]] = frozendict({_KEY: (None,)})
 """The same for a null alone, where an empty list allows nothing."""
 
 type Path = tuple[Segment, ...]

@@ -236,7 +236,7 @@ class NodeBlocks:
     def _segments(self, addresses: IpSet) -> Iterator[tuple[IpSet, Sequence[JsonObject]]]:
         """Yield the addresses part by part, each with the blocks of its segments."""
         segments = IpSet(map(whole_segments, addresses.intervals)).networks(SEGMENT)
-        while batch := list(itertools.islice(segments, _SEGMENTS_PER_LIST)):
+        for batch in itertools.batched(segments, _SEGMENTS_PER_LIST, strict=False):
             labels = [segment_label(segment.start) for segment in batch]
             yield addresses & IpSet(batch), self._cluster.list(_blocks_with(SEGMENT_LABEL, labels))
 

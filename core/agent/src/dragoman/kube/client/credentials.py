@@ -152,7 +152,7 @@ def _authorization(header: str, user: JsonObject) -> str:
 
 def _check_readable(what: str, path: str) -> None:
     try:
-        Path(path).read_text(encoding="utf-8")
+        Path(path).read_text()
     except (OSError, ValueError) as error:
         # A key or token pasted where its path belongs must not be printed. A long run of base64 is taken for one.
         shown = "" if re.search(r"[\w+=-]{64}", path) else f" {path}"

@@ -8,6 +8,7 @@ its devices' *partition type*, so devices that differ in that go into different 
 """
 
 import hashlib
+import itertools
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -79,7 +80,7 @@ def split(
     """
     ordered = sorted(devices, key=lambda placed: placed.device.name)
     sets = sorted(counter_sets, key=lambda item: item.name)
-    slices = [SliceSpec(counter_sets=tuple(chunk)) for chunk in _chunks(sets, COUNTER_SETS_PER_SLICE)]
+    slices = [SliceSpec(counter_sets=batch) for batch in itertools.batched(sets, COUNTER_SETS_PER_SLICE, strict=False)]
     for partition_type in sorted({placed.partition_type for placed in ordered}, key=lambda key: key or ""):
         group = [placed.device for placed in ordered if placed.partition_type == partition_type]
         for bucket in _buckets(group, interleaving):
@@ -111,7 +112,3 @@ def _fullest_bucket(hashes: Iterable[int], count: int) -> int:
 
 def _hash(name: str) -> int:
     return int.from_bytes(hashlib.sha256(name.encode()).digest())
-
-
-def _chunks(items: Sequence[CounterSet], size: int) -> Iterable[Sequence[CounterSet]]:
-    return (items[start : start + size] for start in range(0, len(items), size))

@@ -35,7 +35,7 @@ class ClaimCache:
         self._path = path
         self._entries: dict[tuple[str, str], Entry] = {}
         if path.exists():
-            for item in json.loads(path.read_text(encoding="utf-8")):
+            for item in json.loads(path.read_text()):
                 self._put(_load(item))
 
     def get(self, ref: ClaimRef) -> Entry | None:
@@ -54,7 +54,7 @@ class ClaimCache:
 
     def save(self) -> None:
         """Write the checkpoint."""
-        self._path.write_text(json.dumps([_dump(entry) for entry in self._entries.values()]), encoding="utf-8")
+        self._path.write_text(json.dumps([_dump(entry) for entry in self._entries.values()]))
 
     def _put(self, entry: Entry) -> Entry:
         self._entries[entry.ref.namespace, entry.ref.name] = entry

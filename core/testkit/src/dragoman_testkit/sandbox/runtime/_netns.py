@@ -17,7 +17,6 @@ from pathlib import Path
 
 from dragoman_testkit.sandbox.runtime._rtnetlink import Rtnetlink
 
-_CLONE_NEWNET = 0x40000000
 _MS_BIND = 0x1000
 _MNT_DETACH = 0x2
 _OWN = "/proc/thread-self/ns/net"
@@ -28,12 +27,12 @@ _libc = ctypes.CDLL(None, use_errno=True)
 
 def unshare_network() -> None:
     """Move the calling thread into a new network namespace. Raises ``OSError``."""
-    _check(_libc.unshare(_CLONE_NEWNET), "unshare")
+    os.unshare(os.CLONE_NEWNET)
 
 
 def enter_network(descriptor: int) -> None:
     """Move the calling thread into the namespace of that descriptor. Raises ``OSError``."""
-    _check(_libc.setns(descriptor, _CLONE_NEWNET), "setns")
+    os.setns(descriptor, os.CLONE_NEWNET)
 
 
 class PodNetwork:
