@@ -4,10 +4,12 @@ import pytest
 
 from tests.cluster.harness.objects import container, device_class, pod
 from tests.cluster.harness.programs import build
+from tests.e2e.setups.terminal import terminal
 
 pytestmark = pytest.mark.skipif(build.minor() < 36, reason="DRAExtendedResource is off by default before 1.36")
 
 RESOURCE = "example.com/nic"
+LAN, SAN, ABSENT = (f"deviceclass.resource.kubernetes.io/{name}" for name in ("front", "rear", "absent"))
 
 
 @pytest.fixture
@@ -52,3 +54,74 @@ def test_the_limits_of_several_containers_need_a_numbered_name(case, offer):
     claim = case.pod("both")["status"]["extendedResourceClaimStatus"]["resourceClaimName"]
     found = case.exec("both", "find", "/var/run/kubernetes.io/dra-device-attributes", "-type", "f", container="c1")
     assert f"/resourceclaims/{claim}/container-1-request-0/" in found
+
+
+def asking(name, limits=(), requests=(), **more):
+    return container(name) | {"resources": {"limits": dict(limits), "requests": dict(requests)}} | more
+
+
+def table(node_name):
+    """Return pods with limits, in every form that changes what becomes of them."""
+    app = asking("app", {LAN: 1})
+    specs = {
+        "cpu": {"containers": [asking("app", {LAN: 1, "memory": "64Mi"}, {"cpu": "1m"})]},
+        "two-classes": {"containers": [asking("metrics"), asking("app", {LAN: 1, SAN: 1})]},
+        "sidecar": {"initContainers": [asking("mesh", {LAN: 1}, restartPolicy="Always")], "containers": [app]},
+        "init": {"initContainers": [asking("setup", {LAN: 2}, command=["true"])], "containers": [app]},
+        "request-only": {"containers": [asking("app", requests={LAN: 1})]},
+        "request-zero": {"containers": [asking("app", {LAN: 1}, {LAN: 0})]},
+        "thousandths": {"containers": [asking("app", {LAN: "1000m"})]},
+        "fraction": {"containers": [asking("app", {LAN: "500m"})]},
+        "fraction-and-whole": {"containers": [asking("app", {LAN: "500m", SAN: 1})]},
+        "no-class": {"containers": [asking("app", {ABSENT: 1})]},
+        "no-class-zero": {"containers": [asking("app", {ABSENT: 0})]},
+        "node-name": {"containers": [app], "nodeName": node_name},
+        "node-name-no-class": {"containers": [asking("app", {ABSENT: 1})], "nodeName": node_name},
+        "node-name-other-resource": {"containers": [asking("app", {RESOURCE: 1})], "nodeName": node_name},
+    }
+    return [pod(name, **spec) for name, spec in specs.items()]
+
+
+def outcomes(pods):
+    """Return each pod's phase, its reason, and its containers' requests; None while one is still starting."""
+    by_name = {}
+    for body in pods:
+        status = body.get("status", {})
+        conditions = {(each["type"], each["status"]) for each in status.get("conditions", ())}
+        if status.get("phase", "Pending") == "Pending" and ("PodScheduled", "False") not in conditions:
+            return None
+        mappings = status.get("extendedResourceClaimStatus", {}).get("requestMappings", ())
+        requests = {(each["containerName"], each["resourceName"], each["requestName"]) for each in mappings}
+        by_name[body["metadata"]["name"]] = status["phase"], status.get("reason"), requests
+    return by_name
+
+
+def sandbox_outcomes():
+    with terminal("Ctrl-C") as sandbox:
+        for name in ("front", "rear"):
+            spec = {"type": "macvlan", "parent": "eth2", "podIfName": name + "{n}"}
+            sandbox.apply(
+                {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
+            )
+        sandbox.until(lambda: sandbox.run("get", "networks").count("True") == 2)
+        sandbox.apply(*table("sandbox"))
+        sandbox.until(lambda: outcomes(sandbox.items("pods")))
+        return outcomes(sandbox.items("pods"))
+
+
+def test_the_sandbox_does_with_each_pod_what_a_cluster_does(case):
+    expected = sandbox_outcomes()
+    try:
+        for name in ("front", "rear"):
+            case.api.apply(device_class("shared", {"podIfName": name + "{n}"}, name=name))
+        case.create(*table(case.node.name))
+        # The scheduler may refuse a pod once, before it has seen the classes.
+        case.running(*(name for name, (phase, *_) in expected.items() if phase == "Running"))
+        for name in (name for name, (phase, *_) in expected.items() if phase == "Failed"):
+            case.phase(name, "Failed")
+
+        assert case.until(lambda: outcomes(case.api.list("Pod")), "no pod is starting") == expected
+        assert {phase for phase, *_ in expected.values()} == {"Running", "Pending", "Failed"}
+    finally:
+        for name in ("front", "rear"):
+            case.api.delete("DeviceClass", name)

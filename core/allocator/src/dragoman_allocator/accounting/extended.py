@@ -131,6 +131,13 @@ def _requests(pod: Pod, resources: Iterable[str], classes: ExtendedClasses) -> l
     return sorted(requests, key=lambda request: request.name)
 
 
+def request_origin(pod: Pod, request: str) -> tuple[int, str]:
+    """Return the index of the container, and the resource, for which ``claim_on_node`` has made a request."""
+    # A request's name is container-INDEX-request-POSITION, where POSITION is in the container's sorted resources.
+    _, index, _, position = request.split("-")
+    return int(index), sorted(all_containers(pod)[int(index)].resources.requests or {})[int(position)]
+
+
 def request_users(pod: Pod, claim: ResourceClaim) -> dict[str, set[str]]:
     """Return the names of the containers that get the devices of each request, by the request's name.
 
@@ -142,12 +149,9 @@ def request_users(pod: Pod, claim: ResourceClaim) -> dict[str, set[str]]:
         index for index, container in enumerate(pod.spec.init_containers or ()) if not is_sidecar(container)
     ]
 
-    # A request's name is container-INDEX-request-POSITION, where POSITION is in the container's sorted resources.
     by_resource: dict[str, dict[int, DeviceRequest]] = {}
     for request in claim.spec.devices.requests or ():
-        _, index_text, _, position_text = request.name.split("-")
-        index, position = int(index_text), int(position_text)
-        resource = sorted(containers[index].resources.requests or {})[position]
+        index, resource = request_origin(pod, request.name)
         by_resource.setdefault(resource, {})[index] = request
 
     users: dict[str, set[str]] = {}

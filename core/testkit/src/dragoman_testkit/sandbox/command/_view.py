@@ -53,6 +53,8 @@ def why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
     if not notes:
         conditions = status.get("conditions") or ()
         notes = [condition["message"] for condition in conditions if condition["status"] == "False"]
+    if status.get("message"):  # The kubelet has rejected the pod.
+        return [status["message"]]
     if status.get("phase") != "Pending" and "deletionTimestamp" not in pod["metadata"]:
         return notes
 

@@ -5,8 +5,11 @@ A limit for any other resource that no class provides is ignored, because the sa
 """
 
 import contextlib
+from collections.abc import Iterator
 from dataclasses import dataclass
+from typing import NamedTuple
 
+from dragoman_allocator import quantity
 from dragoman_allocator.accounting import extended
 from dragoman_allocator.decode import decode, to_json
 from dragoman_allocator.objects import DeviceClass, Node, Pod
@@ -29,6 +32,13 @@ class LimitClaim:
     """For each container that gets a request's devices: ``containerName``, ``resourceName`` and ``requestName``."""
 
 
+class Rejection(NamedTuple):
+    """The ``reason`` and ``message`` in the status of a pod that its kubelet does not admit."""
+
+    reason: str
+    message: str
+
+
 def find(api: ApiServer, pod: JsonObject) -> LimitClaim | None:
     """Return the stored claim that the pod's status names, if any."""
     name, namespace = pod["metadata"]["name"], pod["metadata"]["namespace"]
@@ -41,26 +51,44 @@ def find(api: ApiServer, pod: JsonObject) -> LimitClaim | None:
 
 def plan(api: ApiServer, pod: JsonObject) -> LimitClaim | None:
     """Return the claim that the pod needs, without storing it, or None if it needs none. Raises ``Unschedulable``."""
-    containers = [container for key in _CONTAINERS for container in objects_at(pod, "spec", key)]
-    if not any("/" in resource for container in containers for resource in _amounts(container)):
-        return None
+    if pod["spec"].get("nodeName") or not any("/" in resource for _, resource, _ in _requests(pod)):
+        return None  # No scheduler sees a pod that names its node.
 
     classes = extended.ExtendedClasses(decode(DeviceClass, body) for body in api.list("deviceclasses"))
-    spec = {key: [_provided(container, classes) for container in objects_at(pod, "spec", key)] for key in _CONTAINERS}
-    reduced = decode(Pod, {"metadata": pod["metadata"], "spec": spec})
-    claim, is_needed = extended.claim_on_node(extended.new_claim(reduced), reduced, Node(), classes)
+    others = sorted({resource for _, resource, _ in _requests(pod) if not classes.provider(resource)})
+    for resource in others:
+        if resource.startswith(extended.IMPLICIT):
+            name = resource.removeprefix(extended.IMPLICIT)
+            raise Unschedulable(f"insufficient {resource}: device class {name} does not exist")
+
+    node = decode(Node, {"status": {"allocatable": dict.fromkeys(others, "1")}})
+    spec = {key: [_defaulted(container) for container in objects_at(pod, "spec", key)] for key in _CONTAINERS}
+    stored = decode(Pod, {"metadata": pod["metadata"], "spec": spec})
+    claim, is_needed = extended.claim_on_node(extended.new_claim(stored), stored, node, classes)
     if not is_needed:
         return None
 
-    mappings = []
-    reduced_containers = [*spec["initContainers"], *spec["containers"]]
-    for request, users in extended.request_users(reduced, claim).items():
-        _, index, _, position = request.split("-")  # container-INDEX-request-POSITION
-        resource = sorted(reduced_containers[int(index)]["resources"]["requests"])[int(position)]
-        mappings += [
-            {"containerName": user, "resourceName": resource, "requestName": request} for user in sorted(users)
-        ]
+    mappings = [
+        {"containerName": user, "resourceName": extended.request_origin(stored, request)[1], "requestName": request}
+        for request, users in extended.request_users(stored, claim).items()
+        for user in sorted(users)
+    ]
+    if not mappings:
+        raise Unschedulable("the pod asks for a fraction of a device, which the scheduler fails to bind")
     return LimitClaim(to_json(claim), mappings)
+
+
+def rejection(pod: JsonObject, claim: LimitClaim | None) -> Rejection | None:
+    """Return why a kubelet does not admit the pod: it asks for a class's own resource, and the claim does not cover it.
+
+    A kubelet ignores the other extended resources that its node lacks, such as a class's ``extendedResourceName``.
+    """
+    covered = {(mapping["containerName"], mapping["resourceName"]) for mapping in (claim.mappings if claim else ())}
+    for container, resource, amount in _requests(pod):
+        if resource.startswith(extended.IMPLICIT) and (container, resource) not in covered:
+            shortage = f"Node didn't have enough resource: {resource}, requested: {amount}, used: 0, capacity: 0"
+            return Rejection(f"OutOf{resource}", f"Pod was rejected: {shortage}")
+    return None
 
 
 def store(api: ApiServer, pod: JsonObject, planned: LimitClaim) -> LimitClaim:
@@ -82,19 +110,18 @@ def store(api: ApiServer, pod: JsonObject, planned: LimitClaim) -> LimitClaim:
     return LimitClaim(claim, planned.mappings)
 
 
-def _amounts(container: JsonObject) -> JsonObject:
-    """Return a container's requests. As in an API server, a limit is the default of its request."""
-    return object_at(container, "resources", "limits") | object_at(container, "resources", "requests")
-
-
-def _provided(container: JsonObject, classes: extended.ExtendedClasses) -> JsonObject:
-    """Return the container with only the requests that a class provides. Raises ``Unschedulable``."""
-    requests = {}
-    for resource, amount in _amounts(container).items():
-        if classes.provider(resource):
-            requests[resource] = str(amount)
-        elif resource.startswith(extended.IMPLICIT) and str(amount) != "0":
-            name = resource.removeprefix(extended.IMPLICIT)
-            raise Unschedulable(f"insufficient {resource}: device class {name} does not exist")
+def _defaulted(container: JsonObject) -> JsonObject:
+    """Return what a scheduler reads of a container. As in an API server, a request defaults to its limit."""
+    amounts = object_at(container, "resources", "limits") | object_at(container, "resources", "requests")
+    requests = {resource: quantity.parse(str(amount)).text for resource, amount in amounts.items()}
     kept = {key: container[key] for key in ("name", "restartPolicy") if key in container}
     return kept | {"resources": {"requests": requests}}
+
+
+def _requests(pod: JsonObject) -> Iterator[tuple[str, str, int]]:
+    """Yield the container's name, the resource and the amount, rounded up, of each request that is not zero."""
+    for key in _CONTAINERS:
+        for container in map(_defaulted, objects_at(pod, "spec", key)):
+            for resource, text in container["resources"]["requests"].items():
+                if amount := quantity.parse(text).units:
+                    yield container["name"], resource, amount

@@ -41,6 +41,11 @@ class PodStatusWriter:
             self.api.update({**current, "spec": {**current["spec"], "nodeName": self.node_name}})
         self._change(pod, phase="Pending", conditions=[{"type": "PodScheduled", "status": "True"}])
 
+    def rejected(self, pod: JsonObject, reason: str, message: str) -> None:
+        """Report why the kubelet does not admit the pod."""
+        self._change(pod, reason=reason, message=message)
+        self.event(pod, reason, message)
+
     def waiting(self, pod: JsonObject, container: str, reason: str, message: str, restarts: int) -> None:
         """Report that a container could not be created or started; also as an event, as kubelets do."""
         state = {"waiting": {"reason": reason, "message": message}}

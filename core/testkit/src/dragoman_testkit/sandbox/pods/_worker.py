@@ -108,6 +108,10 @@ class PodWorker:
     async def _up(self) -> str:
         """Start the pod and wait until its containers exit. Return ``Succeeded`` or ``Failed``."""
         spec = await self._schedule()
+        if rejection := _limits.rejection(self.pod, _limits.find(self._node.api, self.pod)):
+            self._status.rejected(self.pod, rejection.reason, rejection.message)
+            return "Failed"
+
         await self._prepare(spec)
         await self._node.before_sandbox(self.pod)
         sandbox = await self._run_sandbox()
