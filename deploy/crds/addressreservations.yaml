@@ -16,6 +16,11 @@ spec:
     - name: v1alpha1
       served: true
       storage: true
+      selectableFields:
+        - jsonPath: .spec.pool
+        - jsonPath: .spec.namespace
+        - jsonPath: .spec.owner.name
+        - jsonPath: .spec.owner.ordinal
       additionalPrinterColumns:
         - {name: Pool, type: string, jsonPath: .spec.pool}
         - {name: Addresses, type: string, jsonPath: .spec.addresses}
@@ -53,9 +58,9 @@ spec:
                     uid: {type: string, maxLength: 64}
                 device:
                   description: >-
-                    The claim's name in a StatefulSet pod, the request, and the position in that request. For an
-                    IPAMClaim, the kind and name of the workload whose pods have the addresses. For a
-                    VirtualMachineInstance, the interface.
+                    The device for which it was created: the claim's name in a StatefulSet pod, the request, and the
+                    position in that request. For an IPAMClaim, the kind and name of the workload whose pods have the
+                    addresses. For a VirtualMachineInstance, the interface.
                   type: string
                   maxLength: 253
                 addresses:

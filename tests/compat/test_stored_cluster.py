@@ -20,7 +20,7 @@ from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests import forks
 from tests.compat.recorders import KINDS
 from tests.compat.recorders.guests import launcher_pod
-from tests.compat.stored import GUESTS, POLICIES, SINCE_0_1_1, SINCE_0_1_2, records, restore
+from tests.compat.stored import GUESTS, NETWORK_OBJECTS, POLICIES, SINCE_0_1_1, SINCE_0_1_2, records, restore
 
 pytestmark = pytest.mark.variation
 
@@ -128,6 +128,30 @@ async def test_a_stable_address_is_released_and_moves_to_another_node_with_its_m
     assigned = (await asyncio.to_thread(second.assign, request_like(record, pod_name="stable"))).assigned
 
     assert (assigned.addresses, assigned.mac) == (record.attached.ips, reservation["spec"]["mac"])
+
+
+@pytest.mark.parametrize("stored", NETWORK_OBJECTS, ids=str)
+@pytest.mark.parametrize("replica", ["db-0", "db-1"])
+@pytest.mark.parametrize("request_name", ["container-0-request-0", "container-1-request-0", "container-2-request-1"])
+async def test_a_replica_keeps_its_address_and_mac_whatever_its_request_is_called(
+    api, stored, start_provider, replica, request_name
+):
+    """db-1 also has an unheld reservation, which was created for container-0-request-0."""
+    record, before = records(stored.node)[replica], uids(api, "addressreservations")
+    first = await start_provider("sandbox", lease_of(record))
+    await asyncio.to_thread(first.release, lease_of(record))
+
+    claim = stored.one("ResourceClaim", replica)
+    claim = json.loads(json.dumps(claim).replace(record.allocation.request, request_name))
+    api.delete("resourceclaims", claim["metadata"]["name"], "default")
+    restore(api, claim)
+    edited = replace(record, allocation=replace(record.allocation, request=request_name))
+    second = await start_provider("other")
+    lease = await asyncio.to_thread(second.assign, request_like(edited, pod_name=replica, pod_uid="next"))
+
+    assert (lease.assigned.addresses, lease.assigned.mac) == (record.attached.ips, record.attached.mac)
+    assert lease.assigned.state == record.addresses.state
+    assert uids(api, "addressreservations") == before
 
 
 @pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)

@@ -12,6 +12,7 @@ from dragoman_addresses.controller._accounting import Accounting
 from dragoman_addresses.controller._dead_nodes import DeadNodes
 from dragoman_addresses.controller._duplicates import Duplicates
 from dragoman_addresses.controller._ipam_claims import IpamClaims
+from dragoman_addresses.controller._last_uses import LastUses
 from dragoman_addresses.controller._restored import RestoredObjects
 from dragoman_addresses.controller._segments import Segments
 from dragoman_addresses.controller._stable import Reservations
@@ -42,13 +43,14 @@ class AddressController:
         duplicates = Duplicates(cluster, self._context_of(Duplicates), watches, segments)
         reservations = Reservations(cluster, self._context_of(Reservations), watches, self._settings)
         restored = RestoredObjects(cluster, self._context, watches)
+        last_uses = LastUses(cluster, self._context, watches)
         dead_nodes = DeadNodes(cluster, self._context, watches, self._settings.grace_seconds)
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
         entries = KeptEntries(cluster, self._context_of(KeptEntries), watches)
 
         request.metrics(lambda: "".join(generate_latest(part).decode() for part in (accounting, duplicates)))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues, *restored.queues]
-        queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues)
+        queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues, last_uses.queue)
         with closing(accounting), closing(ipam_claims), closing(entries):
             controllers.run(request.stopped, watches.informers, queues)
 

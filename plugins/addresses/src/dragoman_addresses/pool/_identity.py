@@ -1,25 +1,42 @@
 """Finds the AddressReservation in which a device of a stable pool keeps its addresses.
 
-A *stable* pool gives a recreated pod its earlier addresses. The reservation's name is a hash of what stays the same
-when the pod and its claim are recreated: the pool, the owner (a StatefulSet's pod or a claim that the user has named),
-and the device's place in the claim.
+A *stable* pool gives a recreated pod its earlier addresses. Their owner is a claim that the user has named, or else a
+*replica*: the pod of a StatefulSet with one ordinal. A reservation's name is a hash of the pool, the owner, and the
+name of the device for which it was created.
 
-The reservation's *holder* is the node and pod that have the addresses now.
+A named claim finds its reservations by that name. A replica's devices get other names when its pod is edited, so it
+lists its reservations and pairs them with its links (``_matching``). Agents before 0.1.9 go by the name alone, so they
+find the same reservation until the pod is edited.
 """
 
 import hashlib
+import itertools
 import re
+from collections.abc import Iterator
 from typing import NamedTuple
 
+from dragoman_addresses.pool import _matching
+from dragoman_addresses.pool._matching import Link
 from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._reservations import (
     MACHINE_INSTANCE,
     Owner,
     Reservation,
     find_claim,
+    list_reservations,
     new_reservation,
 )
-from dragoman_hookspecs import Allocation, AssignAddresses, Cluster, DeviceError, JsonObject
+from dragoman_hookspecs import (
+    Allocation,
+    AssignAddresses,
+    Cluster,
+    DeviceError,
+    JsonObject,
+    merge_parameters,
+    select_parameters,
+)
+from dragoman_kit.claims import claim_names
+from dragoman_kit.json_access import object_at, objects_at, text_at
 
 _POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
 _MEMBER_LABEL = "statefulset.kubernetes.io/pod-name"
@@ -34,34 +51,118 @@ class Identity(NamedTuple):
     """What the source and the target of a migration have in common. It becomes ``Holder.instance``."""
     is_of_kubevirt: bool = False
     """Whether KubeVirt has chosen the name of its IPAMClaim, so that the user cannot name another."""
+    last_use: str = ""
+    """For a replica, the value of the annotation ``LAST_USE``."""
+
+
+class _Device(NamedTuple):
+    """An allocated device of a pod."""
+
+    name: str
+    driver: str
+    device_class: str
+    source: tuple[str, str]
+    """The pool and the IPAMClaim that its parameters name."""
 
 
 def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, driver: str) -> Identity | None:
     """Return the identity of a device in a stable pool, or None if it has no lasting one."""
     allocation = request.allocation
-    namespace = allocation.claim_namespace
+    pool, namespace = request.lease.source, allocation.claim_namespace
     claim = read_claim(cluster, allocation)
-    metadata = claim["metadata"]
     device = _device(claim, allocation, driver)
 
     # A claim that the user has named is the owner itself. A generated claim gets a new name with each pod, so its
     # addresses last only if the pod belongs to a StatefulSet.
-    is_generated = metadata.get("generateName") or any(reference["kind"] == "Pod" for reference in owners(claim))
-    if not is_generated:
-        owner = Owner(kind="ResourceClaim", name=allocation.claim_name)
-    else:
-        pod = pods.find(request)
-        member = stateful_set_member(pod) if pod else None
-        if not (pod and member):
-            return None
-        owner = member
-        device = device_in_pod(pod, claim, allocation, driver)
+    if not _is_generated(claim):
+        return Identity(
+            _blank(driver, pool, namespace, Owner(kind="ResourceClaim", name=allocation.claim_name), device)
+        )
+    pod = pods.find(request)
+    replica = stateful_set_member(pod) if pod else None
+    if not (pod and replica):
+        return None
 
-    pool = request.lease.source
+    device = device_in_pod(pod, claim, allocation, driver)
+    links = links_beside(cluster, pod, device, claim)
+    own = next(link for link in links if link.name == device)
+    stored = _reservations_of(cluster, driver, pool, namespace, replica)
+    if reservation := _matching.match(links, stored, request.pod_uid).get(own):
+        device = reservation.device
+    else:
+        # Another link may have the reservation that was created for this name.
+        names = itertools.chain([own.name], (f"{own.name}+{number}" for number in itertools.count(1)))
+        device = next(name for name in names if all(other.device != name for other in stored))
+    return Identity(_blank(driver, pool, namespace, replica, device), last_use=_matching.last_use(pod, own))
+
+
+def links_beside(cluster: Cluster, pod: JsonObject, device: str, known: JsonObject | None = None) -> list[Link]:
+    """Return a replica's links in the pool of ``device``, in order; none if the pod has no such device.
+
+    ``known`` is a claim of the pod that need not be read again. Raises ``DragomanError``.
+    """
+    claims = {known["metadata"]["name"]: known} if known else {}
+    for name in claim_names(pod):
+        if name not in claims and (claim := find_claim(cluster, pod["metadata"]["namespace"], name)):
+            claims[name] = claim
+
+    # The claims count in the order in which the pod lists them, and that for its limits last.
+    by_name_in_pod = {_pod_claim_name(pod, claim): claim for claim in claims.values() if _is_generated(claim)}
+    order = dict.fromkeys([*(entry["name"] for entry in objects_at(pod, "spec", "resourceClaims")), *by_name_in_pod])
+    devices = [each for name in order if name in by_name_in_pod for each in _devices(by_name_in_pod[name], name)]
+
+    own = next((each for each in devices if each.name == device), None)
+    of_pool = [each for each in devices if own and (each.driver, each.source) == (own.driver, own.source)]
+    return [Link(each.name, each.device_class, position) for position, each in enumerate(of_pool)]
+
+
+def _devices(claim: JsonObject, name_in_pod: str) -> Iterator[_Device]:
+    """Yield the devices of a claim, with the names that ``device_in_pod`` gives them."""
+    allocated = object_at(claim, "status", "allocation", "devices")
+    results = objects_at(allocated, "results")
+    if not name_in_pod:  # The scheduler sorts its requests as text, and not in the order of the containers.
+        results = sorted(results, key=lambda result: _matching.natural(result["request"]))
+
+    for request, of_request in itertools.groupby(results, lambda result: result["request"].partition("/")[0]):
+        for position, result in enumerate(of_request):
+            of_class, of_claim = select_parameters(allocated.get("config") or (), result["driver"], result["request"])
+            parameters = merge_parameters([*of_class, *of_claim])
+            source = text_at(parameters, "addressFrom", "pool"), text_at(parameters, "ipamClaim", "name")
+            if not result.get("adminAccess"):
+                name = f"{name_in_pod}/{request}/{position}"
+                yield _Device(name, result["driver"], _class_of(claim, result["request"]), source)
+
+
+def _class_of(claim: JsonObject, request: str) -> str:
+    """Return the class of ``request`` or ``request/subrequest``."""
+    name, _, subrequest = request.partition("/")
+    entry = next((each for each in objects_at(claim, "spec", "devices", "requests") if each["name"] == name), {})
+    chosen = next((each for each in objects_at(entry, "firstAvailable") if each["name"] == subrequest), None)
+    # In the API version v1beta1, the request itself names the class.
+    return text_at(chosen or entry.get("exactly") or entry, "deviceClassName")
+
+
+def _is_generated(claim: JsonObject) -> bool:
+    return bool(claim["metadata"].get("generateName")) or any(owner["kind"] == "Pod" for owner in owners(claim))
+
+
+def _blank(driver: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
     digest = hashlib.sha256(repr((driver, pool, namespace, owner.kind, owner.instance, device)).encode()).hexdigest()
     # The owner's name is cut, so that the whole fits the 253 characters of an object's name.
     name = f"{namespace}.{owner.instance[:150].rstrip('.-')}.{digest[:12]}"
-    return Identity(new_reservation(name, pool, namespace, owner, device))
+    return new_reservation(name, pool, namespace, owner, device)
+
+
+def _reservations_of(cluster: Cluster, driver: str, pool: str, namespace: str, replica: Owner) -> list[Reservation]:
+    """Return a replica's reservations in a pool, except those that never got an address, as in a full pool."""
+    fields = {"spec.namespace": namespace, "spec.owner.name": replica.name, "spec.owner.ordinal": str(replica.ordinal)}
+    # Only the name shows which driver a reservation is of.
+    return [
+        reservation
+        for reservation in list_reservations(cluster, fields)
+        if reservation.addresses
+        and reservation.name == _blank(driver, pool, namespace, replica, reservation.device).name
+    ]
 
 
 def read_claim(cluster: Cluster, allocation: Allocation) -> JsonObject:

@@ -17,7 +17,7 @@ be missing, and the addresses may be somebody else's.
 
 import contextlib
 import secrets
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 
@@ -25,6 +25,7 @@ from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks
 from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, api_path
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
+from dragoman_kit.generated import annotated
 from dragoman_kit.pools import ipset
 
 KIND = "AddressReservation"
@@ -176,6 +177,10 @@ class Reservation:
         """Return a copy with other addresses."""
         return Reservation(self.body | {"spec": self.body["spec"] | {"addresses": list(map(ipset.label, addresses))}})
 
+    def with_annotation(self, key: str, value: str) -> Reservation:
+        """Return a copy with this annotation, or without it if the value is empty."""
+        return Reservation(annotated(self.body, key, value))
+
     def taken_over(self) -> Reservation:
         """Return a copy without the label of a restored reservation."""
         labels = {key: value for key, value in self.labels.items() if key != RESTORED_LABEL}
@@ -259,6 +264,18 @@ def read_reservation(cluster: Cluster, name: str) -> Reservation | None:
     """Read a reservation from the API server, or return None if it does not exist. Raises ``DragomanError``."""
     body = find(cluster, api_path(RESERVATIONS, name))
     return None if body is None else Reservation(body)
+
+
+def list_reservations(cluster: Cluster, fields: Mapping[str, str]) -> list[Reservation]:
+    """Return the reservations with these field values, and perhaps others. Raises ``DragomanError``."""
+    try:
+        bodies = cluster.list(api_path(RESERVATIONS, fields=fields))
+    except ApiRefused as error:
+        # The CRD of 0.1.8 has no selectable fields, and a rollback installs it before it replaces the agents.
+        if error.status != HTTPStatus.BAD_REQUEST:
+            raise
+        bodies = cluster.list(RESERVATIONS)
+    return [Reservation(body) for body in bodies]
 
 
 def find(cluster: Cluster, path: str) -> JsonObject | None:

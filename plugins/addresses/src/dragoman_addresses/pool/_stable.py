@@ -12,16 +12,18 @@ repairs those that a restore of etcd has changed.
 Addresses are integers, see ``ipset``. A *restored* reservation was recreated from a backup's manifest.
 """
 
+import contextlib
 import threading
 import time
 from collections import deque
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from http import HTTPStatus
 
 from dragoman_addresses.pool._identity import Identity
 from dragoman_addresses.pool._ip_pools import IpPoolReader
 from dragoman_addresses.pool._ipam_claims import check_one_interface, check_user, inherit_restored, is_migration
+from dragoman_addresses.pool._matching import LAST_USE
 from dragoman_addresses.pool._pods import has_pod
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._reservations import (
@@ -69,6 +71,20 @@ _LEFTOVERS = "the address reservations of this node"
 
 class CrdOutdated(DeviceError):
     """The CRD of reservations is missing, or its schema refuses this one."""
+
+
+@contextlib.contextmanager
+def setup_advice(pool: Pool) -> Iterator[None]:
+    """Turn the API server's refusal of a request for reservations into an error that says what to install."""
+    try:
+        yield
+    except ApiRefused as error:
+        if error.status not in _NOT_SET_UP:
+            raise
+        advice = "install the AddressReservation CRD and the agent's rights to it"
+        # An API server that is starting denies everything, so a 403 shows nothing about the CRD.
+        refusal = DeviceError if error.status == HTTPStatus.FORBIDDEN else CrdOutdated
+        raise refusal(f"{pool.title} cannot keep addresses: {error}; {advice}") from error
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -154,23 +170,21 @@ class StableAddresses:
             instance=identity.instance,
         )
         self._assigned.pop(holder.lease, None)
+        earlier_name = self._leases.get(holder.lease)
         self._leases[holder.lease] = blank.name
+        if earlier_name and earlier_name != blank.name:
+            self._queue.add(earlier_name)
 
         self._watch(HOLDER_LABEL)
-        try:
+        with setup_advice(pool):
             stored = read_reservation(self._cluster, blank.name)
             if stored is None:
                 # An IPAMClaim that was restored from a backup takes over the addresses that it had before.
                 stored = inherit_restored(self._cluster, blank, self._driver) or blank
             check_user(stored, identity)  # refuses an IPAMClaim that another pool or workload has used
+            if identity.last_use:
+                stored = stored.with_annotation(LAST_USE, identity.last_use)
             reservation = self._hold(stored, holder)
-        except ApiRefused as error:
-            if error.status not in _NOT_SET_UP:
-                raise
-            advice = "install the AddressReservation CRD and the agent's rights to it"
-            # An API server that is starting denies everything, so a 403 shows nothing about the CRD.
-            refusal = DeviceError if error.status == HTTPStatus.FORBIDDEN else CrdOutdated
-            raise refusal(f"{pool.title} cannot keep addresses: {error}; {advice}") from error
 
         # A second holder is the target of a migration, which must get exactly the addresses that the source has.
         shared = len(reservation.holders) > 1
@@ -339,11 +353,11 @@ class StableAddresses:
         if self._closed.is_set():
             return
 
-        # Remove this node's holders whose leases have ended.
+        # Remove this node's holders whose leases have ended, or have got another reservation since.
         holders = reservation.holders if reservation else ()
         ours = {holder.lease: holder for holder in holders if holder.label == self._label}
         for holder in ours.values():
-            if reservation and holder.lease not in self._leases:
+            if reservation and self._leases.get(holder.lease, "") not in (name, None):
                 self._give_up(reservation, holder)
 
         # Make the reservation name each running lease as a holder again, and list the addresses that its pod has.
@@ -385,7 +399,7 @@ class StableAddresses:
     def _give_up(self, reservation: Reservation, holder: Holder) -> None:
         """Remove a holder whose lease has ended, once no pod can have the addresses."""
         # A lease that this agent has not released itself may have been lost from the ledger while its pod still runs.
-        may_be_lost = holder.lease not in self._ended
+        may_be_lost = holder.lease not in self._ended and holder.lease not in self._leases
         if self._is_in_a_pod(reservation) or (may_be_lost and has_pod(self._cluster, reservation.namespace, holder)):
             self._queue.add(reservation.name, after=_RECHECK_SECONDS)
             return

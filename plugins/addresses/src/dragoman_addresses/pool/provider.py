@@ -24,7 +24,7 @@ from dragoman_addresses.pool._ip_pools import IpPoolReader, container_id
 from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._requested import requested
 from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, STATE_KEY
-from dragoman_addresses.pool._stable import Choices, CrdOutdated, StableAddresses
+from dragoman_addresses.pool._stable import Choices, CrdOutdated, StableAddresses, setup_advice
 from dragoman_addresses.pool._static_check import StaticCheck
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
 from dragoman_addresses.pool._warning_checks import WarningChecks
@@ -291,8 +291,9 @@ class _Session:
             return guest.identity()
         if claimed := _ipam_claims.identify(self._cluster, request, self._driver):
             return claimed
-        if pool.stable and (stable := identity()):
-            return stable
+        with setup_advice(pool):
+            if pool.stable and (stable := identity()):
+                return stable
         return guest.identity() if guest else None
 
     @contextlib.contextmanager

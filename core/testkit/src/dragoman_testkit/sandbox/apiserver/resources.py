@@ -83,7 +83,13 @@ RESOURCES = (
     Resource(group=OWN_GROUP, plural="configfragments", kind="ConfigFragment", namespaced=False),
     Resource(group=OWN_GROUP, plural="addresspools", kind="AddressPool", namespaced=False, status=True),
     Resource(group=OWN_GROUP, plural="addressblocks", kind="AddressBlock", namespaced=False),
-    Resource(group=OWN_GROUP, plural="addressreservations", kind="AddressReservation", namespaced=False),
+    Resource(
+        group=OWN_GROUP,
+        plural="addressreservations",
+        kind="AddressReservation",
+        namespaced=False,
+        selectors=("spec.pool", "spec.namespace", "spec.owner.name", "spec.owner.ordinal"),
+    ),
 )
 
 
