@@ -25,10 +25,10 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_multus import _node_tags, _status
-from dragoman_multus._command import command
 from dragoman_multus._controller.settings import MultusSettings
 lazy from dragoman_multus import _checks, _explain
 lazy from dragoman_multus._bundle import definitions
+lazy from dragoman_multus._command import command
 lazy from dragoman_multus._controller import loop
 lazy from dragoman_multus._controller.preview import preview
 

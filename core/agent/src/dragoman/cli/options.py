@@ -7,11 +7,11 @@ from pathlib import Path
 
 import click
 
-from dragoman.settings.installed import section_schemas
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.commands.terminal import printable
 lazy from dragoman.cli import descriptors
 lazy from dragoman.settings import DEFAULT_FILE, Loaded, SectionSchemas, Source
+lazy from dragoman.settings.installed import section_schemas
 lazy from dragoman.settings.last_good import LocalLayers
 
 

@@ -1,4 +1,7 @@
-"""Starts the address controller: creates its parts, and runs their work queues on one set of informers."""
+"""Starts the address controller: creates its parts, and runs their work queues on one set of informers.
+
+Node agents create this plugin too, and never run it. So the parts are imported lazily.
+"""
 
 import threading
 from collections.abc import Iterable
@@ -6,21 +9,21 @@ from contextlib import closing
 from dataclasses import replace
 from typing import Any
 
-from prometheus_client import generate_latest
+lazy from prometheus_client import generate_latest
 
-from dragoman_addresses.controller._accounting import Accounting
-from dragoman_addresses.controller._dead_nodes import DeadNodes
-from dragoman_addresses.controller._duplicates import Duplicates
-from dragoman_addresses.controller._ipam_claims import IpamClaims
-from dragoman_addresses.controller._last_uses import LastUses
-from dragoman_addresses.controller._restored import RestoredObjects
-from dragoman_addresses.controller._segments import Segments
-from dragoman_addresses.controller._stable import Reservations
-from dragoman_addresses.controller._watches import Watches
-from dragoman_addresses.controller._whereabouts import KeptEntries
 from dragoman_addresses.settings import ControllerSettings
 from dragoman_hookspecs import Context, Problem, RunController, hookimpl
-from dragoman_kit import controllers
+lazy from dragoman_addresses.controller._accounting import Accounting
+lazy from dragoman_addresses.controller._dead_nodes import DeadNodes
+lazy from dragoman_addresses.controller._duplicates import Duplicates
+lazy from dragoman_addresses.controller._ipam_claims import IpamClaims
+lazy from dragoman_addresses.controller._last_uses import LastUses
+lazy from dragoman_addresses.controller._restored import RestoredObjects
+lazy from dragoman_addresses.controller._segments import Segments
+lazy from dragoman_addresses.controller._stable import Reservations
+lazy from dragoman_addresses.controller._watches import Watches
+lazy from dragoman_addresses.controller._whereabouts import KeptEntries
+lazy from dragoman_kit import controllers
 
 
 class AddressController:

@@ -1,15 +1,13 @@
 """``dragoman controller``: run the cluster controllers of the installed plugins."""
 
 import asyncio
-import ctypes
-import platform
 import signal
 from pathlib import Path
 
 import click
 
 from dragoman import logs
-from dragoman.cli import descriptors
+from dragoman.cli import descriptors, malloc
 from dragoman.cli.options import Options
 from dragoman.controller.host import ControllerHost
 from dragoman.controller.leader_election import Lease
@@ -69,19 +67,8 @@ def controller(
     logs.enable_stack_dumps()
     settings = cluster_wide.load_for(options.source, descriptors.installed(blocked=settings.blocked_plugins))
     lease = Lease(namespace=lease_namespace or _default_namespace(settings)) if leader_elect else None
-    _use_one_malloc_arena()
+    malloc.use_one_arena()
     asyncio.run(_run(settings, listen, lease))
-
-
-def _use_one_malloc_arena() -> None:
-    """Make all threads share one malloc arena.
-
-    By default glibc gives each thread its own, which keeps the memory that the thread has used to read long lists from
-    the API server. That was 35 MB with 5,000 Nodes.
-    """
-    arena_max = -8  # M_ARENA_MAX in malloc.h
-    if platform.libc_ver()[0] == "glibc":
-        ctypes.CDLL(None).mallopt(arena_max, 1)
 
 
 def _default_namespace(settings: Settings) -> str:
