@@ -154,6 +154,33 @@ def test_a_stable_address_outlives_its_network(node):
     assert addresses(node, "db", "lan") == before
 
 
+@pytest.mark.variation
+def test_a_hand_edit_of_the_generated_pool_frees_no_stable_address_and_an_edit_of_the_network_does(node):
+    claim = {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceClaim", "metadata": {"name": "cache"}}
+    claim["spec"] = samples.template("cache", "kept", {})["spec"]["spec"]
+    user = pod("cache")
+    user["spec"]["resourceClaims"] = [{"name": "net", "resourceClaimName": "cache"}]
+    spec = LAN | {"ranges": ["198.18.7.0/24"]}
+
+    def reserved():
+        return [each["spec"] for each in node.items("addressreservations") if each["spec"]["pool"] == "kept"]
+
+    node.apply(network("kept", **spec, stable=True), claim, user)
+    node.until(lambda: node.phases() == ["Running"])
+    node.run("delete", "pod", "cache")
+    node.until(lambda: "nodeName" not in reserved()[0])
+    before = reserved()
+
+    (pool,) = node.items("addresspools")
+    metadata = {key: pool["metadata"][key] for key in ("name", "labels", "annotations")}
+    node.apply(pool | {"metadata": metadata, "spec": pool["spec"] | {"stable": False}})
+    node.until(lambda: node.items("addresspools")[0]["spec"]["stable"])
+    assert reserved() == before
+
+    node.apply(network("kept", **spec))
+    node.until(lambda: not reserved())
+
+
 def variables(node, name, container=""):
     return {line for line in node.exec(name, "env", container=container).split() if line.startswith("NETWORK_")}
 

@@ -15,6 +15,7 @@ from dragoman_hookspecs import JsonObject
 __all__ = [
     "API_VERSION",
     "COLLECTIONS",
+    "DIGEST_ANNOTATION",
     "DRA_VERSION",
     "ORIGIN_ANNOTATION",
     "PRECEDENCE_ANNOTATION",
@@ -23,8 +24,10 @@ __all__ = [
     "annotation",
     "config_fragment",
     "device_class",
+    "is_as_generated",
     "label",
     "selectors",
+    "with_digest",
 ]
 
 API_VERSION: Final = "dragoman.dev/v1alpha1"
@@ -35,6 +38,8 @@ COLLECTIONS: Final = {
     "DeviceClass": f"/apis/{DRA_VERSION}/deviceclasses",
 }
 """The API paths of the generated kinds."""
+DIGEST_ANNOTATION: Final = "dragoman.dev/addresses-digest"
+"""On a pool: a hash of the fields that decide which addresses it keeps, as its controller wrote them."""
 ORIGIN_ANNOTATION: Final = "dragoman.dev/origin"
 """On a fragment or pool: the text that messages show instead of its generated name, such as ``network lan``."""
 PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
@@ -82,6 +87,18 @@ def selectors(
     terms += [equals(key, text, default=text) for key, text in optional.items()]
     terms += [f"device.attributes[{domain}].?{key}.orValue({least}) >= {least}" for key, least in at_least]
     return [{"cel": {"expression": " && ".join([*terms, f"device.driver == {domain}"])}}]
+
+
+def with_digest(pool: JsonObject) -> JsonObject:
+    """Return a copy of a pool in which ``is_as_generated`` notices an edit."""
+    fields = {key: pool["spec"].get(key) for key in ("ranges", "routes", "network", "stable")}
+    digest = hashlib.sha256(json.dumps(fields, sort_keys=True).encode()).hexdigest()[:16]
+    return annotated(pool, DIGEST_ANNOTATION, digest)
+
+
+def is_as_generated(pool: JsonObject) -> bool:
+    """Return whether a pool has a digest, and nobody has edited its addresses since."""
+    return annotation(pool, DIGEST_ANNOTATION) == annotation(with_digest(pool), DIGEST_ANNOTATION)
 
 
 def annotation(body: JsonObject, key: str) -> str:

@@ -42,7 +42,7 @@ class ControllerSettings:
     grace_seconds: Seconds = 900
     """How long a node keeps its addresses after its Node object, and the claims that hold them, are gone."""
     retention_seconds: Seconds = 600
-    """How long stable addresses wait for their deleted StatefulSet or claim to be recreated or restored."""
+    """How long stable addresses wait for their deleted StatefulSet or claim, or for their range, to return."""
 
     def __post_init__(self) -> None:
         for key, seconds in (("graceSeconds", self.grace_seconds), ("retentionSeconds", self.retention_seconds)):

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route
-from dragoman_kit import schema
+from dragoman_kit import generated, schema
 from dragoman_kit.json_access import object_at, objects_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import ipset
@@ -65,6 +65,8 @@ class Pool:
     """Whether that object is a Network, which then has the pool's name."""
     retired: bool = False
     """Whether its ``origin`` no longer has it, so that it is only kept for the claims that use it."""
+    hand_edited: bool = False
+    """Whether it is generated, and somebody else has changed its addresses. Its controller is going to undo that."""
     other_gateways: tuple[int, ...] | None = None
     """The gateways of other pools among its addresses. None until the controller accepts the pool's present spec."""
 
@@ -191,6 +193,9 @@ def read_pool(body: JsonObject) -> Pool:
         pool = _pool(body["metadata"]["name"], json.dumps(body.get("spec")))
     except RecursionError:
         raise InvalidConfig.at("spec", "is nested too deeply") from None
+
+    if generated.annotation(body, generated.DIGEST_ANNOTATION) and not generated.is_as_generated(body):
+        pool = replace(pool, hand_edited=bool(generated.annotation(body, generated.ORIGIN_ANNOTATION)))
 
     status = body.get("status") or {}
     conditions = status.get("conditions") or ()

@@ -48,6 +48,22 @@ def migrating(world):
 
 
 @pytest.mark.variation
+def test_a_stopped_machine_loses_the_addresses_that_leave_the_pool(world):
+    create_claim(world, VM)
+    world.controller(retention_seconds=0)
+    agent = world.agent("a")
+    lease = run(world, agent, "source", "a")
+    end(world, agent, lease, "source", [])
+    until(lambda: status(world) == {"ips": list(lease.assigned.addresses)}, "the stopped machine has its addresses")
+
+    world.edit(f"{POOLS}/lan", ranges=[{"cidr": "198.18.0.0/28"}])
+
+    until(lambda: status(world) == {"ips": []} and not world.cidrs(), "they are free")
+    (address,) = run(world, world.agent("b"), "restarted", "b", of=RESTARTED).assigned.addresses
+    assert address.startswith("198.18.0.")
+
+
+@pytest.mark.variation
 def test_the_addresses_survive_migrations_and_a_restart_and_are_freed_with_the_claim(world):
     world.controller()
     (a, source), (b, target) = migrating(world)

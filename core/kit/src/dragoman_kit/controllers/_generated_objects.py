@@ -11,7 +11,7 @@ from typing import Final, Protocol
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
 from dragoman_kit.controllers._kept_fragments import KeptFragments
-from dragoman_kit.generated import COLLECTIONS, annotated, annotation
+from dragoman_kit.generated import COLLECTIONS, annotated, annotation, with_digest
 
 _RETIRED: Final = "dragoman.dev/retired"
 """On an outdated pool: tells the address controller that another pool may have taken over its range."""
@@ -123,6 +123,7 @@ class GeneratedObjects[K: Hashable]:
 
     def _write(self, body: JsonObject, stored: JsonObject | None) -> None:
         """Create a generated object, or update the stored one if it differs."""
+        body = with_digest(body) if body["kind"] == "AddressPool" else body
         collection, metadata = COLLECTIONS[body["kind"]], body["metadata"]
         path = api_path(collection, metadata["name"])
         if stored is None:

@@ -12,11 +12,12 @@ from http import HTTPStatus
 
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.pool._ipam_claims import API_VERSION, IPAM_CLAIMS, ipam_claim_path, reservation_name
-from dragoman_addresses.pool._reservations import IPAM_CLAIM, Reservation, find
+from dragoman_addresses.pool._reservations import IPAM_CLAIM, OUTSIDE_POOL, Reservation, find
 from dragoman_addresses.pool.cache import ANY_REFUSAL
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject
 from dragoman_kit.controllers import Informer, WorkQueue
+from dragoman_kit.generated import annotation
 from dragoman_kit.pools import ipset
 
 _RECHECK_SECONDS = 30.0
@@ -104,7 +105,8 @@ class IpamClaims:
         return self._watches.reservations.get(reservation_name(self._driver, restored.namespace, owner)) is not None
 
     def _write_status(self, claim: JsonObject, reservation: Reservation) -> None:
-        if not reservation.addresses:
+        were_freed = bool(annotation(reservation.body, OUTSIDE_POOL))
+        if not (reservation.addresses or were_freed):
             return
 
         stored = claim.get("status") or {}

@@ -34,6 +34,7 @@ from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, Context, Problem, api_path
 from dragoman_kit.controllers import WorkQueue
+from dragoman_kit.generated import is_as_generated
 from dragoman_kit.pools import ipset
 from dragoman_kit.wording import some
 
@@ -86,8 +87,8 @@ class Reservations:
         if old is None or new is None:
             self._report_soon()
 
-        was_ordinary = old is not None and _is_ordinary(old.stored)
-        if new and _is_ordinary(new.stored) and not was_ordinary:
+        was_ordinary = old is not None and _is_ordinary(old)
+        if new and _is_ordinary(new) and not was_ordinary:
             for key, reservation in self._reservations.snapshot().items():
                 if reservation.pool == name:
                     self._queue.add(key)
@@ -155,7 +156,7 @@ class Reservations:
             self._missing[name] = _Missing(version, since)
 
     def _match_blocks(self, name: str, cached: Reservation | None, blocks: list[BlockRecord]) -> None:
-        """Delete the blocks of a deleted reservation, and recreate those that a reservation has lost."""
+        """Delete the blocks that no reservation needs, and recreate those that a reservation has lost."""
         orphans, uncovered = _differences(cached, blocks)
         if not (orphans or uncovered):
             return
@@ -240,18 +241,20 @@ class Reservations:
     def _is_pool_no_longer_stable(self, reservation: Reservation) -> bool:
         """Return whether the reservation needs a stable pool, and its pool is valid but not stable."""
         cached = self._pools.get(reservation.pool)
-        if reservation.owner.can_migrate or cached is None or not _is_ordinary(cached.stored):
+        if reservation.owner.can_migrate or cached is None or not _is_ordinary(cached):
             return False
         body = find(self._cluster, api_path(POOLS, reservation.pool))
-        return body is not None and _is_ordinary(StoredPool.of(body))
+        return body is not None and _is_ordinary(PoolRecord(body, StoredPool.of(body)))
 
     def _has_stateful_set(self, namespace: str, name: str) -> bool:
         body = find(self._cluster, api_path("/apis/apps/v1/namespaces", namespace, "statefulsets", name))
         return body is not None and "deletionTimestamp" not in body["metadata"]
 
 
-def _is_ordinary(stored: StoredPool) -> bool:
-    return isinstance(stored.pool, Pool) and not stored.pool.stable
+def _is_ordinary(record: PoolRecord) -> bool:
+    """Return whether a pool is valid and not stable. A generated pool counts only as its controller wrote it."""
+    pool = record.stored.pool
+    return isinstance(pool, Pool) and not pool.stable and (not pool.origin or is_as_generated(record.body))
 
 
 def _pool_missing(pool: str, reservations: list[str]) -> Problem:
@@ -272,8 +275,15 @@ def _owner(block: BlockRecord) -> _ReservationRef | None:
 
 
 def _differences(reservation: Reservation | None, blocks: list[BlockRecord]) -> tuple[list[BlockRecord], set[int]]:
-    """Return the blocks that belong to a deleted reservation of that name, and the addresses that have no block."""
+    """Return the blocks of a deleted reservation of that name or of freed addresses, and the addresses without a block.
+
+    A holder creates a block before it lists the address, so its blocks are left to it.
+    """
     if reservation is None:
         return blocks, set()
     orphans = [block for block in blocks if _owner(block) != (reservation.name, reservation.uid)]
+    if not reservation.holders:
+        orphans += (
+            block for block in blocks if block not in orphans and block.network.start not in reservation.addresses
+        )
     return orphans, set(reservation.addresses) - {block.network.start for block in blocks if block not in orphans}

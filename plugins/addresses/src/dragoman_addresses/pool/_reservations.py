@@ -41,6 +41,8 @@ SECOND_LABEL = "dragoman.dev/second-holder"
 """Label by which the node of the second holder finds the reservation, as the first does by ``HOLDER_LABEL``."""
 RESTORED_LABEL = "dragoman.dev/restored-for"
 """Label of a restored reservation whose addresses no pod has had yet. Its value is the namespace."""
+OUTSIDE_POOL = "dragoman.dev/outside-pool"
+"""Annotation in which the controller records since when the pool has not contained an address."""
 _LABELS = (HOLDER_LABEL, SECOND_LABEL)
 _HOLDER_KEYS = ("nodeName", "lease", "podName", "podUID", "instance", "nonce", "second")
 """The fields of the spec that describe the holders. The first holder's are at the top, the other's under ``second``."""

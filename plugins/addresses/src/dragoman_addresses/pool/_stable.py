@@ -186,6 +186,12 @@ class StableAddresses:
                 stored = stored.with_annotation(LAST_USE, identity.last_use)
             reservation = self._hold(stored, holder)
 
+        if pool.hand_edited and not all(map(pool.assigns, reservation.addresses)):
+            raise AddressUnavailable(
+                f"AddressPool {pool.name} was edited by hand, and lacks the stable address of {reservation.owner}; "
+                f"make the change in {pool.origin} instead, and check that dragoman controller undoes the edit"
+            )
+
         # A second holder is the target of a migration, which must get exactly the addresses that the source has.
         shared = len(reservation.holders) > 1
         addresses = _in_use(reservation, pool) if shared else self._choose(reservation, pool, choices)

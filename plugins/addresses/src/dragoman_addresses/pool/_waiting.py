@@ -11,7 +11,7 @@ import contextlib
 import threading
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import DeviceError
@@ -51,32 +51,34 @@ class Exhausted(AddressUnavailable):
         ranges = ", ".join(map(_range_text, subnets[:_RANGES_SHOWN]))
         if len(subnets) > _RANGES_SHOWN:
             ranges += " and more"
-        super().__init__(
-            f"{pool.title} is exhausted: all {size} IPv{family} addresses of {ranges} are in use, reserved or in other "
-            f"nodes' blocks; {_advice(pool, subnets)}",
-            candidates,
-        )
+        self.pool = pool
+        self.family = family
+        self.summary = f"{pool.title} is exhausted: all {size} IPv{family} addresses of {ranges}"
+        """The beginning of the message."""
+        self._subnets = subnets
         self.pause = candidates.size / _ADDRESSES_PER_SECOND
+        super().__init__(f"{self.summary} are in use, reserved or in other nodes' blocks; {self.advice()}", candidates)
 
+    def advice(self, *, has_pods: bool = True) -> str:
+        """Return how to get more addresses. ``has_pods`` is whether pods have some of them.
 
-def _advice(pool: Pool, subnets: Sequence[Subnet]) -> str:
-    """Return the advice for a full pool.
+        Widening the subnet comes last, because pods with different prefixes do not reach each other.
+        """
+        pool, subnets = self.pool, self._subnets
+        if pool.of_network:
+            where = f"network {pool.name}"
+        elif pool.origin:  # a Multus definition
+            where = "its definition"
+        else:
+            where = "the pool"
 
-    Widening the subnet comes last, because pods with different prefixes do not reach each other.
-    """
-    if pool.of_network:
-        where = f"network {pool.name}"
-    elif pool.origin:  # a Multus definition
-        where = "its definition"
-    else:
-        where = "the pool"
-
-    # The host addresses that the ranges' start and end leave out. Moving those limits disturbs no running pod.
-    outside = IpSet(subnet.network[1:-1] for subnet in subnets) - IpSet(subnet.bounds for subnet in subnets)
-    harmless = "delete pods that use it"
-    if outside - IpSet.of(pool.gateways):
-        harmless = f"move the range's start or end in {where}, or {harmless}"
-    return f"{harmless}; if you widen the subnet in {where}, recreate the running pods, which keep the old prefix"
+        # The host addresses that the ranges' start and end leave out. Moving those limits disturbs no running pod.
+        outside = IpSet(subnet.network[1:-1] for subnet in subnets) - IpSet(subnet.bounds for subnet in subnets)
+        harmless = [f"move the range's start or end in {where}"] if outside - IpSet.of(pool.gateways) else []
+        if not has_pods:
+            return harmless[0] if harmless else f"for more addresses, widen the subnet in {where}"
+        steps = ", or ".join([*harmless, "delete pods that use it"])
+        return f"{steps}; if you widen the subnet in {where}, recreate the running pods, which keep the old prefix"
 
 
 def _range_text(subnet: Subnet) -> str:

@@ -200,10 +200,14 @@ class NodeBlocks:
             if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
                 raise
 
+    def all_with(self, addresses: IpSet) -> list[JsonObject]:
+        """List the blocks of all holders that have some of these addresses. Any thread may call this."""
+        listed = (body for _, bodies in self._segments(addresses) for body in bodies)
+        return [body for body in listed if addresses.within(network_of(body))]
+
     def ask_for_any(self, addresses: IpSet) -> None:
         """Ask for some of the nodes' blocks with these addresses, the largest first. Any thread may call this."""
-        listed = (body for _, bodies in self._segments(addresses) for body in bodies)
-        of_nodes = [body for body in listed if addresses.within(network_of(body)) and body["spec"].get("nodeName")]
+        of_nodes = [body for body in self.all_with(addresses) if body["spec"].get("nodeName")]
         unasked = [body for body in of_nodes if not _is_wanted(body)]
         unasked.sort(key=lambda body: len(network_of(body)), reverse=True)
         for block in unasked[:_ASKED_AT_ONCE]:

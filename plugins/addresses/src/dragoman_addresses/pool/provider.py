@@ -18,12 +18,13 @@ from collections.abc import Callable, Iterator
 from http import HTTPStatus
 
 from dragoman_addresses.pool import _ipam_claims, _known
+from dragoman_addresses.pool._full_pool import FullPools
 from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
 from dragoman_addresses.pool._ip_pools import IpPoolReader, container_id
 from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._requested import requested
-from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, STATE_KEY
+from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, STATE_KEY, read_reservation
 from dragoman_addresses.pool._stable import Choices, CrdOutdated, StableAddresses, setup_advice
 from dragoman_addresses.pool._static_check import StaticCheck
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
@@ -166,6 +167,7 @@ class _Session:
         """Set to make the background thread run a maintenance pass."""
 
         self._blocks = NodeBlocks(cluster, context.node_name, context.driver_name)
+        self._full_pools = FullPools(cluster, self._blocks)
         self._allocator = NodeAllocator(self._blocks, leases, time.monotonic, known.unrecorded)
         self._cache = PoolCache(cluster, self._blocks, self._wakeup.set)
         self._whereabouts = Whereabouts(
@@ -180,7 +182,10 @@ class _Session:
         """Assign a device's addresses. For a guest, also queue a check that warns if it may not keep them."""
         # An error in this lookup must fail the claim: a guest taken for an ordinary pod would lose its addresses.
         guest = GuestLink.find(self._context, self._cluster, self._pods, request)
-        assigned = self._wait_for_addresses(request, guest, timeout)
+        try:
+            assigned = self._wait_for_addresses(request, guest, timeout)
+        except Exhausted as error:
+            raise AddressUnavailable(self._full_pools.message(error)) from error
         self._assigned[request.lease.id] = assigned
         if guest:
             self._warning_checks.add(request, functools.partial(guest.warn_unless_kept, assigned))
@@ -292,7 +297,9 @@ class _Session:
         if claimed := _ipam_claims.identify(self._cluster, request, self._driver):
             return claimed
         with setup_advice(pool):
-            if pool.stable and (stable := identity()):
+            stable = identity() if pool.stable or pool.hand_edited else None
+            # Turning ``stable`` off by hand in a generated pool takes nobody's reservation out of use.
+            if stable and (pool.stable or read_reservation(self._cluster, stable.blank.name)):
                 return stable
         return guest.identity() if guest else None
 

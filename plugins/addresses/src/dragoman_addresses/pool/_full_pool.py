@@ -1,0 +1,112 @@
+"""Counts what fills an exhausted pool, for the event of the pod that waits.
+
+Whoever may read that event need not be allowed to see other namespaces. So it has numbers and pools, but no pod.
+"""
+
+import threading
+import time
+from collections.abc import Callable
+from typing import NamedTuple
+
+from dragoman_addresses.pool._reservations import KIND, list_reservations, read_reservation
+from dragoman_addresses.pool._waiting import Exhausted
+from dragoman_addresses.pool.blocks import NodeBlocks, network_of
+from dragoman_addresses.spec import Pool
+from dragoman_hookspecs import Cluster, DragomanError
+from dragoman_kit.pools.ipset import IpSet
+
+_REUSE_SECONDS = 5.0
+"""How long a count is reused. A count reads all blocks of the pool, and many claims may give up at once."""
+_RESERVATIONS_READ = 3
+"""How many reservations of other pools are read to name those pools."""
+
+
+class _Count(NamedTuple):
+    """The addresses of one IP family of a pool, by what has them."""
+
+    of_nodes: int
+    held: int
+    """Stable addresses of this pool that a pod has."""
+    kept: int
+    """Stable addresses of this pool that no pod has."""
+    foreign: int
+    """Stable addresses of other pools."""
+    other_pools: list[str]
+    """Some of those pools."""
+    rest: int
+    """Those that are in no block."""
+
+
+class FullPools:
+    """Words the error of a claim that has given up waiting. Thread-safe."""
+
+    def __init__(self, cluster: Cluster, blocks: NodeBlocks, clock: Callable[[], float] = time.monotonic) -> None:
+        self._cluster = cluster
+        self._blocks = blocks
+        self._clock = clock
+        self._lock = threading.Lock()
+        self._counts: dict[tuple[str, int], tuple[float, _Count]] = {}
+        """The time and the result of recent counts, by pool and IP family."""
+
+    def message(self, error: Exhausted) -> str:
+        """Return the error's message with the counts, or without them if they cannot be read in time."""
+        # The agent abandons an assignment that takes too long, so do not queue up behind a request that hangs.
+        if not self._lock.acquire(timeout=1):
+            return str(error)
+        try:
+            now, key = self._clock(), (error.pool.name, error.family)
+            self._counts = {each: entry for each, entry in self._counts.items() if now - entry[0] < _REUSE_SECONDS}
+            if key not in self._counts:
+                self._counts[key] = now, self._count(error.pool, error.family)
+            _, count = self._counts[key]
+        except DragomanError:
+            return str(error)
+        finally:
+            self._lock.release()
+        return f"{error.summary} are taken: {_parts(count)}; {'; '.join(_advice(error, count))}"
+
+    def _count(self, pool: Pool, family: int) -> _Count:
+        # ``pool.usable`` lacks the addresses that the node has skipped.
+        usable = IpSet(each for subnet in pool.subnets if subnet.family == family for each in subnet.usable.intervals)
+        of_nodes, stable = [], {}
+        for body in self._blocks.all_with(usable):
+            owners = [each["name"] for each in body["metadata"].get("ownerReferences") or () if each["kind"] == KIND]
+            if owners:
+                stable[network_of(body).start] = owners[0]
+            else:
+                of_nodes.append(network_of(body))
+
+        listed = list_reservations(self._cluster, {"spec.pool": pool.name}) if stable else ()
+        own = {reservation.name: reservation for reservation in listed if reservation.pool == pool.name}
+        held = sum(bool(own[name].holders) for name in stable.values() if name in own)
+        foreign = sorted(name for name in stable.values() if name not in own)
+        sample = (read_reservation(self._cluster, name) for name in foreign[:_RESERVATIONS_READ])
+
+        unreserved = usable - IpSet.of(stable)
+        return _Count(
+            of_nodes=(unreserved & IpSet(of_nodes)).size,
+            held=held,
+            kept=len(stable) - held - len(foreign),
+            foreign=len(foreign),
+            other_pools=sorted({reservation.pool for reservation in sample if reservation}),
+            rest=(unreserved - IpSet(of_nodes)).size,
+        )
+
+
+def _parts(count: _Count) -> str:
+    example = f", such as {' and '.join(count.other_pools)}" if count.other_pools else ""
+    parts = (
+        (count.of_nodes, "by pods or their nodes' blocks"),
+        (count.held, "by pods with stable addresses"),
+        (count.kept, "by reservations for pods that are not running"),
+        (count.rest, "by hosts, gateways, or pods with addresses from elsewhere"),
+        (count.foreign, f"by reservations of other pools{example}"),
+    )
+    return ", ".join(f"{number} {what}" for number, what in parts if number)
+
+
+def _advice(error: Exhausted, count: _Count) -> list[str]:
+    advice = []
+    if count.kept or count.foreign:
+        advice.append("'kubectl get addressreservations' lists the reservations, and deleting one gives up its address")
+    return [*advice, error.advice(has_pods=bool(count.of_nodes or count.held))]
