@@ -1,5 +1,6 @@
 """Networks on three nodes, as docs/workloads/networks.md sets them up. The chart has its defaults, so Multus is off."""
 
+import contextlib
 import ipaddress
 import itertools
 from http import HTTPStatus
@@ -120,6 +121,45 @@ def update(api, kind, name, section, changes):
 def scale(case, deployment, replicas):
     case.api.patch("Deployment", deployment, {"spec": {"replicas": replicas}})
     case.until(lambda: list(map(is_ready, case.api.list("Pod"))) == [True] * replicas, f"{replicas} replicas run")
+
+
+@contextlib.contextmanager
+def stateful_set(cluster, case):
+    """Run the StatefulSet ``db``, whose three replicas join the stable Network ``san`` and fill its range."""
+    spec = {"type": "macvlan", "parent": "uplink0", "ranges": ["198.18.9.0/29"], "stable": True}
+    spec["exclude"] = ["198.18.9.4-198.18.9.6"]
+    cluster.api.create(
+        {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": "san"}, "spec": spec}
+    )
+    try:
+        wait_ready(cluster, "san")
+        template = {"metadata": {"labels": {"app": "db"}}, "spec": joined("db", "san")["spec"]}
+        spec = {"replicas": 3, "selector": {"matchLabels": {"app": "db"}}, "template": template}
+        case.create({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec})
+        yield
+    finally:
+        case.api.delete("StatefulSet", "db")
+        case.delete("db-0", "db-1", "db-2")
+        cluster.kubectl("delete", "addressreservations", "--all")
+        cluster.api.delete("Network", "san")
+
+
+def stable_links(case):
+    """Wait until the StatefulSet is rolled out, and return the address and the MAC of each replica."""
+
+    def is_rolled_out():
+        body = case.api.get("StatefulSet", "db")
+        status = body["status"]
+        is_current = status.get("observedGeneration") == body["metadata"]["generation"]
+        return (
+            is_current
+            and status.get("updatedReplicas") == status.get("readyReplicas") == 3
+            and (status["currentRevision"] == status["updateRevision"])
+        )
+
+    case.until(is_rolled_out, "all replicas run with the present template", 600)
+    names = ("db-0", "db-1", "db-2")
+    return [(address(case, name, "san"), case.exec(name, "cat", "/sys/class/net/san/address")) for name in names]
 
 
 @pytest.fixture(scope="module")
@@ -276,14 +316,27 @@ def test_a_network_survives_a_reinstall(cluster, web):
 
 
 @pytest.mark.extended
-def test_the_last_release_serves_the_generated_objects_and_the_next_upgrade_takes_them_back(cluster, web):
+def test_the_last_release_serves_the_generated_objects_and_the_next_upgrade_takes_them_back(cluster, web, case):
     replicas, before = addresses(web, "web", "lan"), generated(cluster)
 
     replace_release(cluster, {"image.tag": agent_image.RELEASED}, chart=agent_image.released_chart())
     check_new_pod(web, replicas)
+    with stateful_set(cluster, case):
+        stable = stable_links(case)
+        assert len(set(stable)) == 3
 
-    cluster.api.patch("Network", "lan", {"spec": {"mtu": 1300}})
-    replace_release(cluster, {})
-    wait_ready(cluster, "lan")
-    assert check_new_pod(web, replicas) == 1300
-    assert generated(cluster) == before
+        cluster.api.patch("Network", "lan", {"spec": {"mtu": 1300}})
+        replace_release(cluster, {})
+        wait_ready(cluster, "lan")
+        assert check_new_pod(web, replicas) == 1300
+        assert stable_links(case) == stable
+
+        # Each edit changes the name that the scheduler gives the link's request.
+        sidecar, (app,) = objects.container("metrics"), joined("db", "san")["spec"]["containers"]
+        with_cpu = app | {"resources": app["resources"] | {"requests": {"cpu": "1m"}}}
+        for containers in ([sidecar, app], [sidecar, with_cpu]):
+            case.api.patch("StatefulSet", "db", {"spec": {"template": {"spec": {"containers": containers}}}})
+            assert stable_links(case) == stable
+        assert len(cluster.api.list("AddressReservation")) == 3
+
+    until(lambda: generated(cluster) == before, "only the first Network's objects are left")
