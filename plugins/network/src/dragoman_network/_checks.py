@@ -4,11 +4,14 @@ The command checks the objects that a Network yields by the rules of its manager
 module maps the paths of their errors back to the Network.
 """
 
+import contextlib
 import re
 from collections.abc import Iterator
 from functools import partial
 from typing import Final
 
+from dragoman_allocator import quantity
+from dragoman_allocator.errors import InvalidInput
 from dragoman_hookspecs import (
     ConfigWarning,
     Fault,
@@ -48,6 +51,7 @@ def register(request: RegisterChecks) -> None:
     """Register the checks and the references."""
     request.add_generator(ObjectGenerator(kind=NETWORKS, annotation=NETWORK_ANNOTATION, generate=_generate))
     request.add("*", "*", lambda workloads: map(_misspelt_limits, workloads))
+    request.add("*", "*", lambda workloads: map(_ineffective_limits, workloads))
     request.add_matching(r"deviceclass\.resource\.kubernetes\.io/", lambda bodies: map(_ineffective_quotas, bodies))
     for find in (_network_references, _limit_references, _quota_references):
         request.add_references(find)
@@ -118,16 +122,41 @@ def _network_references(body: JsonObject) -> Iterator[Reference]:
     yield Reference(path="spec.parameters.addressFrom.pool", name=pool, kinds=(kinds.ADDRESS_POOLS.kind,))
 
 
-def _limits(body: JsonObject) -> Iterator[tuple[str, str, str]]:
-    """Yield the path, the domain and the name of each extended resource in the limits of a workload."""
+def _resources(body: JsonObject) -> Iterator[tuple[str, str, JsonObject]]:
+    """Yield the path and the name of each resource that a workload asks for, with its container's ``resources``.
+
+    For a class's own resource, Kubernetes also accepts a request without a limit.
+    """
     for template in pod_templates(body):
         for field in ("initContainers", "containers"):
             for index, container in enumerate(objects_at(template.body, "spec", field)):
-                for resource in object_at(container, "resources", "limits"):
-                    domain, _, name = str(resource).partition("/")
-                    if name:
-                        path = dotted(("spec", field, index, "resources", "limits", resource))
-                        yield template.path(path), domain, name
+                resources = object_at(container, "resources")
+                sections = {key: part for part in ("requests", "limits") for key in object_at(resources, part)}
+                for resource, section in sections.items():
+                    path = dotted(("spec", field, index, "resources", section, resource))
+                    yield template.path(path), str(resource), resources
+
+
+def _limits(body: JsonObject) -> Iterator[tuple[str, str, str]]:
+    """Yield the path, the domain and the name of each extended resource that a workload asks for."""
+    for path, resource, _ in _resources(body):
+        domain, _, name = resource.partition("/")
+        if name:
+            yield path, domain, name
+
+
+def _ineffective_limits(workload: JsonObject) -> Iterator[Fault]:
+    """Yield a warning for each amount that Kubernetes accepts, and that gives the pod no link."""
+    for path, resource, resources in _resources(workload):
+        if not resource.startswith(f"{_LIMIT_DOMAIN}/"):
+            continue
+        limit = object_at(resources, "limits").get(resource)
+        with contextlib.suppress(InvalidInput):  # The check of the pod reports that.
+            requested = quantity.parse(object_at(resources, "requests").get(resource, limit))
+            if requested != quantity.parse(requested.units):
+                yield ConfigWarning(path, "a pod with a fraction of a link never starts; write a whole number")
+            elif not requested.units and quantity.parse(limit).units:
+                yield ConfigWarning(path, "gives no link, because its request is 0; remove the request")
 
 
 def _limit_references(body: JsonObject) -> Iterator[Reference]:

@@ -46,6 +46,12 @@ def check(*bodies, options=()):
     return CliRunner().invoke(main, ["config", "check", "--strict", "-", *options], yaml.safe_dump_all(bodies))
 
 
+def asking(**resources):
+    body = pod()
+    body["spec"]["containers"][0]["resources"] = resources
+    return body
+
+
 MISTAKES = {
     "Network lan: spec.rangs: is not a known key": [network(rangs=[])],
     "Network lan: sepc: is not a known key": [network() | {"sepc": {}}],
@@ -63,6 +69,9 @@ MISTAKES = {
     "would both be lan": [network(), network("two", ranges=[], podIfName="lan"), pod(LIMIT + "lan", LIMIT + "two")],
     "lna is not among the Networks or DeviceClasses; did you mean lan?": [network(), pod(LIMIT + "lna")],
     f"did you mean {LIMIT}lan?": [pod("deviceclass.resource.k8s.io/lan")],
+    "lann is not among the Networks": [network(), asking(requests={LIMIT + "lann": 1})],
+    "its request is 0": [network(), asking(limits={LIMIT + "lan": 1}, requests={LIMIT + "lan": 0})],
+    "a fraction of a link": [network(), asking(limits={LIMIT + "lan": "500m"})],
     "did you mean lan? (the quota limits nothing)": [network(), quota("lna.deviceclass.resource.k8s.io/devices")],
     "limits nothing; write lan.deviceclass.resource.k8s.io/devices": [quota(f"limits.{LIMIT}lan")],
     "did you mean lan? (a policy that matches nothing": [network(), policy("lna")],
