@@ -1113,8 +1113,8 @@ spec:
                         pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                           ?){1,5})$
                         x-kubernetes-preserve-unknown-fields: true
-                        description: How long stable addresses wait for their deleted StatefulSet or claim to be recreated
-                          or restored.
+                        description: How long stable addresses wait for their deleted StatefulSet or claim, or for their range,
+                          to return.
                         nullable: true
                     nullable: true
                   addressPools:
