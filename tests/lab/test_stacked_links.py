@@ -239,6 +239,16 @@ def test_a_link_gets_its_mtu_back_after_its_parent_had_less(net, kind, vlan):
         assert mtu == expected
 
 
+@pytest.mark.parametrize(("kind", "vlan"), [("macvlan", 100), ("ipvlan", 100), ("ipvlan", None), ("vlan", 100)])
+def test_a_link_gets_its_ipv6_back_after_its_parent_had_less_than_1280(net, kind, vlan):
+    manager = net.manager(kind, vlans=(100,))
+    pod, record = net.start(manager, vlan=vlan, addresses=("2001:db8::5/64",))
+    for mtus, ips in (([900], ()), ([1500], ("2001:db8::5/64",)), ([900, 1500], ("2001:db8::5/64",))):
+        sh("; ".join(f"ip link set eth1 mtu {mtu}" for mtu in mtus))
+        record, _ = _settled_mtu(manager, pod, record)
+        assert (record.attached.ips, "2001:db8::5" in run(pod, "ip address show net1")) == (ips, bool(ips))
+
+
 def test_only_a_vlan_link_that_dragoman_created_is_raised_for_a_new_claim(net):
     manager = net.manager("macvlan", vlans=(100, 200), count=4)
     sh("ip link add theirs up link eth1 type vlan id 200")

@@ -2,10 +2,11 @@
 
 import subprocess
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
-from dragoman_hookspecs import Parameters
+from dragoman_hookspecs import DeviceError, Neighbour, Parameters, Route
 from dragoman_kit.netlink import Netlink
 from dragoman_macvlan import plugin
 from dragoman_macvlan.settings import Iface, MacvlanSettings
@@ -34,9 +35,9 @@ class Node:
             plugin, MacvlanSettings(ifaces=(Iface(parent_if_name="eth1", mode=mode),)), self.folder, 30
         )
 
-    def start_pod(self, mtu=None, mode="bridge"):
+    def start_pod(self, mtu=None, mode="bridge", **parameters):
         self.start_agent(mode)
-        allocation = allocate(self.bench.scan().devices[0], Parameters(pod_if_name="net1", mtu=mtu))
+        allocation = allocate(self.bench.scan().devices[0], Parameters(pod_if_name="net1", mtu=mtu, **parameters))
         self.record = self.bench.attach(self.bench.prepare(allocation), self.pod.netns)
 
     def restart_agent(self):
@@ -74,6 +75,16 @@ class Node:
     def in_pod(self, command):
         with self.pod.entered():
             ip(command)
+
+    def ipv6(self):
+        """Return the pod's IPv6 addresses, routes, rules, permanent neighbours and the link's sysctls."""
+        commands = ("-o address show scope global", "route show table all", "rule", "neighbour show nud permanent")
+        with self.pod.entered():
+            listed = [subprocess.check_output(["ip", "-6", *each.split()], text=True) for each in commands]
+            files = [*Path("/proc/sys/net/ipv6").glob("*/net1/*")]
+            sysctls = {str(file): file.read_text() for file in files if file.name != "stable_secret"}
+        # The route to the link-local address appears with a delay.
+        return {line for text in listed for line in text.splitlines() if "local fe80" not in line}, sysctls
 
     @property
     def link(self):
@@ -158,6 +169,75 @@ def test_a_pod_ends_while_its_parent_is_low_and_the_next_one_gets_the_full_mtu(n
     set_parent(9000)
     node.bench.attach(record, node.pod.netns)
     assert node.link.mtu == 9000
+
+
+IPV4, IPV6 = "192.0.2.5/24", "2001:db8::5/64"
+DUAL_STACK = {
+    "addresses": (IPV4, IPV6),
+    "routes": (
+        Route(destination="default", gateway="2001:db8::1"),
+        Route(destination="2001:db8:7::/48", gateway="2001:db8::2"),
+    ),
+    "neighbours": (Neighbour(address="2001:db8::2", mac="02:00:00:00:00:02"),),
+    "interface_sysctl_ipv6": {"hop_limit": "33"},
+    "pod_sysctls": {"net.ipv6.neigh.IFNAME.ucast_solicit": "7"},
+}
+
+
+@pytest.mark.parametrize("routing", [{}, {"mtu": 4000, "source_routing": True}, {"confine_routes": True}], ids=str)
+@pytest.mark.parametrize(
+    "history",
+    [
+        "900 9000",
+        "900 settle 9000",
+        "900 settle 1000 settle 1300 settle 9000",
+        "900 settle 9000 restart",
+        "900 restart settle 9000",
+        "900 9000 restart",
+        "900 9000 reload",
+        "900 9000 settle 900 9000",
+        "900 9000 follow",
+        "900 9000 follow restart",
+    ],
+)
+def test_a_link_gets_its_ipv6_back_after_an_mtu_below_1280(node, routing, history):
+    ip("link set wire up")
+    node.start_pod(**DUAL_STACK, **routing)
+    node.settle()
+    before = node.ipv6()
+    steps = {"settle": node.settle, "restart": node.restart_agent, "reload": node.reload_settings}
+    # The kernel does this for an ipvlan link.
+    steps["follow"] = lambda: node.in_pod(f"link set net1 mtu {routing.get('mtu', 9000)}")
+    for step in history.split():
+        steps[step]() if step in steps else set_parent(step)
+    assert (node.settle(), node.record.attached.ips) == ((), (IPV4, IPV6))
+    assert node.ipv6() == before
+
+
+def test_a_link_without_its_ipv6_is_reported_so(node):
+    node.start_pod(**DUAL_STACK)
+    set_parent(900)
+    (problem,) = node.settle()
+    assert ("no IPv6" in problem.message, "eth1" in problem.advice) == (True, True)
+    assert node.record.attached.ips == (IPV4,)
+
+
+def test_an_ipv6_address_that_the_workload_has_removed_stays_away(node):
+    node.start_pod(**DUAL_STACK)
+    node.in_pod(f"address delete {IPV6} dev net1")
+    node.restart_agent()
+    node.settle()
+    assert IPV6 not in str(node.ipv6())
+
+
+def test_a_link_that_was_prepared_during_a_dip_gets_its_ipv6_after_it(node):
+    set_parent(900)
+    node.start_agent()
+    record = node.bench.prepare(allocate(node.bench.scan().devices[0], Parameters(pod_if_name="net1", **DUAL_STACK)))
+    with pytest.raises(DeviceError, match="parent eth1 has 900"):
+        node.bench.attach(record, node.pod.netns)
+    set_parent(1500)
+    assert (node.bench.attach(record, node.pod.netns).attached.ips, node.link.mtu) == ((IPV4, IPV6), 1500)
 
 
 @pytest.mark.parametrize("has_stored_mac", [True, False])

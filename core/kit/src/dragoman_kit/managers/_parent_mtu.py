@@ -5,19 +5,23 @@ ipvlan link instead takes every new MTU of its parent, even one above its parame
 
 A workload may change its own MTU, and that must stay. So a change counts as the parent's only if the link's new MTU is
 one that the parent has had since the link was last seen. The MTU to return to, here 9000, is then stored in
-``Attached.state``. A dip that begins and ends while no agent runs leaves no such evidence, and is only reported.
+``Attached.state``. A dip that begins and ends while no agent runs leaves no such evidence, and is only reported. The
+exception is a link that uses IPv6 and is found below 1280, which no workload would choose.
 """
 
 import contextlib
 import logging
 import socket
 import threading
+import time
 import weakref
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from dragoman_hookspecs import Allocation, Attached, DeviceError, Problem, Record, Verified
+from dragoman_hookspecs.rules import MTU_MIN_IPV6
+from dragoman_kit.managers._lost_ipv6 import uses_ipv6
 from dragoman_kit.netlink import LinkInfo, Netlink, parse_link, step
 from dragoman_kit.netlink._subscription import DELLINK, LINKS, Subscription
 from dragoman_kit.pod import _mtu
@@ -56,16 +60,20 @@ class _History:
         self.close = weakref.finalize(self, self._events.close)
         self._links: dict[int, _LinkHistory] = {}
         self._count = 0
+        self.last_dip = time.monotonic()
 
     def catch_up(self) -> int:
         """Read the queued events, and return the number of the last."""
         for event in self._events.pending():
             if event is None:  # Deletions may have been lost too.
                 self._links.clear()
+                self.last_dip = time.monotonic()
             elif event.message[_FAMILY_OFFSET] == socket.AF_UNSPEC:  # Others are a bridge's messages about its ports.
                 link = parse_link(event.message)
                 self._count += 1
                 history = self._links.setdefault(link.index, _LinkHistory(link.mtu))
+                if min(history.latest, link.mtu) < MTU_MIN_IPV6:
+                    self.last_dip = time.monotonic()
                 history.changes |= dict.fromkeys((history.latest, link.mtu), self._count)
                 history.latest = link.mtu
                 if event.type == DELLINK:
@@ -109,6 +117,12 @@ class ParentMtus:
             self._history = self._history or _History()
             return self._history.catch_up()
 
+    @property
+    def last_dip(self) -> float:
+        """The last time, as of the last ``mark``, at which a host link may have had too small an MTU for IPv6."""
+        with self._lock:
+            return self._history.last_dip if self._history else time.monotonic()
+
     def follow(self, allocation: Allocation, moment: int) -> None:
         """Note that a link had its recorded MTU after that moment."""
         with self._lock:
@@ -146,7 +160,7 @@ class ParentMtus:
     def attach(self, record: Record, wanted: int, attach: Callable[[Record], Attached]) -> Attached:
         """Call ``attach``, and give the link as much of the ``wanted`` MTU as its parent allows now."""
         self.follow(record.allocation, self.mark())
-        fits = wanted <= (record.snapshot or {}).get("mtu", 0)
+        fits = max(wanted, MTU_MIN_IPV6 if uses_ipv6(record) else 0) <= (record.snapshot or {}).get("mtu", 0)
         attached = attach(record) if fits else self._attach_within_parent(record, wanted, attach)
         self._remember(replace(record, attached=attached))
         return attached
@@ -155,9 +169,17 @@ class ParentMtus:
         allocation, parameters = record.allocation, record.allocation.parameters
         with step(f"read the parent of device {allocation.device.name}"), Netlink() as netlink:
             if lower := self._find_lower(netlink, allocation):
+                if wanted < MTU_MIN_IPV6 and uses_ipv6(record):  # The device was prepared during a dip.
+                    wanted = lower.limit.mtu
                 lower.make_room(netlink, wanted)
         possible = min(wanted, lower.limit.mtu) if lower else wanted
-        if parameters.mtu:
+        if lower and possible < MTU_MIN_IPV6 and uses_ipv6(record):
+            parent = lower.limit
+            raise DeviceError(
+                f"IPv6 needs an MTU of {MTU_MIN_IPV6}, and parent {parent.name} has {parent.mtu}; raise that"
+            )
+        # IPv6 needs the MTU before the link gets its addresses.
+        if parameters.mtu or (uses_ipv6(record) and (record.snapshot or {}).get("mtu", 0) < MTU_MIN_IPV6):
             record = replace(record, allocation=replace(allocation, parameters=replace(parameters, mtu=possible)))
 
         attached = attach(record)
@@ -228,6 +250,9 @@ class ParentMtus:
         with self._lock, step("follow the MTUs of parent links"):
             seen_at = self._seen_at.get(self._tag(record.allocation), 0)
             of_parent = self._history.since(seen_at, lower.link) if self._history else {lower.link.mtu}
+            is_first_look = self._tag(record.allocation) not in self._seen_at
+        if is_first_look and mtu < MTU_MIN_IPV6 and uses_ipv6(record):
+            of_parent.add(mtu)
         if mtu not in of_parent or mtu == due:
             return 0
         takes_every_mtu = (record.snapshot or {}).get("kind") in ("ipvlan", "ipvtap")

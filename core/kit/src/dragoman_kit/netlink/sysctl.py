@@ -52,6 +52,16 @@ def write_named(proc: Path, interface: str, sysctls: Mapping[str, str]) -> None:
         _write(f"{proc}/sys/{'/'.join(parts)}", name, sysctls[name])
 
 
+def still_set(proc: Path, family: str, interface: str, leaves: Mapping[str, str]) -> dict[str, bool]:
+    """For each of the values that differs from the namespace's default, return whether the interface's differs too."""
+    folder = f"{proc}/sys/net/{family}/conf"
+    return {
+        leaf: _read(f"{folder}/{interface}/{leaf}") not in ("", default)
+        for leaf, value in leaves.items()
+        if value.strip() != (default := _read(f"{folder}/default/{leaf}"))
+    }
+
+
 def differing(proc: Path, interface: str, fingerprint: Hashable = None) -> dict[str, dict[str, str]]:
     """Return the writable sysctls of an interface that differ from the namespace's defaults, by family.
 

@@ -10,6 +10,7 @@ the link's addresses. A route whose ``dst_len`` (prefix length) is 0 is a defaul
 
 import contextlib
 import errno
+import re
 import socket
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -104,6 +105,53 @@ class PodLink:
         self._announce([*addresses, *self._inherited_addresses()], now=was_probed)
         return self.link
 
+    def ipv6_addresses(self) -> list[Entry]:
+        """Return the link's written and inherited IPv6 addresses."""
+        written = map(_configure.address_entry, self.parameters.addresses)
+        return _of_ipv6([*written, *self._inherited_addresses()])
+
+    def ipv6_sysctls(self) -> dict[str, str]:
+        """Return the link's own IPv6 sysctls, by their last part. Call it in the pod's namespace."""
+        parameters, sysctls = self.parameters, {}
+        # A colon marks an IPv6 address.
+        if self.ipv6_addresses() or any(":" in f"{route.destination}{route.gateway}" for route in parameters.routes):
+            # Runtimes turn IPv6 off in pods that have no IPv6 address of the cluster. ndisc_notify makes the kernel
+            # announce the link's addresses when the link comes up.
+            sysctls = {"disable_ipv6": "0", "ndisc_notify": "1", "keep_addr_on_down": "1"}
+        if parameters.forwarding is not None:
+            folder = self.proc / "sys/net/ipv6/conf" / self.link.name
+            leaves = (leaf for leaf in ("forwarding", "force_forwarding") if (folder / leaf).exists())
+            sysctls |= dict.fromkeys(leaves, "1" if parameters.forwarding else "0")
+        return sysctls | dict(parameters.interface_sysctl_ipv6)
+
+    def ipv6_pod_sysctls(self) -> dict[str, str]:
+        """Return the IPv6 sysctls in ``podSysctls`` that belong to this link, by their full names."""
+        names = "|".join(map(re.escape, ("IFNAME", self.link.name)))
+        pattern = re.compile(rf"net\.ipv6\.(conf|neigh)\.({names})\.[^.]+")
+        return {name: value for name, value in self.parameters.pod_sysctls.items() if pattern.fullmatch(name)}
+
+    def restore_ipv6(self, ips: Sequence[str]) -> None:
+        """Apply the IPv6 part of the parameters again, in a running pod. Raises ``DeviceError``.
+
+        ``ips`` are the link's given addresses of both families, in CIDR form.
+        """
+        with netns.entered(self.handle):
+            sysctls = self.ipv6_sysctls()
+            if "mtu" in sysctls:  # The link may not have all of its MTU back.
+                sysctls["mtu"] = str(min(int(sysctls["mtu"]), self.link.mtu))
+            sysctl.write(self.proc, "ipv6", self.link.name, sysctls)
+            sysctl.write_named(self.proc, self.link.name, self.ipv6_pod_sysctls())
+        self._add_addresses(self.ipv6_addresses())
+        if not self.link.up:  # The pod has taken the link down, which ends its routes and neighbours too.
+            return
+
+        with step(f"restore the IPv6 routing of link {self.link.name}"):
+            vrf = self.netlink.link_at(self.link.master) if self.link.master else None
+            self._add_routes(_of_ipv6(self._routes((vrf and vrf.vrf_table) or numbers.MAIN_TABLE)))
+            self._add_neighbours(_of_ipv6(self._permanent_neighbours()))
+            hosts = [ip.partition("/")[0] for ip in ips]
+            changes.follow_ipv6(self.netlink, self.link.index, self._written_routes(), self.gateways, hosts)
+
     def _set_link(self) -> None:
         """Set the link's own attributes: MTU, MAC, queue length, flags and offload sizes."""
         parameters, link = self.parameters, self.link
@@ -156,27 +204,14 @@ class PodLink:
     def _write_sysctls(self, addresses: Sequence[Entry]) -> None:
         """Write the sysctls that the addresses and routes need. The parameters' own sysctls override them."""
         parameters, name = self.parameters, self.link.name
-        families = {entry["family"] for entry in addresses}
-        ipv4, ipv6 = {}, {}
-        # arp_notify and ndisc_notify make the kernel announce the link's addresses when the link comes up.
-        if socket.AF_INET in families:
+        # arp_notify makes the kernel announce the link's addresses when the link comes up.
+        if any(entry["family"] == socket.AF_INET for entry in addresses):
             with contextlib.suppress(DeviceError):  # Plain IPv4 also works with a read-only /proc/sys.
                 sysctl.write(self.proc, "ipv4", name, {"arp_notify": "1"})
 
-        # A colon marks an IPv6 address.
-        in_routes = (f"{route.destination}{route.gateway}" for route in parameters.routes)
-        if socket.AF_INET6 in families or any(":" in text for text in in_routes):
-            # Runtimes turn IPv6 off in pods that have no IPv6 address of the cluster.
-            ipv6 = {"disable_ipv6": "0", "ndisc_notify": "1", "keep_addr_on_down": "1"}
-
-        if parameters.forwarding is not None:
-            value = "1" if parameters.forwarding else "0"
-            ipv4["forwarding"] = value
-            folder = self.proc / "sys/net/ipv6/conf" / name
-            ipv6 |= {leaf: value for leaf in ("forwarding", "force_forwarding") if (folder / leaf).exists()}
-
+        ipv4 = {} if parameters.forwarding is None else {"forwarding": "1" if parameters.forwarding else "0"}
         sysctl.write(self.proc, "ipv4", name, {**ipv4, **parameters.interface_sysctl_ipv4})
-        sysctl.write(self.proc, "ipv6", name, {**ipv6, **parameters.interface_sysctl_ipv6})
+        sysctl.write(self.proc, "ipv6", name, self.ipv6_sysctls())
         sysctl.write_named(self.proc, name, parameters.pod_sysctls)
 
     def _separate_arp(self) -> None:
@@ -289,22 +324,29 @@ class PodLink:
 
     def _add_routing(self, routes: Sequence[Entry]) -> None:
         """Add the routes, then the written and inherited rules and neighbours."""
-        for entry in routes:
-            with step(f"add route {_configure.describe_route(entry)} over link {self.link.name}"):
-                add_route(self.netlink, self.link.index, entry, self.snapshot["ifindex"])
-
+        self._add_routes(routes)
         for rule in self.parameters.rules:
             add_rule(self.netlink, rule)
         for entry in _inherited.rules(self.snapshot, self.parameters):
             with step(f"add the inherited rule of priority {entry.get('priority', 0)} to table {entry['table']}"):
                 _configure.add_rule(self.netlink, entry)
+        self._add_neighbours(self._permanent_neighbours())
 
+    def _add_routes(self, routes: Sequence[Entry]) -> None:
+        for entry in routes:
+            with step(f"add route {_configure.describe_route(entry)} over link {self.link.name}"):
+                add_route(self.netlink, self.link.index, entry, self.snapshot["ifindex"])
+
+    def _permanent_neighbours(self) -> list[Entry]:
         written = [
             {"family": socket.AF_INET6 if ":" in neighbour.address else socket.AF_INET, "state": _NUD_PERMANENT}
             | {"dst": neighbour.address, "lladdr": neighbour.mac}
             for neighbour in self.parameters.neighbours
         ]
-        for entry in (*self._inherited("neighbours"), *written):
+        return [*self._inherited("neighbours"), *written]
+
+    def _add_neighbours(self, neighbours: Sequence[Entry]) -> None:
+        for entry in neighbours:
             with step(f"add neighbour {entry['dst']} on link {self.link.name}"):
                 _configure.add_neighbour(self.netlink, self.link.index, entry)
 
@@ -349,6 +391,10 @@ class PodLink:
             _neighbours.announce(self.target, self.link, ips, router=router)
         elif ips:
             _neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router)
+
+
+def _of_ipv6(entries: Sequence[Entry]) -> list[Entry]:
+    return [entry for entry in entries if entry["family"] == socket.AF_INET6]
 
 
 @contextlib.contextmanager

@@ -12,7 +12,7 @@ its routes from the main table to its own. ``inside`` is a netlink handle in the
 
 import contextlib
 import socket
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from dragoman_hookspecs import Parameters
 from dragoman_kit.netlink import Entry, Netlink, _prefilters
@@ -35,14 +35,25 @@ def update(inside: Netlink, index: int, *, gateways: Sequence[str] = (), routes:
             return
         if gateways and _wants_default(link_tables.rules(inside, index)):
             link_tables.add_defaults(inside, index, gateways)
-        _update_link(inside, index, written_routes, lease_ip=None)
+        _update_link(inside, index, written_routes, given_ips=None)
         refresh(inside)
 
 
 def follow_lease(inside: Netlink, index: int, routes: Sequence[Entry], lease_ip: str) -> None:
     """Like ``update``, for a link on which the workload may have added addresses and routes. Raises ``OSError``."""
     with entries.LOCK:
-        _update_link(inside, index, routes, lease_ip=lease_ip)
+        _update_link(inside, index, routes, given_ips=[lease_ip])
+        refresh(inside)
+
+
+def follow_ipv6(
+    inside: Netlink, index: int, routes: Sequence[Entry], gateways: Sequence[str], ips: Collection[str]
+) -> None:
+    """Like ``update``, for a running pod's link whose IPv6 was restored. ``ips`` are all its given addresses."""
+    with entries.LOCK:
+        if _wants_default(link_tables.rules(inside, index)):
+            link_tables.add_defaults(inside, index, [gateway for gateway in gateways if ":" in gateway])
+        _update_link(inside, index, routes, given_ips=ips)
         refresh(inside)
 
 
@@ -87,11 +98,11 @@ def _wants_default(rules: Iterable[Entry]) -> bool:
     return any("oifname" in rule for rule in rules)
 
 
-def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_ip: str | None) -> None:
+def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, given_ips: Collection[str] | None) -> None:
     """Update a link's own table, the rules that lead there, and its subnet routes in the tables of ``routes``.
 
-    ``lease_ip`` is set for a call from the DHCP client. The pod is running then, so what the workload has added to the
-    link is left out.
+    ``given_ips`` is set while the pod is running, as for a call from the DHCP client. What the workload has added to
+    the link is then left out.
     """
     named_tables = _named_tables(routes, index)
     rules = link_tables.rules(inside, index)
@@ -104,10 +115,10 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
         return
 
     addresses = inside.addresses(index)
-    if lease_ip:
-        # Besides the lease's address, those that already have a rule are given. Any other is the workload's.
-        given_ips = {lease_ip, *(rule.get("src") for rule in rules)}
-        addresses = [address for address in addresses if address.get("local", address["address"]) in given_ips]
+    if given_ips is not None:
+        # Besides these addresses, those that already have a rule are given. Any other is the workload's.
+        given = {*given_ips, *(rule.get("src") for rule in rules)}
+        addresses = [address for address in addresses if address.get("local", address["address"]) in given]
     # Only a link with source routing has a rule for each address. Others could before 0.1.5, and lose those here.
     source_routed_addresses = addresses if link_tables.is_source_routed(rules) else []
     link_tables.set_sources(inside, index, source_routed_addresses)
@@ -115,7 +126,7 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
         confinement.take_routes(inside, index, addresses, routes)
 
     # Collect all copies that the link should have, and replace the present ones with them.
-    present = link_tables.given_routes(inside, index) if lease_ip else entries.routes_of(inside, index)
+    present = entries.routes_of(inside, index) if given_ips is None else link_tables.given_routes(inside, index)
     wanted: list[Entry] = []
     for table in named_tables:
         wanted += link_tables.hidden_subnets(present, index, table)
