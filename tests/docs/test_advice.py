@@ -51,6 +51,7 @@ OTHER_WARNINGS = {
 EVENT_ADVICE = {
     "AddressNotPersistent": "restart the virtual machine",
     "AddressNotPublished": "use addressFrom, or have that rule added",
+    "ChecksumOffloadOff": "securityContext.capabilities.drop",
     "Conflicting": "change a nodeSelector",
     "DefaultRouteMoved": "cluster DNS; to keep",
     "DeviceDrifted": "stop the program that makes the change",

@@ -8,10 +8,14 @@ import yaml
 
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import objects
+from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
+from tests.e2e.setups.containers import unlisted_containers
 from tests.e2e.setups.pod_network import inside
+from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
+from tests.iproute import ip
 
 MANIFEST = thirdparty.LINK_GROUP / "pod.yaml"
 LOCKED = {"linkPlugins": {"group": {"id": 3}}, "locked": ["linkPlugins.group"]}
@@ -175,3 +179,17 @@ async def test_a_plugin_that_refuses_new_links_lets_that_of_a_running_pod_return
     with inside(trial, "old") as pod:
         pod.delete_link(pod.link("net1").index)
         await eventually(lambda: pod.link("net1"), "the running pod has its link again")
+
+    # A container that does not use the claim can start while the agent is down. It does not make the pod an old one.
+    await trial.agent.kill()
+    await trial.node.runtime.create_container(trial.node.pods.sandbox("new"), "sidecar")
+    ip(f"link delete {UPLINK}")
+    await trial.agent.start()
+    await eventually(lambda: not trial.guards(), "the agent has noticed the loss")
+    await trial.agent.kill()
+    kernel.create_uplinks([UPLINK])
+    with unlisted_containers(trial, "old"):
+        await trial.start()
+        await eventually(lambda: "net1" in trial.pod_links("old"), "the link returns after a restart")
+    await eventually(lambda: "no new links" in trial.agent.log.read_text().rpartition("is detached")[2], "it refuses")
+    assert trial.pod_links("new") == {}

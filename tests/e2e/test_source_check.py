@@ -18,9 +18,10 @@ from dragoman_testkit import netns as namespaces
 from dragoman_testkit import objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.waiting import eventually
-from tests.e2e.setups.source_check import CLASSES, OWN4, ROUTER, STATIC, Wire, create, link_of, misjudged
+from tests.e2e.setups.source_check import CLASSES, OWN4, OWN6, ROUTER, STATIC, Wire, create, link_of, misjudged
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
+from tests.iproute import ip
 from tests.policy import frames, packets
 from tests.policy.frames import arrivals, xdp_socket
 
@@ -164,6 +165,7 @@ async def test_a_pod_waits_if_it_could_get_past_the_check(node):
     dropped = {"capabilities": {"drop": ["ALL"]}}
     raw_admin = {"capabilities": {"add": ["NET_ADMIN"]}}
     offload = STATIC | {"ethtool": {"features": {"tx": True}}}
+    segmentation = STATIC | {"ethtool": {"features": {"tso": True}}}
     cases = {
         "dropping": ({"parameters": {"linkPlugins": None}}, "is demanded by the device class"),
         "widening": ({"parameters": {"linkPlugins": {"sourceCheck": {"router": True}}}}, "router: is locked"),
@@ -175,6 +177,7 @@ async def test_a_pod_waits_if_it_could_get_past_the_check(node):
         "raw": ({"device_class": "strict", "security": {}}, "its container app may have NET_RAW"),
         "raw-by-default": ({"security": {}}, "its container app may have NET_RAW"),
         "port-offload": ({"device_class": "port", "security": {}, "parameters": offload}, "may have NET_RAW"),
+        "port-tso": ({"device_class": "port", "security": {}, "parameters": segmentation}, "may have NET_RAW"),
         "port-raw-admin": ({"device_class": "port", "security": raw_admin, "hostUsers": False}, "may have NET_RAW"),
     }
     for name, (options, _) in cases.items():
@@ -197,10 +200,42 @@ async def test_a_pod_with_net_raw_starts_on_a_bridge_port_whose_checksum_offload
 
     create(node, "raw-port", "port", security={})
     create(node, "tame-port", "port", {"podIfName": "net1"})
-    await node.running("raw-port", "tame-port")
+    create(node, "gro-port", "port", {"podIfName": "net1", "ethtool": {"features": {"rx-gro": True}}}, security={})
+    await node.running("raw-port", "tame-port", "gro-port")
 
-    assert (has_offload("raw-port"), has_offload("tame-port")) == (False, True)
+    assert [has_offload(f"{kind}-port") for kind in ("raw", "tame", "gro")] == [False, True, False]
+    await node.until(lambda: node.events("raw-port", "ChecksumOffloadOff"), "the pod is told")
+    (event,) = node.events("raw-port", "ChecksumOffloadOff")
+    assert "NET_RAW under securityContext.capabilities.drop" in event
+    assert not node.events("tame-port", "ChecksumOffloadOff")
     assert not misjudged(node, "raw-port", "addresses", "macs", wire="port")
+
+
+@pytest.mark.variation
+async def test_a_checked_link_gets_its_ipv6_back_after_its_parent_had_less_than_1280(node):
+    def reported():
+        (device,) = node.claim_of("app")["status"]["devices"]
+        return device["networkData"]["ips"]
+
+    async def has_ipv6():
+        await eventually(lambda: connects(node, "app", OWN6, "2001:db8:7::1"), "IPv6 works")
+        await node.until(lambda: reported() == STATIC["addresses"], "the claim has both addresses")
+
+    create(node, "app", parameters=STATIC | {"routes": [{"destination": "2001:db8:7::/64"}]})
+    packets.run(node.wire.path, "ip", "route", "replace", "2001:db8::/64", "dev", "lan")
+    await node.running("app")
+    await node.attached("app")
+
+    ip(f"link set {UPLINK} mtu 900")
+    await node.until(lambda: reported() == [f"{OWN4}/24"], "the claim has no IPv6 address")
+    assert "has no IPv6" in (await node.run("status")).out
+    ip(f"link set {UPLINK} mtu 1500")
+    await has_ipv6()
+
+    await node.agent.kill()
+    ip(f"link set {UPLINK} mtu 900", f"link set {UPLINK} mtu 1500")
+    await node.agent.start()
+    await has_ipv6()
 
 
 @pytest.mark.variation

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from dragoman.model.claims.claim import Claim, ClaimRef, NodeClaimsRead, PodDevice, StatusEntry
+from dragoman.model.claims.forwarding import MayRoute
 from dragoman.model.claims.sandboxes import PodRef
 from dragoman.model.claims.status import ClaimStatus, Event, WrittenClaim
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
@@ -66,9 +67,9 @@ class MemoryClaims:
             raise Unavailable(f"pod {ref.name} cannot be read: the API server does not answer")
         return self.pods.get(ref.name, set())
 
-    async def may_route(self, ref: PodRef) -> bool:
-        """Return False: these pods have no spec."""
-        return False
+    async def may_route(self, ref: PodRef) -> MayRoute:
+        """Allow nothing: these pods have no spec."""
+        return MayRoute()
 
     async def watch_pods(self) -> None:
         """Return at once: ``of_pod`` needs no watch."""

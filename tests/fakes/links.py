@@ -161,6 +161,13 @@ class MemoryLinks:
     async def stop_forwarding(self, netns: Netns, interface: str) -> None:
         """Do nothing, for the same reason."""
 
+    async def forwards_ipv6(self, netns: Netns) -> bool:
+        """Return False, for the same reason."""
+        return False
+
+    async def stop_ipv6_forwarding(self, netns: Netns) -> None:
+        """Do nothing, for the same reason."""
+
     def host_addresses(self) -> tuple[str, ...]:
         """Return no addresses."""
         return ()

@@ -13,7 +13,7 @@ common parameter set the same thing, the later write wins: the parameter overrid
 plugin's settings are invalid or its ``start`` fails, no link that needs the plugin enters a pod.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -22,6 +22,7 @@ from dragoman_hookspecs.allocations import Allocation, JsonObject, Netns, Record
 from dragoman_hookspecs.descriptors import LinkPlugin
 from dragoman_hookspecs.devices import AttributeValue
 from dragoman_hookspecs.errors import InvalidConfig
+from dragoman_hookspecs.node_service import PodEvent
 
 # --- Hooks ------------------------------------------------------------------------------------------------------------
 
@@ -261,6 +262,8 @@ class AttachLink:
     is_new: bool = True
     """Whether the link enters this sandbox for the first time. If not, it is being repaired, or returns after a loss:
     the pod may be running, so a plugin should do what it can instead of refusing the link."""
+    emit_event: Callable[[PodEvent], None] = lambda _: None
+    """Adds an event for the pod, which core writes if the hook succeeds. In ``plan_link`` it does nothing."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,7 +11,14 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from dragoman.model.allocations import codec
-from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow, LinkPlan
+from dragoman.model.allocations.records import (
+    AllocationKey,
+    AllocationRow,
+    AttachmentKey,
+    AttachmentRow,
+    FormerAttachment,
+    LinkPlan,
+)
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import ClaimRef, Consumer
 from dragoman_hookspecs import (
@@ -115,6 +122,7 @@ allocation_rows = full(
     single_spec=st.booleans(),
     allocation_digest=words,
     new_share_id=words,
+    lost_from=st.none() | full(FormerAttachment, sandbox_id=words, inherits_forwarding=st.booleans()),
     key=allocation_keys,
     claim=full(ClaimRef, uid=words, namespace=words, name=words),
     position=st.integers(0, 100),
@@ -140,6 +148,7 @@ allocation_rows = full(
 attachment_rows = full(
     AttachmentRow,
     link_plans=some(full(LinkPlan, type=words, plan=json_objects, pending=st.booleans())),
+    inherits_forwarding=st.none() | st.booleans(),
     pod_labels=st.dictionaries(words, words, max_size=2),
     key=full(AttachmentKey, allocation=allocation_keys, sandbox_id=words),
     state=st.sampled_from(AttachmentState),

@@ -190,10 +190,9 @@ async def test_a_pod_under_kata_waits(node, handler):
     assert node.links.inside == {}
 
 
-@pytest.mark.parametrize(("device", "has_containers"), [("vf0", True), ("vfio0", False)])
-async def test_kata_is_accepted_for_a_running_pod_and_for_vfio(node, device, has_containers):
-    claim = await prepared(node, "a", device)
-    await run(node, sandbox := replace(node.sandbox(claim), runtime_handler="kata", has_containers=has_containers))
+async def test_kata_is_accepted_for_vfio(node):
+    claim = await prepared(node, "a", "vfio0")
+    await run(node, sandbox := replace(node.sandbox(claim), runtime_handler="kata"))
     assert await gate(node, sandbox) is None
 
 

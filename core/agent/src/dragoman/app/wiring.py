@@ -78,6 +78,7 @@ class Clients:
             node_claims=self.kube.node_claims,
             pod_resources=self.pod_resources,
             find=find,
+            state_dir=self.settings.paths.state_dir,
         )
 
 

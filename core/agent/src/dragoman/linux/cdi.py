@@ -38,11 +38,10 @@ from typing import Any
 
 from dragoman.model.allocations.descriptions import merged_edits
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.claims.sandboxes import GUARD_MOUNT
 from dragoman_hookspecs import ContainerEdits, DragomanError, Mount, Netns
 from dragoman_kit import cdi, files
 
-GUARD_MOUNT = "/run/dragoman/netns"
-"""Where a container finds what its guards mount, one file for each device."""
 _CDI_DIR = "the folder of CDI specs (paths.cdiDir)"
 _STATE_DIR = "the state folder (paths.stateDir)"
 

@@ -1,9 +1,13 @@
-"""Reads and turns off the IPv4 forwarding of a pod's link. Netlink also works where /proc/sys is read-only."""
+"""Reads and turns off the IPv4 forwarding of a pod's link, and the IPv6 forwarding of a pod.
+
+IPv4 uses netlink, which also works where /proc/sys is read-only. For IPv6 the kernel offers only the sysctl.
+"""
 
 import socket
 import struct
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 
 from dragoman_hookspecs import Netns
 from dragoman_kit import netns
@@ -12,6 +16,7 @@ from dragoman_kit.netlink import Netlink, nlattr, step
 _IFLA_INET_CONF = 1
 _IPV4_DEVCONF_FORWARDING = 1
 _OFF = struct.pack("=I", 0)
+_IPV6_SWITCH = "sys/net/ipv6/conf/all/forwarding"
 
 
 def is_on(namespace: Netns, interface: str) -> bool:
@@ -29,6 +34,25 @@ def turn_off(namespace: Netns, interface: str) -> None:
     with _inside(namespace, f"turn off forwarding on link {interface}") as inside:
         if link := inside.link(interface):
             inside.set_link(link.index, af_spec=nlattr.pack(socket.AF_INET, setting))
+
+
+def is_ipv6_on(namespace: Netns, proc: Path) -> bool:
+    """Return whether the pod forwards IPv6 packets; False on a kernel without IPv6. Raises ``DeviceError``."""
+    with step("read the pod's IPv6 forwarding"), netns.opened(namespace) as handle, netns.entered(handle):
+        try:
+            return (proc / _IPV6_SWITCH).read_bytes().strip() != b"0"
+        except FileNotFoundError:
+            return False
+
+
+def turn_off_ipv6(namespace: Netns, proc: Path) -> None:
+    """Turn off the pod's IPv6 forwarding, also for links that come later. Raises ``DeviceError``."""
+    with (
+        step(f"turn off the pod's IPv6 forwarding in {proc}/sys"),
+        netns.opened(namespace) as handle,
+        netns.entered(handle),
+    ):
+        (proc / _IPV6_SWITCH).write_bytes(b"0")
 
 
 @contextmanager

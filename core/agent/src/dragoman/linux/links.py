@@ -147,6 +147,14 @@ class HostLinks:
         """Turn off IPv4 forwarding on a pod's link. Raises ``DeviceError``."""
         await self._run(forwarding.turn_off, namespace, interface)
 
+    async def forwards_ipv6(self, namespace: Netns) -> bool:
+        """Return whether a pod forwards IPv6 packets. Raises ``DeviceError``."""
+        return await self._run(forwarding.is_ipv6_on, namespace, self._host.proc)
+
+    async def stop_ipv6_forwarding(self, namespace: Netns) -> None:
+        """Turn off IPv6 forwarding in a pod, on all its links. Raises ``DeviceError``."""
+        await self._run(forwarding.turn_off_ipv6, namespace, self._host.proc)
+
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them. Raises ``DeviceError``.
 

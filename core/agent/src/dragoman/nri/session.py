@@ -16,7 +16,7 @@ from google.protobuf.message import DecodeError
 from loguru import logger
 
 from dragoman.aio.clock import Clock, finished
-from dragoman.model.claims.sandboxes import Container, Sandbox
+from dragoman.model.claims.sandboxes import GUARD_MOUNT, Container, Sandbox
 from dragoman.model.services import Sandboxes
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.queues import Queues
@@ -103,8 +103,8 @@ class Session:
         self._budget = DEFAULT_BUDGET
         self._collected: list[Sandbox] = []
         """The sandboxes of a list that is still arriving: the runtime may send it in several parts."""
-        self._with_containers: set[str] = set()
-        """The ids of the sandboxes in that list that already have containers."""
+        self._guard_mounts: dict[str, dict[str, str]] = {}
+        """Has an entry for each listed sandbox with containers, by its id."""
         self._methods: Mapping[str, Callable[[Call], Awaitable[bytes]]] = {
             "Configure": self._configure,
             "Synchronize": self._synchronize,
@@ -153,12 +153,19 @@ class Session:
         """Collect one part of the runtime's list of sandboxes. After the last part, apply it in the background."""
         request = pb.SynchronizeRequest.FromString(call.payload)
         self._collected += [sandbox_of(pod) for pod in request.pods if not _has_ended(pod)]
-        self._with_containers.update(container.pod_sandbox_id for container in request.containers)
+        for container in request.containers:
+            guards = (mount for mount in container.mounts if mount.destination.startswith(GUARD_MOUNT))
+            of_sandbox = self._guard_mounts.setdefault(container.pod_sandbox_id, {})
+            of_sandbox.update((mount.destination, mount.source) for mount in guards)
+
         if not request.more:
             sandboxes = [
-                replace(sandbox, has_containers=sandbox.id in self._with_containers) for sandbox in self._collected
+                replace(sandbox, has_containers=True, guard_mounts=self._guard_mounts[sandbox.id])
+                if sandbox.id in self._guard_mounts
+                else sandbox
+                for sandbox in self._collected
             ]
-            self._collected, self._with_containers = [], set()
+            self._collected, self._guard_mounts = [], {}
             self._tracker.update(connected=True, reason="")
             state_at_sync = self._tracker.value
             self._queues.add(_SYNCHRONIZE, lambda: self._apply_list(sandboxes, state_at_sync))

@@ -14,18 +14,18 @@ network namespace by an open file descriptor, so that a detach can enter it even
 
 import asyncio
 from collections.abc import Awaitable
+from contextlib import suppress
 from dataclasses import replace
 
 from loguru import logger
 
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
-from dragoman.model.claims import forwarding, runtimes
+from dragoman.model.claims import runtimes
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
-from dragoman.model.errors import Refused, Unavailable
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile import link_steps, standby
+from dragoman.reconcile import link_steps, pod_forwarding, returning, standby
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
@@ -46,7 +46,7 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
 
     ``check_names`` first checks the interface names of the whole claim. A failure may leave an ATTACHING row.
     """
-    _check_runtime(sandbox)
+    _check_runtime(context, row, sandbox)
     netns = _netns(context, sandbox)
 
     reads: list[Awaitable[JsonObject | None]] = []
@@ -68,16 +68,17 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     # Store the ATTACHING row before anything changes, so that a detach can undo whatever follows.
     attachment = await link_steps.plan(context, row, AttachmentRow.of(row.key, sandbox, netns, snapshot))
     context.ledger.put_attachments([attachment])
+    await pod_forwarding.turn_off_ipv6(context, row, attachment)
     await standby.mute(context, row, attachment)  # The target of a guest's migration must not send yet.
     await link_steps.run(context, "before_attach", row, attachment)
     await finish_attach(context, row, attachment)
 
 
-def _check_runtime(sandbox: Sandbox) -> None:
+def _check_runtime(context: EngineContext, row: AllocationRow, sandbox: Sandbox) -> None:
     """Raise ``DeviceError`` if the sandbox's runtime would hide a link from its containers."""
     runtime = runtimes.ignoring_links(sandbox.runtime_handler)
     # Releases up to 0.1.7 started pods under Kata. Their containers must be able to restart in the same sandbox.
-    is_running_already = runtime == runtimes.KATA and sandbox.has_containers
+    is_running_already = runtime == runtimes.KATA and returning.has_had(context, row, sandbox.id)
     if runtime and not is_running_already:
         raise DeviceError(f"{sandbox} {runtimes.refusal(sandbox.runtime_handler)}")
 
@@ -92,7 +93,9 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
         attached = await context.hooks.attach_device(
             row.manager, context.with_siblings(row, record), netns, attachment.pod_name
         )
-    await _turn_off_inherited_forwarding(context, row, attachment, attached.interface)
+    if attachment.inherits_forwarding is None:
+        was_on = await pod_forwarding.turn_off_ipv4(context, row, attachment, attached.interface)
+        attachment = replace(attachment, inherits_forwarding=not was_on)
     try:
         attached = await context.hooks.addresses.attach(record, netns, attached)
     except AttachPending:
@@ -143,6 +146,11 @@ async def presence(context: EngineContext, row: AllocationRow, attachment: Attac
 
     link = await context.links.find_attached(context.record(row, attachment))
     if link.seen:
+        if attachment.inherits_forwarding is None:
+            # An earlier release has attached the link, or the ledger was rebuilt. After a loss it is too late to look.
+            with suppress(DragomanError):
+                forwards = await context.links.forwards(attachment.netns, link.seen.interface)
+                context.ledger.put_attachments([replace(attachment, inherits_forwarding=forwards)])
         return Presence.PRESENT
     return Presence.GUEST_LINK_GONE if link.taken_by_guest else Presence.LINK_GONE
 
@@ -158,9 +166,7 @@ async def detach(
         await context.cdi.write_device(row.key, writer_edits)
     else:
         await context.cdi.close_guard(row.key)
-    running = context.sandboxes.running.get(attachment.key.sandbox_id)
-    if running and attachment.state is AttachmentState.ATTACHED:
-        running.detached.add(row.key)
+    row = returning.remember(context, row, attachment)
     attachment = replace(attachment, state=AttachmentState.DETACHING)
     ledger.put_attachments([attachment])
 
@@ -219,25 +225,3 @@ def _netns(context: EngineContext, sandbox: Sandbox) -> Netns:
 def _log(row: AllocationRow, sandbox: Sandbox, what: str) -> None:
     bound = logger.bind(claim=row.claim.label, device=row.key.device, plugin=row.distribution, pod=sandbox.label)
     bound.info("device {} of {} {}", row.key.device, row.claim, what)
-
-
-async def _turn_off_inherited_forwarding(
-    context: EngineContext, row: AllocationRow, attachment: AttachmentRow, interface: str | None
-) -> None:
-    """Turn off IPv4 forwarding on a newly attached link, unless its pod is meant to route. Raises ``DeviceError``."""
-    if not interface or not isinstance(row.target, Link) or forwarding.is_decided_by(row.parameters):
-        return
-    sandbox = attachment.sandbox
-    rows = [row, *context.ledger.of_pod(sandbox.pod_uid)]
-    if any(forwarding.is_turned_on_by(forwarding.pod_sysctls(other.parameters)) for other in rows):
-        return
-    if not await context.links.forwards(attachment.netns, interface):
-        return
-
-    try:
-        if await context.node_claims.may_route(sandbox.pod):
-            return
-    except (Unavailable, Refused) as error:
-        # A pod must be able to start without the API server, and most pods are no routers.
-        logger.bind(pod=sandbox.label).warning("turning off forwarding on {} of {}: {}", interface, sandbox, error)
-    await context.links.stop_forwarding(attachment.netns, interface)

@@ -8,6 +8,7 @@ A device's *guard* is the CDI spec without which its containers cannot start.
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from pathlib import Path
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.locks import Changes, KeyedLocks, SharedLocks
@@ -48,6 +49,8 @@ class EngineContext:
     pod_resources: PodResources
     find: Callable[[str], Known | None]
     """Looks up an advertised device by its name."""
+    state_dir: Path | None = None
+    """The agent's state folder."""
 
     wait_for_rescan: Callable[[Collection[str]], Awaitable[None]] = lambda _: asyncio.sleep(0)
     """Returns once ``find`` knows whether these devices are advertised, which it may not just after they were freed."""

@@ -21,6 +21,8 @@ from dragoman.model.allocations.hook_records import decode_own, to_attachment
 from dragoman.model.allocations.plan import PlannedDevice, UnusableClaim
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow, LinkPlan
 from dragoman.model.claims import link_plugins
+from dragoman.model.claims.status import Event
+from dragoman.reconcile import returning
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import (
     AdmitDevice,
@@ -35,6 +37,7 @@ from dragoman_hookspecs import (
     LinkPlugin,
     LinkSource,
     Netns,
+    PodEvent,
 )
 
 NOT_APPLIED = "it has not run for this link yet"
@@ -97,7 +100,8 @@ async def _with_plan(
     """Return the attachment with one more plugin's plan. ``late`` means that the link is already in its pod."""
     if running := context.sandboxes.running.get(attachment.key.sandbox_id):
         attachment = replace(attachment, pod_labels=running.sandbox.labels)
-    request = AttachLink(link=view(context, plugin, row, attachment), is_new=not late and _is_new(context, attachment))
+    is_new = not (late or returning.has_had(context, row, attachment.key.sandbox_id))
+    request = AttachLink(link=view(context, plugin, row, attachment), is_new=is_new)
     entry = LinkPlan(
         type=plugin.type, plan=await context.hooks.link_plugins.step(plugin, "plan_link", request), pending=late
     )
@@ -108,13 +112,24 @@ async def run(context: EngineContext, hook: str, row: AllocationRow, attachment:
     """Run ``before_attach`` or ``after_attach`` of each plugin in order."""
     loaded = context.hooks.link_plugins.loaded() if attachment.link_plans else {}
     for plugin in (loaded[entry.type] for entry in attachment.link_plans):
-        request = AttachLink(link=view(context, plugin, row, attachment), is_new=_is_new(context, attachment))
-        await context.hooks.link_plugins.step(plugin, hook, request)
+        is_new = not returning.has_had(context, row, attachment.key.sandbox_id)
+        await _run_step(context, plugin, hook, row, attachment, is_new=is_new)
 
 
-def _is_new(context: EngineContext, attachment: AttachmentRow) -> bool:
-    running = context.sandboxes.running.get(attachment.key.sandbox_id)
-    return running is None or attachment.key.allocation not in running.detached
+async def _run_step(
+    context: EngineContext,
+    plugin: LinkPlugin,
+    hook: str,
+    row: AllocationRow,
+    attachment: AttachmentRow,
+    *,
+    is_new: bool,
+) -> None:
+    events: list[PodEvent] = []
+    request = AttachLink(link=view(context, plugin, row, attachment), is_new=is_new, emit_event=events.append)
+    await context.hooks.link_plugins.step(plugin, hook, request)
+    for event in events:
+        context.events.enqueue(Event.of_plugin(attachment.sandbox, event))
 
 
 async def describe(context: EngineContext, rows: Sequence[AllocationRow]) -> dict[AllocationKey, DeviceDescription]:
@@ -255,8 +270,7 @@ async def _repair(context: EngineContext, plugin: LinkPlugin, row: AllocationRow
         context.ledger.put_attachments([attachment])
 
     for hook in ("before_attach", "after_attach"):
-        request = AttachLink(link=view(context, plugin, row, attachment), is_new=False)
-        await context.hooks.link_plugins.step(plugin, hook, request)
+        await _run_step(context, plugin, hook, row, attachment, is_new=False)
 
     plans = tuple(
         replace(entry, pending=False) if entry.type == plugin.type else entry for entry in attachment.link_plans

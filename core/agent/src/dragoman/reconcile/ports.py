@@ -8,6 +8,7 @@ from typing import Protocol
 
 from dragoman.model.allocations.records import AllocationKey
 from dragoman.model.claims.claim import Claim, ClaimRef, NodeClaimsRead, PodDevice
+from dragoman.model.claims.forwarding import MayRoute
 from dragoman.model.claims.sandboxes import LinkInPod, PodRef
 from dragoman.model.claims.status import ClaimStatus, Event, WrittenClaim
 from dragoman.model.devices.host_links import Topology
@@ -33,8 +34,8 @@ class NodeClaims(Protocol):
     async def of_pod(self, ref: PodRef) -> Collection[str] | None:
         """Return the names of one pod's claims; None if the API server does not have the pod."""
 
-    async def may_route(self, ref: PodRef) -> bool:
-        """Return whether a pod's spec turns forwarding on, or lets it set up a router."""
+    async def may_route(self, ref: PodRef) -> MayRoute:
+        """Return the IP versions that a pod's spec lets it route."""
 
     async def watch_pods(self) -> None:
         """Follow the node's pods until cancelled, so that ``of_pod`` rarely needs a request. Never raises."""
@@ -126,6 +127,12 @@ class Links(Protocol):
 
     async def stop_forwarding(self, netns: Netns, interface: str, /) -> None:
         """Turn off IPv4 forwarding on a pod's link."""
+
+    async def forwards_ipv6(self, netns: Netns, /) -> bool:
+        """Return whether a pod forwards IPv6 packets."""
+
+    async def stop_ipv6_forwarding(self, netns: Netns, /) -> None:
+        """Turn off IPv6 forwarding in a pod."""
 
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them; ``other_namespaces`` includes upper links there."""

@@ -26,7 +26,7 @@ from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.work_queue import WorkQueue
 from dragoman.model.allocations.records import NOT_RECOVERED, AllocationRow
 from dragoman.model.allocations.states import AllocationState
-from dragoman.reconcile import allocation_steps
+from dragoman.reconcile import allocation_steps, returning
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.verifier import Verifier
 from dragoman.reconcile.worker import LAST_RETRY, Workers
@@ -152,8 +152,9 @@ class NodeRecovery:
         await self._reconcile(row for row in self._context.owning_rows() if row.manager == type_)
 
     async def prune_files(self) -> None:
-        """Remove the CDI specs and metadata of claims that have no rows."""
+        """Remove the CDI specs and metadata of claims that have no rows, and the markers of ended sandboxes."""
         context = self._context
+        returning.prune_markers(context)
         try:
             if not context.ledger.rebuilt:
                 await context.cdi.prune([row.key for row in context.ledger.allocations()])

@@ -68,6 +68,7 @@ class SandboxService:
         for sandbox in sandboxes:
             running = self._add(sandbox)
             running.runtime_waits = False
+            running.guard_mounts |= sandbox.guard_mounts
             if sandbox.has_containers and not running.has_containers:
                 running.has_containers = True
                 self._warn_if_started(sandbox)

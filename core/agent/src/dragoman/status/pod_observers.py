@@ -6,7 +6,6 @@ none, and costs no call on a plugin's thread.
 
 import asyncio
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import replace
 from typing import Final, NamedTuple
 
 from dragoman.aio.backoff import Backoff
@@ -18,8 +17,7 @@ from dragoman.model.claims.status import Event
 from dragoman.plugins.hooks import Hooks
 from dragoman.plugins.hooks.services import selects
 from dragoman.reconcile.engine import Engine
-from dragoman_hookspecs import DragomanError, NodeService, Observation, ObservePod
-from dragoman_kit.redaction import redact_text
+from dragoman_hookspecs import DragomanError, NodeService, ObservePod
 
 _RESYNC_SECONDS: Final = 30.0
 """How often all pods are looked at, which finds services that were enabled, disabled or loaded late."""
@@ -108,8 +106,8 @@ class PodObservers:
                 continue
 
             backoff.reset()
-            for event in _events(sandbox, observed):
-                self._engine().context.events.enqueue(event)
+            for event in observed.events:
+                self._engine().context.events.enqueue(Event.of_plugin(sandbox, event))
             if observed.repeat_after is None:
                 return
             await self._clock.sleep(max(observed.repeat_after, _MIN_PAUSE_SECONDS))
@@ -128,14 +126,3 @@ class PodObservers:
     def _attachment(self, row: AllocationRow, sandbox: Sandbox) -> AttachmentRow | None:
         attachment = self._engine().context.ledger.attached(row.key)
         return attachment if attachment and attachment.key.sandbox_id == sandbox.id else None
-
-
-def _events(sandbox: Sandbox, observed: Observation) -> Sequence[Event]:
-    return [
-        replace(
-            Event.on_pod(sandbox, event.reason, redact_text(event.message)),
-            warning=event.warning,
-            annotations=tuple(event.annotations.items()),
-        )
-        for event in observed.events
-    ]

@@ -72,18 +72,7 @@ class Admission:
             if is_new_holder and (selected := selecting(policies, pod, networks)):
                 raise _refusal(selected, pod, _bypass.of_record(record))
 
-    def would_admit(self, link: Attachment) -> bool:
-        """Return whether ``check_link`` is known to pass. This waits for nothing."""
-        policies, namespace = self._enforcer.policies, link.pod.namespace
-        if not policies.is_compiled(namespace):
-            return False
-        try:
-            self.check_link(link, policies.of(namespace) or (), timeout=0)
-        except AttachPending, DeviceError:
-            return False
-        return True
-
-    def check_link(self, link: Attachment, policies: Sequence[Policy], timeout: float = _FIRST_LIST_SECONDS) -> None:
+    def check_link(self, link: Attachment, policies: Sequence[Policy]) -> None:
         """Refuse a link for a new sandbox. Raises ``DeviceError`` or ``AttachPending``."""
         self._require_rights()
         if not (self._refuses and policies):
@@ -97,7 +86,7 @@ class Admission:
 
         if pods.obstacle(known) is None:
             pods.start()
-            pods.informer.wait(timeout)
+            pods.informer.wait(_FIRST_LIST_SECONDS)
         if (obstacle := _bypass.of_record(link.record) or pods.obstacle(known)) is None:
             cause = pods.informer.refusal or "it waits for the API server"
             raise AttachPending(f"{KIND} {selected[0].name} selects the pod, so the agent has to read it: {cause}")

@@ -19,11 +19,9 @@ from dragoman_hookspecs import (
     VerifyLinks,
     hookimpl,
 )
-from dragoman_policy._names import PLUGIN_TYPE
 from dragoman_policy._node.admission import Admission
 from dragoman_policy._node.enforcer import Enforcer
 from dragoman_policy._node.kernel import KernelSupport
-from dragoman_policy._returning import ReturningLinks
 from dragoman_policy._settings import PolicySettings
 
 
@@ -37,7 +35,6 @@ class PolicyPlugin:
         self._context = context
         self._settings = settings
         self._kernel = KernelSupport(settings, context.logger)
-        self._returning = ReturningLinks(context, PLUGIN_TYPE)
         self._enforcer: Enforcer
         self._admission: Admission
 
@@ -70,7 +67,7 @@ class PolicyPlugin:
         link = request.link
         policies = self._admission.policies(link.record)
         # A running pod keeps its links, and is better off with rules than without.
-        if link.record.attached is None and link not in self._returning:
+        if request.is_new:
             self._admission.check_link(link, policies)
         return {}
 
@@ -86,9 +83,7 @@ class PolicyPlugin:
 
     @hookimpl
     def after_detach(self, request: DetachLink) -> None:
-        """Remove the rules. A lost link may return to its running pod, even if a new pod would be refused."""
-        if not self._admission.would_admit(request.link):
-            self._returning.add(request)
+        """Remove the rules."""
         self._enforcer.release(request.link, request.netns)
 
     @hookimpl
@@ -100,7 +95,6 @@ class PolicyPlugin:
     def sweep_links(self, request: SweepLinks) -> None:
         """Forget the links that have ended without being detached."""
         self._enforcer.sweep(request.links)
-        self._returning.prune()
 
     def collect(self) -> Iterator[Metric]:
         """Yield the metrics, for Prometheus's client."""

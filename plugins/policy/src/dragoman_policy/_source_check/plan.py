@@ -4,6 +4,7 @@ The *source check* drops the frames that a pod sends with another MAC or address
 the pod, and also on the node if a link there sees all of them.
 """
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final
@@ -19,6 +20,8 @@ from dragoman_policy import _bypass
 _CAPABILITIES = frozenset({"ALL", "SYS_ADMIN"})
 """The capabilities besides NET_ADMIN that defeat the check. With SYS_ADMIN, BPF can rewrite a frame after it."""
 DROP_NET_RAW: Final = "recreate the pod with NET_RAW under securityContext.capabilities.drop"
+_NEEDS_CHECKSUM_OFFLOAD = re.compile(r"tx|tx-checksum.*|tso|tcp-segmentation-offload|tx-(tcp.*|udp)-segmentation")
+"""The names of ``ethtool -K`` that turn on checksum offload for sending, or that the kernel refuses without it."""
 
 
 class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True, rename="camel"):
@@ -41,7 +44,8 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True, rename
         ``ethtool.features`` may be able to turn the offload on again.
         """
         is_veth = bool(self.outside) and not self.vlan
-        return is_veth and not self.outside_only and not any(features.values())
+        wants_offload = any(on and _NEEDS_CHECKSUM_OFFLOAD.fullmatch(name) for name, on in features.items())
+        return is_veth and not self.outside_only and not wants_offload
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -29,6 +29,7 @@ from dragoman_hookspecs import (
     InvalidConfig,
     JsonObject,
     Netns,
+    PodEvent,
     SweepLinks,
     VerifyLinks,
     api_path,
@@ -40,10 +41,9 @@ from dragoman_kit.netlink import step
 from dragoman_policy import _bypass
 from dragoman_policy._expressions import digest
 from dragoman_policy._nftables import Nftables
-from dragoman_policy._returning import ReturningLinks
 from dragoman_policy._source_check.kernel import KernelSupport
 from dragoman_policy._source_check.link_check import LinkCheck
-from dragoman_policy._source_check.parameters import TYPE, SourceCheckSettings
+from dragoman_policy._source_check.parameters import SourceCheckSettings
 from dragoman_policy._source_check.plan import (
     DROP_NET_RAW,
     Plan,
@@ -59,6 +59,11 @@ from dragoman_policy._source_check.watcher import Watcher
 
 _FIRST_LIST_SECONDS: Final = 1.0
 """How long ``plan_link`` waits for the first list of the node's pods."""
+_OFFLOAD_OFF: Final = (
+    "the pod may have NET_RAW, so the source check has turned off checksum offload on its bridge ports, and sending "
+    f"takes about five times the CPU; {DROP_NET_RAW}"
+)
+"""It names no link, so that a pod with several gets one event."""
 
 
 class SourceCheck:
@@ -75,8 +80,6 @@ class SourceCheck:
 
         Without it, the sweep does not list the node's tables, because listing would make the kernel load nftables.
         """
-
-        self._returning = ReturningLinks(context, TYPE)
 
         self._stopped = threading.Event()
         self._lock = threading.Lock()
@@ -137,8 +140,7 @@ class SourceCheck:
         plan = plan_of(link, privileges)
         if reason := obstacle(link, plan, privileges):
             raise DeviceError(reason)
-        is_new_sandbox = link.record.attached is None and link not in self._returning
-        if is_new_sandbox and has_unbound_raw_sockets(link, plan, privileges):
+        if request.is_new and has_unbound_raw_sockets(link, plan, privileges):
             raise DeviceError(
                 f"the source check cannot be enforced on link {link.interface}: {privileges.net_raw}; {DROP_NET_RAW}"
             )
@@ -162,16 +164,17 @@ class SourceCheck:
         except FileNotFoundError as error:
             raise DeviceError("the pod's network namespace has ended") from error
 
-    after_attach = before_attach  # no container starts before the rules have the link's final MAC and addresses
+    @hookimpl
+    def after_attach(self, request: AttachLink) -> None:
+        """Give the rules the link's final MAC and addresses before a container starts, and report a lost offload."""
+        self.before_attach(request)
+        if msgspec.convert(request.link.plan, Plan).no_offload:
+            request.emit_event(PodEvent(reason="ChecksumOffloadOff", message=_OFFLOAD_OFF))
 
     @hookimpl
     def after_detach(self, request: DetachLink) -> None:
         """Remove the rules."""
         link = request.link
-        privileges = self._privileges(link)
-        if privileges is None or has_unbound_raw_sockets(link, msgspec.convert(link.plan, Plan), privileges):
-            self._returning.add(request)
-
         with self._lock:
             self._detached.add(link.id)
             check = self._checks.pop(link.id, None)
@@ -190,7 +193,6 @@ class SourceCheck:
     @hookimpl
     def sweep_links(self, request: SweepLinks) -> None:
         """Forget the links that have ended without being detached, and remove their tables from the node."""
-        self._returning.prune()
         keep = {link.id for link in request.links}
         with self._lock:
             gone = [self._checks.pop(id_) for id_ in self._checks.keys() - keep]

@@ -64,11 +64,16 @@ class Security(msgspec.Struct):
     capabilities: Capabilities | None = None
 
     @property
-    def may_route(self) -> bool:
-        """Whether it turns forwarding on, or lets a container set up a router."""
+    def may_route(self) -> forwarding.MayRoute:
+        """For which IP versions it turns forwarding on, or lets a container set up a router."""
         added = self.capabilities.add if self.capabilities else None
-        is_turned_on = forwarding.is_turned_on_by({sysctl.name: sysctl.value for sysctl in self.sysctls or ()})
-        return is_turned_on or bool(self.privileged) or forwarding.can_configure_network(added or ())
+        sysctls = {sysctl.name: sysctl.value for sysctl in self.sysctls or ()}
+        ipv4 = (
+            forwarding.is_turned_on_by(sysctls)
+            or bool(self.privileged)
+            or forwarding.can_configure_network(added or ())
+        )
+        return forwarding.MayRoute(ipv4=ipv4, ipv6=ipv4 or forwarding.asks_for(sysctls, version=6))
 
 
 class PodContainer(msgspec.Struct, rename="camel"):
@@ -90,7 +95,7 @@ class Summary(NamedTuple):
     """What is remembered of a pod."""
 
     claim_names: set[str]
-    may_route: bool
+    may_route: forwarding.MayRoute
 
 
 class Status(msgspec.Struct, rename="camel"):
@@ -133,7 +138,10 @@ class Pod(msgspec.Struct):
         """Return what is remembered of the pod."""
         containers = [*(self.spec.containers or ()), *(self.spec.init_containers or ())]
         contexts = [self.spec.security_context, *(container.security_context for container in containers)]
-        may_route = any(context.may_route for context in contexts if context)
+        allowed = [context.may_route for context in contexts if context]
+        may_route = forwarding.MayRoute(
+            ipv4=any(each.ipv4 for each in allowed), ipv6=any(each.ipv6 for each in allowed)
+        )
         return Summary({name for _, name in self.claims()}, may_route)
 
 
@@ -217,10 +225,10 @@ class NodeClaimReader:
         summary = await self._summary(ref)
         return summary.claim_names if summary else None
 
-    async def may_route(self, ref: PodRef) -> bool:
-        """Return whether a pod's spec turns forwarding on or lets it set up a router. Raises like ``of_pod``."""
+    async def may_route(self, ref: PodRef) -> forwarding.MayRoute:
+        """Return the IP versions that a pod's spec lets it route. Raises like ``of_pod``."""
         summary = await self._summary(ref)
-        return summary is not None and summary.may_route
+        return summary.may_route if summary else forwarding.MayRoute()
 
     async def _summary(self, ref: PodRef) -> Summary | None:
         if known := self._watched.get(ref.uid, self._requested.get(ref.uid)):

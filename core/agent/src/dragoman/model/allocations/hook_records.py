@@ -15,7 +15,7 @@ from typing import Any, cast
 
 import msgspec
 
-from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.allocations.records import AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.claims import link_plugins, parameters
 from dragoman.model.claims.addresses import with_addresses
 from dragoman_hookspecs import Allocation, Attachment, InvalidConfig, JsonObject, LinkPlugin, Parameters, Pod, Record
@@ -55,10 +55,8 @@ def to_attachment(row: AllocationRow, attachment: AttachmentRow, record: Record,
     """Return a link as one link plugin sees it."""
     values = link_plugins.named(row.parameters).get(plugin.type)
     entry = attachment.link_plan(plugin.type)
-    # The attachment's id is a hash of the allocation's key and the sandbox, so it stays the same after a restart.
-    key = " ".join((*msgspec.structs.astuple(row.key), attachment.key.sandbox_id))
     return Attachment(
-        id=hashlib.sha256(key.encode()).hexdigest()[:32],
+        id=attachment_id(attachment.key),
         pod=Pod(
             namespace=attachment.pod_namespace,
             name=attachment.pod_name,
@@ -72,6 +70,12 @@ def to_attachment(row: AllocationRow, attachment: AttachmentRow, record: Record,
         parameters=None if values is None else decode_own(values, plugin.parameters),
         plan=_copy(entry.plan) if entry else {},
     )
+
+
+def attachment_id(key: AttachmentKey) -> str:
+    """Return the id under which link plugins know a device in one sandbox. It stays the same after a restart."""
+    text = " ".join((*msgspec.structs.astuple(key.allocation), key.sandbox_id))
+    return hashlib.sha256(text.encode()).hexdigest()[:32]
 
 
 def decode_own(values: JsonObject, own: Schema) -> Any:

@@ -7,7 +7,7 @@ import itertools
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
 
 
@@ -25,8 +25,8 @@ class RunningSandbox:
     """UIDs of the claims that its pod names, beyond those that the ledger has reserved for it."""
     claims: set[str] = field(default_factory=set)
     """Those of ``named_claims`` whose devices it may have. The others were allocated anew."""
-    detached: set[AllocationKey] = field(default_factory=set)
-    """The devices that it has had and lost, such as a link that was deleted."""
+    guard_mounts: dict[str, str] = field(default_factory=dict)
+    """The ``Sandbox.guard_mounts`` of all the runtime's lists."""
     has_unknown_claims: bool = False
     """Its pod has yet to be looked up, or the API server has not shown it."""
 

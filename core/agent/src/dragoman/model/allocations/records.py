@@ -47,6 +47,15 @@ class AllocationKey(msgspec.Struct, frozen=True, kw_only=True, order=True):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class FormerAttachment:
+    """What is remembered of a device that was lost from a running sandbox."""
+
+    sandbox_id: str
+    inherits_forwarding: bool = False
+    """As in ``AttachmentRow``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AllocationRow:
     """An allocated device that this node has prepared, or is preparing or freeing."""
 
@@ -94,6 +103,8 @@ class AllocationRow:
     """The ``reallocation.digest`` of the claim at prepare. It is "" in rows of release 0.1.6 and earlier."""
     new_share_id: str = ""
     """The share's ID if the claim was allocated anew. The key keeps the first, from which tags and CDI names come."""
+    lost_from: FormerAttachment | None = None
+    """The last sandbox that the device has left while that sandbox was running. See ``reconcile.returning``."""
 
     @property
     def share_id(self) -> str:
@@ -187,6 +198,8 @@ class AttachmentRow:
     """The link plugins, in the order in which they run."""
     pod_labels: Mapping[str, str] = field(default_factory=dict)
     """Stored only for the link plugins."""
+    inherits_forwarding: bool | None = None
+    """Whether the link was left with the IPv4 forwarding of its pod, or None if that is not known yet."""
 
     @classmethod
     def of(

@@ -1,11 +1,13 @@
-"""Decides whether a pod wants its links to forward IPv4 packets.
+"""Decides whether a pod wants to forward packets.
 
 A new network namespace copies the node's IPv4 sysctls, and every node has ``ip_forward=1``. A pod with a second link
-would then route between that network and the cluster's. IPv6 starts from the kernel's defaults, without forwarding.
+would then route between that network and the cluster's. With ``net.core.devconf_inherit_init_net=1``, which k3s sets,
+the same holds for IPv6.
 """
 
+import re
 from collections.abc import Iterable, Mapping
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from dragoman_kit.json_access import object_at
 
@@ -13,8 +15,15 @@ _FOR_ALL_LINKS: Final = ("net.ipv4.ip_forward", "net.ipv4.conf.all.forwarding", 
 _CAPABILITIES: Final = frozenset({"ALL", "NET_ADMIN"})
 
 
+class MayRoute(NamedTuple):
+    """The IP versions for which a pod's spec turns forwarding on, or lets a container set up a router."""
+
+    ipv4: bool = False
+    ipv6: bool = False
+
+
 def is_decided_by(parameters: Mapping[str, Any]) -> bool:
-    """Return whether a link's parameters set its forwarding, or are those of a Multus definition, which inherits it."""
+    """Return whether a link's parameters set its IPv4 forwarding, or are a Multus definition's, which inherits it."""
     return (
         parameters.get("forwarding") is not None
         or "forwarding" in object_at(parameters, "interfaceSysctlIPv4")
@@ -23,16 +32,36 @@ def is_decided_by(parameters: Mapping[str, Any]) -> bool:
     )
 
 
+def keeps_ipv6(parameters: Mapping[str, Any]) -> bool:
+    """Return whether a link's parameters let it forward in either IP version, so that its pod keeps IPv6 forwarding."""
+    sysctls = dict(pod_sysctls(parameters))
+    for version in "46":
+        of_link = object_at(parameters, f"interfaceSysctlIPv{version}")
+        sysctls |= {f"net.ipv{version}.conf.IFNAME.{leaf}": value for leaf, value in of_link.items()}
+    if asks_for(sysctls, version=4) or asks_for(sysctls, version=6):
+        return True
+    written = parameters.get("forwarding")
+    return bool(parameters.get("reportAs") if written is None else written)
+
+
+def asks_for(sysctls: Mapping[str, Any], *, version: int) -> bool:
+    """Return whether sysctls, by their full names, turn forwarding on for any link in this IP version."""
+    pattern = rf"net\.ipv{version}\.(ip_forward|conf\..+\.(force_)?forwarding)"
+    return any(re.fullmatch(pattern, name) for name in _turned_on(sysctls))
+
+
 def pod_sysctls(parameters: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the sysctls that a link's parameters set for its whole pod."""
     return object_at(parameters, "podSysctls")
 
 
 def is_turned_on_by(sysctls: Mapping[str, Any]) -> bool:
-    """Return whether sysctls, by their full names, turn forwarding on for all links of a pod."""
-    return any(
-        name.replace("/", ".") in _FOR_ALL_LINKS and str(value).strip() != "0" for name, value in sysctls.items()
-    )
+    """Return whether sysctls, by their full names, turn IPv4 forwarding on for all links of a pod."""
+    return any(name in _FOR_ALL_LINKS for name in _turned_on(sysctls))
+
+
+def _turned_on(sysctls: Mapping[str, Any]) -> list[str]:
+    return [name.replace("/", ".") for name, value in sysctls.items() if str(value).strip() != "0"]
 
 
 def can_configure_network(capabilities: Iterable[str]) -> bool:

@@ -5,6 +5,9 @@ from dataclasses import dataclass, field
 
 from dragoman_hookspecs import Attached
 
+GUARD_MOUNT = "/run/dragoman/netns"
+"""Where a container finds what its guards mount, one file for each device."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PodRef:
@@ -30,6 +33,8 @@ class Sandbox:
     labels: Mapping[str, str] = field(default_factory=dict, compare=False)
     has_containers: bool = field(default=False, compare=False)
     """The runtime listed containers of it when the agent connected."""
+    guard_mounts: Mapping[str, str] = field(default_factory=dict, compare=False)
+    """The sources of those containers' mounts below ``GUARD_MOUNT``, by the path in the container."""
     pid: int = field(default=0, compare=False)
     """Its own process in the node's PID namespace. 0 if it has none, as is usual on CRI-O."""
     is_static: bool = field(default=False, compare=False)

@@ -1,10 +1,11 @@
 """What the agent writes to Kubernetes about prepared devices: entries of a claim's ``status.devices``, and events."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from dragoman.model.claims.claim import ClaimRef, Condition
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman_hookspecs import JsonObject, NetworkData
+from dragoman_hookspecs import JsonObject, NetworkData, PodEvent
+from dragoman_kit.redaction import redact_text
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,3 +67,9 @@ class Event:
         """Return a warning about the pod of a sandbox."""
         subject = Subject(kind="Pod", namespace=sandbox.pod_namespace, name=sandbox.pod_name, uid=sandbox.pod_uid)
         return cls(subject=subject, reason=reason, message=message)
+
+    @classmethod
+    def of_plugin(cls, sandbox: Sandbox, event: PodEvent) -> Event:
+        """Return a plugin's event about the pod of a sandbox."""
+        warning = cls.on_pod(sandbox, event.reason, redact_text(event.message))
+        return replace(warning, warning=event.warning, annotations=tuple(event.annotations.items()))

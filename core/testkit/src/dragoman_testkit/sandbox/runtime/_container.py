@@ -53,7 +53,7 @@ class FakeContainer:
         """Why the container does not get some of its device nodes."""
         self._prefix = _confinement.prefix(user, edits) if user else nodes.prefix()
         """The command that runs before the container's own, to set up its device nodes and its user. May be empty."""
-        self._mounts = edits.sorted_mounts()
+        self.mounts = edits.sorted_mounts()
         self._netns = netns
         self._held: dict[str, int] = {}
         """An open descriptor of each mount's source, by the path in the container."""
@@ -73,14 +73,14 @@ class FakeContainer:
     async def start(self) -> None:
         """Open the sources of the mounts, and run the process. Raises ``RunContainerError``."""
         try:
-            for mount in self._mounts:
+            for mount in self.mounts:
                 self._held[mount.container_path] = os.open(mount.host_path, os.O_PATH | os.O_CLOEXEC)
         except OSError as error:
             self._release()
             text = f"failed to fulfil mount request: open {error.filename}: {(error.strerror or '').lower()}"
             raise RunContainerError(text) from error
 
-        if not self._mounts and not self._prefix:
+        if not self.mounts and not self._prefix:
             self._process = await self._spawn(self._argv, self._output.fileno())
             return
 
@@ -91,7 +91,7 @@ class FakeContainer:
         await self._process.stdin.wait_closed()
 
         # The wrappers mount by path. If a source has vanished meanwhile, their failure is not the command's exit.
-        if vanished := [mount.host_path for mount in self._mounts if not os.access(mount.host_path, os.F_OK)]:
+        if vanished := [mount.host_path for mount in self.mounts if not os.access(mount.host_path, os.F_OK)]:
             await _kill(self._process)
             self._release()
             raise RunContainerError(f"failed to fulfil mount request: {vanished[0]} has vanished")
@@ -120,7 +120,7 @@ class FakeContainer:
 
     def resolve(self, path: str) -> Path:
         """Return the host path behind a path of its mounts. Raises ``FileNotFoundError`` for any other path."""
-        for mount in reversed(self._mounts):  # innermost first
+        for mount in reversed(self.mounts):  # innermost first
             if PurePosixPath(path).is_relative_to(mount.container_path) and mount.container_path in self._held:
                 inner = PurePosixPath(path).relative_to(mount.container_path)
                 return Path(f"/proc/self/fd/{self._held[mount.container_path]}") / inner
@@ -147,7 +147,7 @@ class FakeContainer:
         enter = ("nsenter", f"--net={self._netns}", "--") if self._netns else ()
         return await asyncio.create_subprocess_exec(
             *enter,
-            *inside(self._mounts, (*self._prefix, *argv)),
+            *inside(self.mounts, (*self._prefix, *argv)),
             env=self.env,
             stdin=stdin,
             stdout=output,

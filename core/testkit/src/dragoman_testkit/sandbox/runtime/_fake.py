@@ -16,7 +16,7 @@ from types import TracebackType
 from dragoman.aio.clock import Clock
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.ttrpc import CallError
-from dragoman_testkit.sandbox.cdi import CdiRegistry, Edits, Unresolvable
+from dragoman_testkit.sandbox.cdi import CdiMount, CdiRegistry, Edits, Unresolvable
 from dragoman_testkit.sandbox.runtime._confinement import User
 from dragoman_testkit.sandbox.runtime._container import CreateContainerError, FakeContainer
 from dragoman_testkit.sandbox.runtime._netns import PodNetwork, _HostNetwork, _UserNetwork
@@ -234,8 +234,9 @@ class FakeRuntime:
         """Create a container: resolve its CDI devices, and then ask the plugins. Raises ``CreateContainerError``."""
         edits = self._edits(cdi_devices)
         container_id = uuid.uuid4().hex
-        mounts = [pb.Mount(destination=mount.container_path, source=mount.host_path) for mount in edits.sorted_mounts()]
-        message = pb.Container(id=container_id, pod_sandbox_id=sandbox.id, name=name, mounts=mounts)
+        message = pb.Container(
+            id=container_id, pod_sandbox_id=sandbox.id, name=name, mounts=_mounts(edits.sorted_mounts())
+        )
 
         try:
             pod = sandbox.message(with_netns=_network_exists(sandbox))
@@ -292,7 +293,13 @@ class FakeRuntime:
 
     def _containers(self) -> list[pb.Container]:
         return [
-            pb.Container(id=container.id, pod_sandbox_id=sandbox.id, name=container.name, pid=container.pid or 0)
+            pb.Container(
+                id=container.id,
+                pod_sandbox_id=sandbox.id,
+                name=container.name,
+                pid=container.pid or 0,
+                mounts=_mounts(container.mounts),
+            )
             for sandbox in self.sandboxes.values()
             for container in sandbox.containers
         ]
@@ -325,3 +332,7 @@ def _go_text(error: CallError) -> str:
     """Format an error as a runtime written in Go does."""
     names = {2: "Unknown", 12: "Unimplemented", 13: "Internal"}
     return f"rpc error: code = {names.get(error.code, error.code)} desc = {error}"
+
+
+def _mounts(mounts: Sequence[CdiMount]) -> list[pb.Mount]:
+    return [pb.Mount(destination=mount.container_path, source=mount.host_path) for mount in mounts]
