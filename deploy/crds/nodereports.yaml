@@ -128,7 +128,7 @@ spec:
                   type: array
                   items: {type: string}
                 notesTime:
-                  description: Equals renewTime while there are notes. Release 0.1.7 reads them only then.
+                  description: Not used. Agents up to 0.1.8 write it.
                   type: string
                   format: date-time
                 chain:
@@ -196,7 +196,7 @@ spec:
                           advice: {type: string}
                           values: {type: array, items: {type: string}}
                 chainTime:
-                  description: Equals renewTime. Release 0.1.7 reads the chain only then.
+                  description: Not used. Agents up to 0.1.8 write it.
                   type: string
                   format: date-time
                 candidate:

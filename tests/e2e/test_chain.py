@@ -169,7 +169,7 @@ async def start(node):
 
 
 def renewals(trial):
-    return [report["status"].get("chainTime") for report in trial.api.list("nodereports")]
+    return [report["status"]["renewTime"] for report in trial.api.list("nodereports") if "chain" in report["status"]]
 
 
 async def explained(trial, *subjects):

@@ -109,24 +109,14 @@ def test_run_folder_is_found_in_a_broken_toml_file(tmp_path: Path) -> None:
     assert Source(tmp_path / "settings.yaml", environ={}).run_dir() == Path("/run/other")
 
 
-@pytest.mark.parametrize(
-    ("name", "text", "is_read"),
-    [
-        ("a.toml", "[logging]", True),
-        ("a.toml", "[loging]", True),
-        ("a.json", '{"logging": {', True),
-        ("a.json", '{"kind": "NodeConfig"}', True),
-        ("a.yaml", "cniVersion: 1.0.0", True),
-        ("a.json", '{"cniVersion": "1.0.0", "name": "a", "plugins": []}', False),
-        ("a.json", "[1]", False),
-    ],
-)
-def test_foreign_json_or_toml_in_conf_d_is_skipped(tmp_path: Path, name: str, text: str, is_read: bool) -> None:
+@pytest.mark.parametrize(("name", "text"), [("a.toml", 'cniVersion = "1"'), ("a.json", '{"cniVersion": "1"}')])
+def test_a_drop_in_without_any_setting_is_an_error(tmp_path: Path, name: str, text: str) -> None:
+    (tmp_path / "settings.yaml").touch()
     path = tmp_path / "conf.d" / name
     path.parent.mkdir()
     path.write_text(text)
-    skipped = ([], [f"{path} is not read: none of its keys is a setting"])
-    assert drop_ins(tmp_path / "settings.yaml") == (([path], []) if is_read else skipped)
+    with pytest.raises(SettingsError, match=f"{name}.*cniVersion"):
+        Source(tmp_path / "settings.yaml", environ={}).load()
 
 
 @pytest.mark.parametrize(

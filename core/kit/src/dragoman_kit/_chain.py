@@ -32,7 +32,7 @@ class Step(enum.StrEnum):
     SETTINGS_VALID = "SettingsRejected"
     """Also fails for settings that a later layer replaces.
 
-    That case has no step of its own, because the readers of 0.1.7 reject a chain with a step that they do not know.
+    That case has no step of its own, because the last release rejects a chain with a step that it does not know.
     """
     CONFIGURED = "NotConfigured"
     FOUND = "NotFound"

@@ -48,7 +48,6 @@ class _Addresses(_Part, frozen=True):
 class _Attached(_Part, frozen=True):
     ips: tuple[str, ...] = ()
     autoconfigured: tuple[str, ...] | None = None
-    """The agent writes it even if it is empty, because readers of 0.1.7 take a missing key for an old agent."""
     mtu: int | None = None
 
 
@@ -90,10 +89,7 @@ class StatusData(_Part, frozen=True, kw_only=True):
     attachment: _Attachment | None = None
     """Has ``pod_name`` and ``pod_uid`` while a pod has the device."""
     unrepaired_link_plugins: tuple[str, ...] | None = None
-    """The link plugins whose work has changed in the pod (*drift*) and is not repaired.
-
-    None without drift, and in a status that a release before 0.1.3 stored.
-    """
+    """The link plugins whose work has changed in the pod (*drift*) and is not repaired, if there are any."""
     warnings: tuple[_Warning, ...] = ()
     """What the manager finds wrong now, each with ``reason``, ``message`` and ``advice``."""
     truncated: tuple[str, ...] = ()

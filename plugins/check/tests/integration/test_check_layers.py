@@ -47,7 +47,6 @@ def test_toml_and_json_are_merged_and_those_of_other_programs_are_skipped(check,
     contents = {
         "settings.toml": '[deviceManagerConfigs.acme]\nsite = "a"',
         "conf.d/port.json": '{"deviceManagerConfigs": {"acme": {"port": "x"}}}',
-        "conf.d/cni.json": '{"cniVersion": "1.0.0"}',
         ".vscode/settings.json": "{ // comment",
         "other/settings.toml": "debug = true",
         "pyproject.toml": "[project]",

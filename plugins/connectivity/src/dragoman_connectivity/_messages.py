@@ -127,5 +127,3 @@ class Reply(_Message, frozen=True, kw_only=True):
     """For how long the probe's process has been paused, as a running total."""
     carrier_losses: int | None = None
     """How often the link has lost its carrier, as a running total."""
-    can_count: bool = False
-    """The command of 0.1.7 measures loss only if this is true."""

@@ -29,8 +29,8 @@ lazy from dragoman_explain import _fragments
 lazy from dragoman_explain._outdated import findings
 
 
-class ExplainCommands:
-    """Adds the command."""
+class _Plugin:
+    """Adds the command, and its findings to ``dragoman status``."""
 
     def __init__(self, context: Context, settings: NoSettings) -> None:
         pass
@@ -39,10 +39,6 @@ class ExplainCommands:
     def register_commands(self, request: RegisterCommands) -> None:
         """Register ``dragoman explain``."""
         request.add(command(request.connect, request.check_parameters, request.explainers, request.managers))
-
-
-class _Plugin(ExplainCommands):
-    """Also adds its findings to ``dragoman status``."""
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:

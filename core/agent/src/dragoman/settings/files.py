@@ -12,10 +12,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from dragoman.model.spelling import near_miss
 from dragoman.settings.errors import LayeredFault, SettingsError
 from dragoman.settings.kinds import CONFIG_FRAGMENT, NODE_CONFIG
-from dragoman.settings.model import Settings
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
 from dragoman_kit.documents import DocumentError, parse_settings
@@ -100,10 +98,11 @@ def main_file(default: Path) -> tuple[Path, list[str]]:
 
 def drop_ins(main: Path) -> tuple[list[Path], list[str]]:
     """List the settings files in ``conf.d`` in name order, and warnings about others. Raises ``SettingsError``."""
-    reasons = {path: _why_ignored(path) for path in _conf_d(main)}
-    warnings = [f"{path} is not read: {reason}" for path, reason in reasons.items() if reason]
+    paths = _conf_d(main)
+    reason = f"its name does not end in {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]}"
+    warnings = [f"{path} is not read: {reason}" for path in paths if path.suffix not in SUFFIXES]
     warnings += (unread_local_file(path) for path in local_files(main) if os.path.lexists(path))
-    return [path for path, reason in reasons.items() if not reason], warnings
+    return [path for path in paths if path.suffix in SUFFIXES], warnings
 
 
 def local_files(main: Path) -> list[Path]:
@@ -118,15 +117,15 @@ def unread_local_file(path: Path) -> str:
 
 def is_drop_in(path: Path) -> bool:
     """Return whether an agent would read the file as a drop-in."""
-    return path.absolute().parent.name == "conf.d" and not _why_ignored(path)
+    return path.absolute().parent.name == "conf.d" and path.suffix in SUFFIXES
 
 
 def is_main(path: Path) -> bool:
-    """Return whether the file is named like a main file, and is not another program's, as ``.vscode/settings.json``."""
+    """Return whether the file is named like a main file. An editor's ``.vscode/settings.json`` is not."""
     if path.name == DEFAULT_FILE.name:
         return True
     is_named = path.stem == DEFAULT_FILE.stem and path.suffix in SUFFIXES
-    return is_named and not path.absolute().parent.name.startswith(".") and not _is_foreign(path)
+    return is_named and not path.absolute().parent.name.startswith(".")
 
 
 def candidates(main: Path) -> Sequence[Path]:
@@ -171,30 +170,6 @@ def _content(path: Path) -> bytes:
     """Read at most one byte more than the limit, which is enough to tell that a file is too large."""
     with path.open("rb") as file:
         return file.read(MAX_BYTES + 1)
-
-
-def _why_ignored(drop_in: Path) -> str | None:
-    if drop_in.suffix not in SUFFIXES:
-        return f"its name does not end in {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]}"
-    # Earlier releases ignored these formats, so another program's file may be there. It must not stop an upgrade.
-    if drop_in.suffix in {".toml", ".json"} and _is_foreign(drop_in):
-        return "none of its keys is a setting"
-    return None
-
-
-def _is_foreign(path: Path) -> bool:
-    """Return whether a file seems to be another program's, because none of its keys is or resembles a setting."""
-    try:
-        document = parse(_content(path), path.name)
-    except OSError, SettingsError:
-        return False  # ignoring a damaged file of ours would withdraw its devices
-    if not isinstance(document, Mapping):
-        return True
-
-    if not document or document.get("kind") in (NODE_CONFIG, CONFIG_FRAGMENT):
-        return False
-    known = schema.keys(Settings)
-    return not any(key in known or near_miss(key, known) for key in document)
 
 
 def _expands_too_much(data: JsonObject) -> bool:

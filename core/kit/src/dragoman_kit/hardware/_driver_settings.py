@@ -2,7 +2,7 @@
 
 A *snapshot* is the record of a link's state on the host, from which it is restored after a pod has used it. It has the
 features, private flags, rings and channels (``_ethtool``) under the key ``ethtool``. All other settings are under
-``driver``. The ledger stores this form, and 0.1.7 fails on a group under ``ethtool`` that it does not know.
+``driver``. The ledger stores this form, and the last release fails on an unknown group under ``ethtool``.
 
 A setting is written only if it differs, because many writes reset the device.
 

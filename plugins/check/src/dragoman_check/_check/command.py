@@ -81,7 +81,6 @@ def _print(results: Results) -> None:
     for fault in results.faults:
         click.echo(printable(str(fault)))
 
-    # Scripts may match this line as earlier releases printed it, so warnings are appended only if there are some.
     summary = f"{results.checked} checked, {_counted(len(results.faults), 'fault')}"
     if warnings:
         summary += f", {_counted(len(warnings), 'warning')}"

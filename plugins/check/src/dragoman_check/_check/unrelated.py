@@ -16,6 +16,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests
 from dragoman_kit.commands.workloads import pod_templates
+from dragoman_kit.documents import DocumentError, parse_settings
 from dragoman_kit.wording import some
 
 _TOP_LEVEL_KEY: Final = re.compile(r"""^["']?([\w-]+)["']?:""", re.MULTILINE)
@@ -60,9 +61,11 @@ def has_foreign_keys(file: manifests.File, own_kinds: Collection[str]) -> bool:
     a template, and so not valid YAML.
     """
     try:
-        keys = [key for manifest in file.objects() for key in manifest.body]
-    except manifests.Unreadable:
+        documents = parse_settings(file.content, toml=file.path.suffix == ".toml")
+    except DocumentError:
         keys = _TOP_LEVEL_KEY.findall(file.text)
+    else:
+        keys = [str(key) for document in documents if isinstance(document, dict) for key in document]
     if "kind" in keys:
         return not any(kind.lower() in file.text.lower() for kind in own_kinds)
     known = schema.keys(Settings)

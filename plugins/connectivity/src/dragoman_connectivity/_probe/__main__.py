@@ -60,7 +60,7 @@ async def _carry_out(order: Order, netlink: Netlink, link: Link, history: neighb
         for target, result in zip(order.targets, measured, strict=True)
     )
     macs = {address: history.of(address) for address in order.look_up if address in history.macs}
-    return Reply(round=order.round, link=link, results=results, macs=macs, can_count=True)
+    return Reply(round=order.round, link=link, results=results, macs=macs)
 
 
 async def _next_order(path: Path, done: int) -> Order:

@@ -135,7 +135,7 @@ def _bridge(plugin: Fields, resource: str) -> Main:
 
     keeps_default = plugin.flag("preserveDefaultVlan")
     # The pod also reaches the bridge's untagged network, unless ``vlan`` takes the port out of the default VLAN. A
-    # trunk without ``vlan`` always counts as reaching it, because an agent of 0.1.7 leaves such a port in that VLAN.
+    # trunk without ``vlan`` always counts as reaching it, because ports prepared up to 0.1.7 are still in that VLAN.
     reached = vlans if vlan and not keeps_default else (UNTAGGED, *vlans)
     link = Link(plugin="bridge", attributes=attributes, parent=name, vlans=reached, settings=settings)
 

@@ -109,9 +109,8 @@ def device_status(
     conditions = [_ready(row, findings)]
     if not row.admin_access:
         conditions.append(_network_ready(row, attachment, findings))
-    # After a failed repair, the key is written even if its list is empty. So a reader can tell that no link plugin is
-    # affected, whereas the commands and the policy controller of 0.1.7 take a missing key for an old agent.
-    unrepaired = {"unrepairedLinkPlugins": list(findings.link_plugins)} if findings.drifted else {}
+    is_unrepaired = findings.drifted and findings.link_plugins
+    unrepaired = {"unrepairedLinkPlugins": list(findings.link_plugins)} if is_unrepaired else {}
     return DeviceStatus(
         driver=row.key.driver,
         pool=row.key.pool,

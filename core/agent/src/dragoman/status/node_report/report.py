@@ -10,8 +10,7 @@ Besides the problems, the report has:
 - the *candidate*: the problems of an agent that is not active, such as the new one during an upgrade. Such an agent
   writes only this field.
 
-Each write is a merge patch, so a field that an agent does not write keeps its old value. The notes and the chain
-therefore have timestamps of their own, and count only while those equal ``renewTime``, the time of the last write.
+Each write is a merge patch, so a field that an agent does not write keeps its old value.
 """
 
 import asyncio
@@ -141,11 +140,8 @@ class NodeReportWriter:
         if is_first_write:
             body["candidate"] = None
 
-        # ``notesTime`` and ``chainTime`` are for the commands and the controller of 0.1.7, which otherwise ignore the
-        # notes and the chain. That controller would then generate Multus networks without their routing parameters.
-        body["notesTime"] = body["renewTime"] if notes else None
         if chain:
-            body |= {"chain": _with_defaults(chain), "chainTime": body["renewTime"]}
+            body["chain"] = _with_defaults(chain)
         if await self._send(body, report):
             self._conditions = conditions
             self._causes = causes

@@ -12,8 +12,8 @@ from dragoman_kit.netlink import Entry
 from dragoman_kit.pod._dhcp.client import Lease
 from dragoman_kit.pod._routing.withholding import Precedence
 
-_LATER_KEYS = ("host_ip", "default_route", "host_name")
-"""Fields of ``LeasedLink`` that are stored at the file's top level. 0.1.7 rejects any new key in ``link``."""
+_TOP_LEVEL_KEYS = ("host_ip", "default_route", "host_name")
+"""Fields of ``LeasedLink`` that releases up to 0.1.8 stored at the file's top level."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,8 +63,6 @@ class StoredLease:
 def write(path: Path, stored: StoredLease) -> None:
     """Replace the file. Raises ``OSError``."""
     content = dataclasses.asdict(stored)
-    for key in _LATER_KEYS:
-        content[key] = content["link"].pop(key)
     files.write_atomic(path, json.dumps(content).encode(), durable=False)  # No pod survives a power loss.
 
 
@@ -73,7 +71,7 @@ def read(path: Path) -> StoredLease:
     content = json.loads(path.read_bytes())
     try:
         link = content["link"] | {"target": Netns(**content["link"]["target"])}
-        link |= {key: content[key] for key in _LATER_KEYS if key in content}
+        link |= {key: content[key] for key in _TOP_LEVEL_KEYS if key in content}
         lease = content["lease"] | {"routes": [tuple(route) for route in content["lease"]["routes"]]}
         precedence = Precedence(**content["precedence"]) if content.get("precedence") else None
         return StoredLease(
