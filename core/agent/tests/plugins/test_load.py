@@ -8,7 +8,7 @@ import pytest
 from dragoman.plugins import PluginSet, PluginState, PluginStatus, Sections, StartupRefused, discover, load
 from dragoman.plugins.hookcheck import KINDS, hook_errors
 from dragoman_hookspecs import Descriptor
-from dragoman_hookspecs.hooks import HOOKS, RESERVED_NAMES
+from dragoman_hookspecs.hooks import HOOKS
 
 GOOD = 'plugin = DeviceManager(type="{0}", settings_key="{0}", create=Manager)'
 WRITER = """
@@ -230,7 +230,7 @@ def test_a_plugin_with_a_wrong_hook_is_refused_whole(fault: str, site: Any, load
     assert reason in status_of(plugins, "bad").reason
 
 
-@pytest.mark.parametrize("name", sorted(RESERVED_NAMES))
+@pytest.mark.parametrize("name", sorted(HOOKS))
 def test_an_unmarked_method_is_an_error_if_it_is_named_like_a_hook_of_the_plugins_own_kind(name: str) -> None:
     plugin = type("Plugin", (), {name: lambda self, request: None})()
     refusing = {each for each, kind in KINDS.items() if f"{name} that is not marked" in str(hook_errors(plugin, kind))}

@@ -20,7 +20,7 @@ from dragoman_hookspecs import (
     NodeService,
     Writer,
 )
-from dragoman_hookspecs.hooks import HOOKS, RESERVED_NAMES
+from dragoman_hookspecs.hooks import HOOKS
 from dragoman_kit.wording import similar_names
 
 _MARK = f"{PROJECT}_impl"
@@ -50,7 +50,7 @@ def hook_errors(plugin: object, kind: str) -> Sequence[str]:
     errors = [error for name, method in marked.items() for error in _method_errors(name, method, kind)]
     errors += [
         f"has a method {name} that is not marked @hookimpl: mark it, or give it another name"
-        for name in sorted(RESERVED_NAMES - marked.keys())
+        for name in sorted(HOOKS.keys() - marked.keys())
         if kind in _kinds_of(name) and inspect.isroutine(inspect.getattr_static(plugin, name, None))
     ]
     return [*errors, *_missing_hooks(hooks, kind)]
