@@ -18,6 +18,7 @@ import yaml
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 from dragoman.kube.client.rest import KubeClient
+from dragoman.model.errors import Refused
 
 from .execplugin import kubeconfig
 
@@ -39,6 +40,7 @@ class Handler(BaseHTTPRequestHandler):
 
 class OidcIssuer(BaseHTTPRequestHandler):
     def do_GET(self):
+        self.server.seen.append(self.path)
         self.answer({"token_endpoint": f"{self.server.url}/token"})
 
     def do_POST(self):
@@ -206,17 +208,39 @@ async def test_a_kubeconfig_may_have_any_spelling_that_kubectl_accepts(spell, ec
         assert await client.get("/") == b"Bearer t"
 
 
-async def test_an_expired_oidc_token_is_renewed_and_saved_without_a_client_secret(echo, tmp_path, monkeypatch):
-    monkeypatch.setenv("OAUTHLIB_INSECURE_TRANSPORT", "1")
-    expired = "a." + base64.urlsafe_b64encode(b'{"exp": 1}').decode().rstrip("=") + ".c"
-    with serving(handler=OidcIssuer) as issuer:
-        login = {"idp-issuer-url": issuer.url, "client-id": "cli", "id-token": expired, "refresh-token": "old"}
+def expired_login(issuer):
+    token = "a." + base64.urlsafe_b64encode(b'{"exp": 1}').decode().rstrip("=") + ".c"
+    return {"idp-issuer-url": issuer.url, "client-id": "cli", "id-token": token, "refresh-token": "old"}
+
+
+@pytest.mark.parametrize("trusted_by", ["system", "file", "data"])
+async def test_an_expired_oidc_token_is_renewed_and_nothing_else_is_saved(echo, tls, tmp_path, monkeypatch, trusted_by):
+    authority = tmp_path / "ca.crt"
+    with serving(tls, OidcIssuer) as issuer:
+        login = expired_login(issuer)
+        match trusted_by:
+            case "system":
+                monkeypatch.setenv("SSL_CERT_FILE", str(authority))
+            case "file":
+                login["idp-certificate-authority"] = str(authority)
+            case "data":
+                login["idp-certificate-authority-data"] = base64.b64encode(authority.read_bytes()).decode()
         file = write_config(tmp_path, echo, {"auth-provider": {"name": "oidc", "config": login}})
         async with KubeClient(Access(kubeconfig=file)) as client:
             assert await client.get("/") == b"Bearer new.e30.c"
 
     saved = yaml.safe_load(file.read_text())["users"][0]["user"]["auth-provider"]["config"]
-    assert (saved["id-token"], saved["refresh-token"]) == ("new.e30.c", "new")
+    assert saved == login | {"id-token": "new.e30.c", "refresh-token": "new"}
+
+
+@pytest.mark.parametrize("empty", [{}, {"idp-certificate-authority": ""}, {"idp-certificate-authority-data": ""}])
+async def test_an_oidc_issuer_with_an_unknown_certificate_gets_no_request(echo, tls, tmp_path, empty):
+    with serving(tls, OidcIssuer) as issuer:
+        user = {"auth-provider": {"name": "oidc", "config": expired_login(issuer) | empty}}
+        with pytest.raises(Refused, match=r"issuer's certificate cannot be verified \(self.signed.*idp-certificate"):
+            async with connect(tmp_path, echo, user):
+                pass
+    assert issuer.seen == []
 
 
 async def test_skipping_verification_prints_no_python_warning(tls, tmp_path, recwarn):

@@ -17,7 +17,7 @@ import msgspec
 from kubernetes.client import Configuration
 from kubernetes.config.kube_config import FileOrData, KubeConfigLoader
 
-from dragoman.kube.client import exec_plugin
+from dragoman.kube.client import exec_plugin, oidc
 from dragoman.kube.client.errors import AccessError
 from dragoman.kube.client.kubeconfig import PATH_KEYS, Context, convert
 from dragoman_hookspecs import JsonObject
@@ -79,7 +79,7 @@ def load(context: Context) -> Credentials:
     # The official client would copy this data to a temporary file, but the root file system may be read-only.
     cluster.pop("certificate-authority-data", None)
 
-    configuration = _configure(Context(cluster, user, context.save), authority)
+    configuration = _configure(oidc.with_defaults(Context(cluster, user, context.save)), authority)
     certificate = Path(configuration.cert_file).read_bytes() if configuration.cert_file else b""
     authorization = _authorization(configuration.api_key.get("BearerToken", ""), user)
     return Credentials(
@@ -121,7 +121,8 @@ def _configure(context: Context, authority: str | None) -> Any:
         KubeConfigLoader(config, "-", config_persister=context.save).load_and_set(configuration)
     except Exception as error:  # noqa: BLE001 - it raises any type, with messages that quote credentials
         if "auth-provider" in context.user:
-            why = f"the auth-provider returned no token ({type(error).__name__}); {_LOG_IN}"
+            no_token = f"the auth-provider returned no token ({type(error).__name__}); {_LOG_IN}"
+            why = oidc.certificate_error(error) or no_token
         elif isinstance(error, binascii.Error):
             why = "certificate-authority-data, client-certificate-data or client-key-data is not base64"
         elif isinstance(error, OSError):

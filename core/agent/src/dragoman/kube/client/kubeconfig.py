@@ -47,7 +47,7 @@ class _Cluster(msgspec.Struct, rename="kebab"):
 
 @dataclass(frozen=True, slots=True, repr=False)
 class _File:
-    """A kubeconfig file. The official client renews an auth-provider's token in place, in ``content``."""
+    """A kubeconfig file. An auth-provider's token is renewed in place, in ``content``."""
 
     path: Path
     content: JsonObject
@@ -104,10 +104,6 @@ def _select(files: Sequence[_File], name: str | None) -> Context:
     convert(cluster, _Cluster, f"cluster {context['cluster']!r}")
 
     user, user_file = _find(files, "user", context.get("user", ""))
-    match user:
-        case {"auth-provider": {"name": "oidc", "config": dict(config)}}:
-            # A public OIDC client has no secret, but the official Python client needs this key to renew a token.
-            config.setdefault("client-secret", "")
     return Context(cluster, user, user_file.save if user_file else None, str(context.get("namespace", "default")))
 
 
