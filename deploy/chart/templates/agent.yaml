@@ -113,9 +113,9 @@ spec:
             - {name: {{ $name }}, value: {{ quote $path }}}
             {{- end }}
             {{- end }}
-            {{- if and (include "dragoman.policyEnforced" .) (not (or (has "DRAGOMANREQUIREDPLUGINS" $given) (has "DRAGOMANBLOCKEDPLUGINS" $given))) }}
-            {{- /* An image without the plugin must not run open. As a variable, this wins over a NodeConfig. */}}
-            - {name: DRAGOMAN_REQUIRED_PLUGINS, value: {{ append (.Values.settings.requiredPlugins | default list) "dragoman-policy" | uniq | toJson | quote }}}
+            {{- if and (include "dragoman.policyEnforced" .) (not (has "DRAGOMANBLOCKEDPLUGINS" $given)) }}
+            {{- /* An image without the plugin must not run open. The settings may still turn off any of its parts. */}}
+            - {name: AGENT_REQUIRED_IMPORTS, value: "dragoman-policy"}
             {{- end }}
             {{- include "dragoman.env" . | nindent 12 }}
             {{- with $agent.extraEnv }}

@@ -39,21 +39,17 @@ def test_policies_are_enforced_wherever_the_plugin_and_the_controller_are_enable
     found = render(values)
     variables = {each["name"] for each in pod_of(found, "DaemonSet/dragoman-agent")["containers"][0]["env"]}
     assert section(found) == (None if enforced else {"enabled": False})
-    assert ("DRAGOMAN_REQUIRED_PLUGINS" in variables) is enforced
+    assert ("AGENT_REQUIRED_IMPORTS" in variables) is enforced
     assert (CRD in found) is enforced
 
 
-def test_an_agent_that_must_enforce_requires_the_plugin_beside_those_of_the_user():
+def test_an_agent_that_must_enforce_requires_the_import_and_leaves_required_plugins_to_the_user():
     found = render(MULTUS | {"settings.requiredPlugins": ["sriov"]})
     variables = pod_of(found, "DaemonSet/dragoman-agent")["containers"][0]["env"]
-    assert {"name": "DRAGOMAN_REQUIRED_PLUGINS", "value": '["sriov","dragoman-policy"]'} in variables
+    assert {"name": "AGENT_REQUIRED_IMPORTS", "value": "dragoman-policy"} in variables
+    assert "DRAGOMAN_REQUIRED_PLUGINS" not in {each["name"] for each in variables}
+    assert yaml.safe_load(found["ConfigMap/dragoman-settings"]["data"]["settings.yaml"])["requiredPlugins"] == ["sriov"]
     assert "cannot be blocked" in mistakes({"plugins.policy.enforce": True, "settings.blockedPlugins": ["policy"]})
-
-
-def test_the_users_own_variable_for_required_plugins_is_not_repeated():
-    own = {"name": "DRAGOMAN_REQUIRED_PLUGINS", "value": '["sriov"]'}
-    variables = pod_of(render({"agent.extraEnv": [own]}), "DaemonSet/dragoman-agent")["containers"][0]["env"]
-    assert [each for each in variables if each["name"] == own["name"]] == [own]
 
 
 @pytest.mark.parametrize("check", [{}, {"addresses": ["192.0.2.1"], "macs": ["00:00:5e:00:01:33"], "netRaw": "refuse"}])

@@ -34,7 +34,7 @@ _MANIFESTS = {
     "install/dragoman.yaml": ["settings", "agent", "controller", "admission", "pool-protection", "vf-count-admission"],
 }
 """Files under deploy/manifests and their templates. Agents that run on the host need only those at the top."""
-_OVERRIDES = re.compile(r'^ *- \{name: DRAGOMAN_(PATHS__\w+|REQUIRED_PLUGINS), value: ".*"\}\n', re.MULTILINE)
+_OVERRIDES = re.compile(r'^ *- \{name: (DRAGOMAN_PATHS__\w+|AGENT_REQUIRED_IMPORTS), value: ".*"\}\n', re.MULTILINE)
 """Users of the plain manifests change these settings in the ConfigMap, which these variables would override."""
 _CHECKSUMS = re.compile(r"^  annotations: \{checksum/values: .*\n", re.MULTILINE)
 

@@ -1,5 +1,6 @@
 """Translates settings into the arguments of the agent's components."""
 
+import os
 from collections.abc import Callable
 from dataclasses import dataclass
 
@@ -26,6 +27,12 @@ from dragoman.reconcile.ports import EventSink
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman.settings import Settings
 from dragoman_hookspecs import Context, HostPaths
+
+REQUIRED_IMPORTS = "AGENT_REQUIRED_IMPORTS"
+"""The variable in which the chart names the plugins that the image must have. The settings may still turn them off.
+
+It is no setting, because an image of the last release refuses an unknown key or ``DRAGOMAN_`` variable.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -93,14 +100,18 @@ def plugin_set(settings: Settings, node: str, with_sections: Sections | None = N
         host=HostPaths(sys=settings.paths.sys, proc=settings.paths.proc),
     )
 
+    required_imports = os.environ.get(REQUIRED_IMPORTS, "").split()
+
     def timeout(plugin: PluginStatus) -> float:
         # A plugin that misses its timeout is loaded later, but the agent does not start without a required one.
-        return LONG_TIMEOUT if is_named(plugin, settings.required_plugins) else overdue.next_timeout()
+        is_required = is_named(plugin, [*settings.required_plugins, *required_imports])
+        return LONG_TIMEOUT if is_required else overdue.next_timeout()
 
     return load(
         sections=with_sections or Sections.of(settings),
         context=contexts(base),
         required=settings.required_plugins,
+        required_imports=required_imports,
         blocked=settings.blocked_plugins,
         timeout=timeout,
         in_use=set(known_managers.load(settings.paths.state_dir).values()),

@@ -269,6 +269,7 @@ def load(  # noqa: PLR0913 - independent options, most of which a caller leaves 
     *,
     context: ContextFactory,
     required: Collection[str] = (),
+    required_imports: Collection[str] = (),
     blocked: Collection[str] = (),
     only: type[Descriptor] = Descriptor,
     timeout: Timeout = lambda _: LONG_TIMEOUT,
@@ -277,10 +278,10 @@ def load(  # noqa: PLR0913 - independent options, most of which a caller leaves 
 ) -> PluginSet:
     """Load plugins in name order; by default all that are installed.
 
-    ``required`` and ``blocked`` name entry points or distributions. ``only`` restricts the kinds of descriptor.
-    ``timeout`` and ``in_use`` are those of ``Catalog``. Skipped plugins are logged at ``log_level``; use
-    DEBUG if the caller shows the statuses itself. Raises ``StartupRefused``. All other failures are reported in
-    ``PluginSet.statuses``.
+    ``required``, ``required_imports`` and ``blocked`` name entry points or distributions. The first must be loaded and
+    enabled, whereas the second need only be importable. ``only`` restricts the kinds of descriptor. ``timeout`` and
+    ``in_use`` are those of ``Catalog``. Skipped plugins are logged at ``log_level``; use DEBUG if the caller shows the
+    statuses itself. Raises ``StartupRefused``. All other failures are reported in ``PluginSet.statuses``.
     """
     catalog = Catalog(blocked=blocked, timeout=timeout, in_use=in_use)
     plugins = PluginSet(catalog, context, log_level)
@@ -288,6 +289,8 @@ def load(  # noqa: PLR0913 - independent options, most of which a caller leaves 
     # The kind of a rejected plugin may be unknown, so it is listed in any case.
     wanted = [entry for entry in entries if isinstance(entry.result, only | Rejected)]
     plugins.add(wanted)
+    if refusals := list(_missing(required_imports, plugins.statuses, PluginState.FOUND)):
+        raise StartupRefused("start refused: " + "; ".join(refusals), plugins.statuses)
 
     # A process that loads only some kinds of plugin can start without the required plugins of other kinds.
     skipped = [name for name in required if _has(entries, name) and not _has(wanted, name)]
@@ -322,7 +325,7 @@ def _start(plugins: PluginSet, sections: Sections, required: Collection[str]) ->
         for status, descriptor in plugins.refused
         if descriptor.strict_settings and status.state is PluginState.INVALID_SETTINGS
     ]
-    refusals += _missing(required, plugins.statuses)
+    refusals += _missing(required, plugins.statuses, PluginState.LOADED)
     if refusals:
         raise StartupRefused("start refused: " + "; ".join(refusals), plugins.statuses)
     return plugins
@@ -403,13 +406,13 @@ def _register(plugin: object, status: PluginStatus) -> pluggy.HookRelay:
     return manager.hook
 
 
-def _missing(required: Iterable[str], statuses: Sequence[PluginStatus]) -> Iterator[str]:
-    """Yield a message for each required plugin that is not loaded."""
+def _missing(required: Iterable[str], statuses: Sequence[PluginStatus], state: PluginState) -> Iterator[str]:
+    """Yield a message for each required plugin that has not reached this state."""
     for name in required:
         named = [
             status for status in statuses if status.state is not PluginState.NOT_AVAILABLE and is_named(status, [name])
         ]
-        reasons = [f"{status}: {status.reason}" for status in named if status.state is not PluginState.LOADED]
+        reasons = [f"{status}: {status.reason}" for status in named if status.state is not state]
         if not named:
             yield f"plugin {name} is required and not installed{package_note('requiredPlugins', name)}"
         elif reasons:
