@@ -6,7 +6,7 @@ from pkgutil import resolve_name
 
 import pytest
 
-from dragoman_hookspecs import LinkPlugin
+from dragoman_hookspecs import LinkPlugin, NodeService
 from tools import distributions
 from tools.distributions import WORKSPACE
 
@@ -53,7 +53,7 @@ def test_a_plugin_has_one_name_for_folder_distribution_package_and_entry_point(n
 
 
 @pytest.mark.parametrize("plugin", distributions.plugins().values(), ids=distributions.plugins())
-def test_a_link_plugin_for_all_links_is_declared_so_that_a_failed_import_holds_links_back(plugin):
+def test_a_plugin_that_every_pod_needs_is_declared_so_that_a_failed_import_holds_pods_back(plugin):
     groups = project(plugin.folder)["entry-points"]
     (target,) = groups["dragoman.plugins"].values()
     exported = resolve_name(target)
@@ -61,6 +61,12 @@ def test_a_link_plugin_for_all_links_is_declared_so_that_a_failed_import_holds_l
 
     for_all_links = [each for each in descriptors if isinstance(each, LinkPlugin) and each.all_links]
     assert groups.get("dragoman.all_links", {}) == {each.settings_key: target for each in for_all_links}
+
+    writers = {each.settings_key for each in descriptors if hasattr(each.create, "write_metadata")}
+    services = {each.settings_key for each in descriptors if isinstance(each, NodeService)}
+    for_all_claims = groups.get("dragoman.all_claims", {})
+    assert writers <= for_all_claims.keys() <= writers | services
+    assert set(for_all_claims.values()) <= {target}
 
 
 def test_each_command_has_one_owner_because_pip_would_delete_a_shared_one_with_either():

@@ -12,10 +12,11 @@ from importlib.metadata import EntryPoint
 from packaging.utils import canonicalize_name
 
 from dragoman.plugins.entrypoints import (
+    NeededBy,
     PluginState,
     PluginStatus,
-    all_links_keys,
     blocked_reason,
+    declared_keys,
     in_name_order,
     in_order_of_precedence,
     inspect,
@@ -26,7 +27,7 @@ from dragoman.plugins.hookcheck import KINDS
 from dragoman.plugins.importing import Rejected, StillLoading, check_descriptor, import_descriptors
 from dragoman.plugins.sections import section_path
 from dragoman.settings.installed import Installed
-from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, LinkPlugin
+from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, LinkPlugin, NodeService, Writer
 
 type Timeout = Callable[[PluginStatus], float]
 LONG_TIMEOUT = 20.0
@@ -81,16 +82,28 @@ class Catalog:
         ]
         return Installed(descriptors, by_name, broken)
 
-    def unimported_for_all_links(self) -> dict[str, PluginStatus]:
-        """Return the link plugins for all links that have no usable descriptor, by their settings key."""
-        usable = {entry.result.settings_key for entry in self._entries if isinstance(entry.result, LinkPlugin)}
+    def unimported(self, group: NeededBy) -> dict[str, PluginStatus]:
+        """Return the plugins of a group that have no usable descriptor, by their settings key."""
+        kinds = LinkPlugin if group is NeededBy.ALL_LINKS else Writer | NodeService
+        usable = {entry.result.settings_key for entry in self._entries if isinstance(entry.result, kinds)}
         return {
             key: entry.status.became(entry.result.state, str(entry.result))
             for entry in self._entries
             if isinstance(entry.result, Rejected) and entry.result.state in _BROKEN and entry.entry_point
-            for key in all_links_keys(entry.entry_point)
+            for key in declared_keys(entry.entry_point, group)
             if key not in usable
         }
+
+    def is_for_all_claims(self, descriptor: Descriptor) -> bool:
+        """Return whether claims need an imported plugin, as far as that is known before it is created."""
+        if isinstance(descriptor, Writer):
+            # A writer may only report pods. Its class shows that, but a factory function does not.
+            return not isinstance(descriptor.create, type) or hasattr(descriptor.create, "write_metadata")
+        return isinstance(descriptor, NodeService) and any(
+            descriptor.settings_key in declared_keys(entry.entry_point, NeededBy.ALL_CLAIMS)
+            for entry in self._entries
+            if entry.result is descriptor and entry.entry_point
+        )
 
     def scan(self, entry_points: Iterable[EntryPoint] | None = None) -> list[Entry]:
         """Import and return the plugins that earlier scans did not find, in name order; by default all installed."""

@@ -15,8 +15,19 @@ from dragoman.standard.plugins import PACKAGES
 from dragoman_kit.wording import similar_names
 
 GROUP = "dragoman.plugins"
-ALL_LINKS_GROUP = "dragoman.all_links"
 API = "dragoman-hookspecs"
+
+
+class NeededBy(enum.StrEnum):
+    """The entry point groups in which a distribution declares what must wait while its plugin cannot be imported.
+
+    Only the package's metadata can say that, because the descriptor is then unknown.
+    """
+
+    ALL_LINKS = "dragoman.all_links"
+    """No link enters a pod."""
+    ALL_CLAIMS = "dragoman.all_claims"
+    """No claim is prepared, and the files of prepared claims stay as they are."""
 
 
 class PluginState(enum.StrEnum):
@@ -165,12 +176,12 @@ def inspect(entry: EntryPoint) -> PluginStatus:
     return status
 
 
-def all_links_keys(entry: EntryPoint) -> list[str]:
-    """Return the settings keys of an entry point's link plugins for all links, from metadata alone.
+def declared_keys(entry: EntryPoint, group: NeededBy) -> list[str]:
+    """Return the settings keys of those of an entry point's plugins that are in a group, from metadata alone.
 
-    A distribution declares each in ``ALL_LINKS_GROUP``, with the key as the name and the same value as ``entry``.
+    A distribution declares each with the key as the name, and the same value as ``entry``.
     """
-    declared = entry.dist.entry_points.select(group=ALL_LINKS_GROUP) if entry.dist else ()
+    declared = entry.dist.entry_points.select(group=group) if entry.dist else ()
     return [marker.name for marker in declared if marker.value == entry.value]
 
 

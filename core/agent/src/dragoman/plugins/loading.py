@@ -19,7 +19,7 @@ from loguru import logger
 
 from dragoman.model.packages import package_note
 from dragoman.plugins.catalog import LONG_TIMEOUT, Catalog, Entry, Timeout, is_named
-from dragoman.plugins.entrypoints import PluginState, PluginStatus
+from dragoman.plugins.entrypoints import NeededBy, PluginState, PluginStatus
 from dragoman.plugins.hookcheck import hook_errors, implemented
 from dragoman.plugins.importing import Crashed, Rejected, StillLoading, run_with_timeout
 from dragoman.plugins.redacting import redacted_errors
@@ -112,8 +112,8 @@ class PluginSet:
         self.statuses: tuple[PluginStatus, ...] = ()
         self.refused: tuple[tuple[PluginStatus, Descriptor], ...] = ()
         """The plugins that have not been created yet, or could not be created with their settings."""
-        self.unimported_for_all_links: tuple[PluginStatus, ...] = ()
-        """The enabled link plugins for all links that could not be imported. New links wait for them."""
+        self.unimported: dict[NeededBy, dict[str, PluginStatus]] = {group: {} for group in NeededBy}
+        """The enabled plugins that links or claims need, and that could not be imported, by their section's path."""
         self.sections = Sections()
         """The sections with which plugins were last created."""
         self._crashes: dict[PluginStatus, Crashed] = {}
@@ -140,6 +140,15 @@ class PluginSet:
         """The plugins whose import, settings check or constructor has timed out, unless they are turned off."""
         overdue = [status for status in self.statuses if isinstance(self._crashes.get(status), StillLoading)]
         return [status for status in overdue if status.state is not PluginState.DISABLED]
+
+    def awaited_by_claims(self, not_served: Iterable[tuple[PluginStatus, Descriptor]]) -> dict[str, PluginStatus]:
+        """Return the enabled plugins that every claim needs and that cannot be called yet, by their section's path."""
+        awaited = dict(self.unimported[NeededBy.ALL_CLAIMS])
+        for status, descriptor in not_served:
+            is_coming = status.state is PluginState.LOADED or self.may_load_later(status)
+            if is_coming and status.state is not PluginState.DISABLED and self._catalog.is_for_all_claims(descriptor):
+                awaited[section_path(descriptor)] = status
+        return awaited
 
     def may_load_later(self, status: PluginStatus) -> bool:
         """Return whether a plugin in ``refused`` could be created without a change of its settings."""
@@ -198,8 +207,8 @@ class PluginSet:
                 plugin = _create(status, descriptor, sections, self._context, self._catalog)
             except Rejected as error:
                 # Claims wait for these kinds of plugin, so turning one off must help even if its code is broken.
-                is_awaited = isinstance(descriptor, LinkPlugin | Writer) and isinstance(error, Crashed)
-                if is_awaited and sections.turns_off(section_path(descriptor)):
+                is_awaited = isinstance(descriptor, LinkPlugin | Writer) or self._catalog.is_for_all_claims(descriptor)
+                if is_awaited and isinstance(error, Crashed) and sections.turns_off(section_path(descriptor)):
                     error.state = PluginState.DISABLED
                 still_refused.append((self._reject(status, error), descriptor))
             else:
@@ -209,16 +218,17 @@ class PluginSet:
         self.loaded += tuple(created)
         added_meanwhile = self.refused[len(waiting) :]  # by another thread
         self.refused = (*still_refused, *added_meanwhile)
-        self.unimported_for_all_links = tuple(
-            status
-            for key, status in self._catalog.unimported_for_all_links().items()
-            if not sections.turns_off(f"{PLUGIN_PART}.{key}")
-        )
+        self.unimported = {group: dict(self._unimported(group, sections)) for group in NeededBy}
 
         # The statuses NOT_AVAILABLE stand for sections without a plugin. Compute them anew for these settings.
         existing = (status for status in self.statuses if status.state is not PluginState.NOT_AVAILABLE)
         self.statuses = (*existing, *self._unclaimed(sections))
         return created
+
+    def _unimported(self, group: NeededBy, sections: Sections) -> Iterator[tuple[str, PluginStatus]]:
+        for key, status in self._catalog.unimported(group).items():
+            if not sections.turns_off(path := f"{PLUGIN_PART}.{key}"):
+                yield path, status
 
     def _reject(self, old: PluginStatus, error: Rejected) -> PluginStatus:
         """Record why a plugin is not loaded, and return its new status. A new, unintended reason is logged."""

@@ -19,7 +19,8 @@ from dragoman.aio.clock import Clock
 from dragoman.aio.locks import SharedLock
 from dragoman.model.claims.parameters import Kind
 from dragoman.model.packages import package_note
-from dragoman.plugins import LoadedPlugin, PluginSet, PluginState, PluginStatus, Sections
+from dragoman.plugins import LoadedPlugin, PluginSet, PluginStatus, Sections
+from dragoman.plugins.entrypoints import NeededBy
 from dragoman.plugins.hooks.addresses import AddressHooks
 from dragoman.plugins.hooks.calls import NOTHING, About, PluginCalls, PluginError, PluginMissing, PluginTimeout, about
 from dragoman.plugins.hooks.lifecycle import Applied, Lifecycle, RunRequest
@@ -65,7 +66,6 @@ from dragoman_hookspecs import (
     Verified,
     VerifyDevices,
     WriteMetadata,
-    Writer,
     WrittenMetadata,
 )
 from dragoman_hookspecs.descriptors import Schema
@@ -142,7 +142,7 @@ class Hooks:
             lambda: self._lifecycle.served,
             self._lifecycle.not_served,
             self._lifecycle.settled,
-            unimported=lambda: plugins.unimported_for_all_links,
+            unimported=lambda: tuple(plugins.unimported[NeededBy.ALL_LINKS].values()),
         )
         self.addresses = AddressHooks(lambda: self._lifecycle.served, cluster)
 
@@ -337,15 +337,19 @@ class Hooks:
         amendments: Mapping[str, Amendment] = await self._with(type_, "amend_devices").call("amend_devices", request)
         return amendments
 
+    def require_claim_plugins(self) -> None:
+        """Raise ``PluginMissing`` while a plugin that adds files or variables to every claim is unavailable."""
+        for path, status in self._plugins.awaited_by_claims(self._lifecycle.not_served()).items():
+            advice = f"to start pods without its files or variables, set {path}.enabled to false"
+            raise PluginMissing(
+                f"{status} writes for every claim, and is not loaded: {status.reason or 'not yet'}; {advice}"
+            )
+
     async def write_metadata(
         self, claim: MetadataClaim, devices: Sequence[MetadataDevice], *, accepts_edits: bool = False
     ) -> Sequence[WrittenMetadata]:
         """Have each enabled writer write a claim's metadata, in order. Raises the first failure."""
-        for status, descriptor in self._lifecycle.not_served():
-            is_coming = status.state is PluginState.LOADED or self._plugins.may_load_later(status)
-            if isinstance(descriptor, Writer) and is_coming and status.state is not PluginState.DISABLED:
-                raise PluginMissing(f"{status} writes for every claim, and is not loaded: {status.reason or 'not yet'}")
-
+        self.require_claim_plugins()
         subject = About(claim=f"{claim.namespace}/{claim.name} ({claim.uid})", key=("claim", claim.uid))
         request = WriteMetadata(claim=claim, devices=tuple(devices), accepts_edits=accepts_edits)
         written = []
