@@ -4,6 +4,7 @@ Kubernetes cannot tell a machine that is off from one that is cut off and still 
 can, and declares it with the taint ``node.kubernetes.io/out-of-service``.
 """
 
+import shlex
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject
@@ -69,5 +70,5 @@ class NodeState:
 
 def shutdown_advice(node: str) -> str:
     """Return the clause that says how to release what an unreachable node holds."""
-    command = f"kubectl taint node {node} {_OUT_OF_SERVICE}=nodeshutdown:NoExecute"
+    command = f"kubectl taint node {shlex.quote(node)} {_OUT_OF_SERVICE}=nodeshutdown:NoExecute"
     return f"make sure that the machine is off, and only then run: {command}"

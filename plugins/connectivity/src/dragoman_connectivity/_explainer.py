@@ -3,6 +3,7 @@
 The line says that ``explain`` has sent no packet, and suggests ``dragoman connectivity``, which does send some.
 """
 
+import shlex
 from collections.abc import Iterator
 
 from dragoman_connectivity._definition import class_name
@@ -25,4 +26,5 @@ def suggest_test(request: ExplainSubject) -> Iterator[Fact]:
         is_definition = device.device_class == class_name(device.report_as)
         kind = "network" if network_of(device.device_class, device.data) else "deviceclass"
         network = device.report_as if is_definition else f"{kind}/{device.device_class}"
-        yield Fact(text=f"no packet was sent; 'dragoman connectivity {network}' tests switches, gateway and MTU")
+        command = shlex.join(["dragoman", "connectivity", network])
+        yield Fact(text=f"no packet was sent; '{command}' tests switches, gateway and MTU")

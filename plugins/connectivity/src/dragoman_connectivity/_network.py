@@ -5,6 +5,7 @@ It refuses a network that the *probes*, the test pods, cannot test, such as one 
 
 import contextlib
 import ipaddress
+import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
@@ -135,7 +136,8 @@ def _of_network(
 
     network = _of_class(cluster, name, device_class, driver)
     if (allowed := network.parameters.get("namespaces")) and namespace not in allowed:
-        raise DragomanError(f"network {name} is not for namespace {namespace}; test it with -n {allowed[0]}")
+        option = shlex.join(["-n", str(allowed[0])])
+        raise DragomanError(f"network {name} is not for namespace {namespace}; test it with {option}")
     return replace(network, status=message)
 
 

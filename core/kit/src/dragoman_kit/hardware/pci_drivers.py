@@ -4,6 +4,7 @@ A function keeps no trace of its previous driver: store ``binding`` durably befo
 sysfs is written; a simulation passes its own.
 """
 
+import shlex
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -97,7 +98,8 @@ def bind_default(sysfs: Path, address: str, *, write: _Write = Path.write_text) 
 def require_driver(sysfs: Path, driver: str) -> None:
     """Raise ``DeviceError`` unless the driver is loaded."""
     if not (sysfs / "bus/pci/drivers" / driver).is_dir():
-        raise DeviceError(f"driver {driver} is not loaded; run `modprobe {driver}` on the node and load it at boot")
+        command = shlex.join(["modprobe", driver])
+        raise DeviceError(f"driver {driver} is not loaded; run `{command}` on the node and load it at boot")
 
 
 def vfio_group_node(sysfs: Path, address: str) -> str:

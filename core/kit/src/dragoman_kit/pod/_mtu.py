@@ -3,6 +3,7 @@
 import contextlib
 import fcntl
 import os
+import shlex
 import socket
 import struct
 from collections.abc import Iterator
@@ -50,7 +51,8 @@ def problems(record: Record, changed: Attached | None) -> tuple[Problem, ...]:
         if link is None or link.master or link.mtu >= written:
             return ()
     message = f"{link.name} has the MTU {link.mtu}, below its mtu {written}"
-    advice = f"unless the pod has set that itself, run 'ip link set {link.name} mtu {written}' in its network namespace"
+    command = f"ip link set {shlex.quote(link.name)} mtu {written}"
+    advice = f"unless the pod has set that itself, run `{command}` in its network namespace"
     return (Problem(reason=LOWERED, message=message, advice=advice),)
 
 

@@ -13,6 +13,7 @@ the *source* and the *target*. An ``Identity`` says which reservation a device u
 """
 
 import hashlib
+import shlex
 from collections.abc import Sequence
 from http import HTTPStatus
 from typing import NamedTuple
@@ -181,7 +182,7 @@ def _advice_for_kubevirt(namespace: str, claim: str) -> str:
 
     KubeVirt's ipam-extensions never updates an IPAMClaim, and keeps its finalizer there as long as the machine exists.
     """
-    target = f"ipamclaim {claim} -n {namespace}"
+    target = shlex.join(["ipamclaim", claim, "-n", namespace])
     patch = """--type=merge -p '{"metadata":{"finalizers":null}}'"""
     return (
         "set the virtual machine's networkName back; or, to give up the old addresses, stop the machine, run "

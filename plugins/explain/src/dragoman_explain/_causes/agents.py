@@ -6,6 +6,7 @@ A *subject* is the pod, claim or template that ``dragoman explain`` was asked ab
 what stops it, and ``held`` its allocated claims. ``request.unmatched`` names its classes that match no device.
 """
 
+import shlex
 from collections.abc import Iterator
 from dataclasses import replace
 
@@ -52,10 +53,11 @@ def _stopped_agents(report: Report, request: ExplainSubject) -> Iterator[Cause]:
     for body in daemon_sets or ():
         if _is_stopped(body, request.driver):
             namespace, name = body["metadata"]["namespace"], body["metadata"]["name"]
+            options = shlex.join(["--namespace", namespace, "--daemonset", name])
             yield Cause(
                 text=f"the agents of DaemonSet {namespace}/{name} were stopped for an uninstall",
                 advice="finish it with helm uninstall or by deleting the manifests, or undo it with: "
-                f"dragoman uninstall cluster --undo --namespace {namespace} --daemonset {name}",
+                f"dragoman uninstall cluster --undo {options}",
             )
 
 

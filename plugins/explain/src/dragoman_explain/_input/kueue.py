@@ -5,6 +5,7 @@ its queue has quota for it. Until then a job stays suspended, and a pod is *gate
 makes the scheduler ignore it.
 """
 
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -141,7 +142,7 @@ def _why_gated(pod: PodDetails, needs: str, objects: ObjectReader) -> Cause:
     except DragomanError:
         listed = None
     if listed is None:
-        hint = f"see kubectl -n {namespace} describe workloads.kueue.x-k8s.io"
+        hint = f"see kubectl -n {shlex.quote(namespace)} describe workloads.kueue.x-k8s.io"
         text = "Kueue has not admitted it, and its Workload, which has the reason, is not available"
         return Cause(text=text, advice=f"{hint}; {needs}" if needs else hint)
 

@@ -1,6 +1,7 @@
 """Parses object names on the command line: ``claim/NAME``, ``claim NAME``, ``pod/NAMESPACE/NAME`` or a file."""
 
 import re
+import shlex
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
@@ -58,7 +59,8 @@ def check_subject(text: str) -> None:
     word, _, name = text.partition("/")
     kind = _kind(word)
     if kind == "Node":
-        raise Misused(f"{text!r} cannot be explained: for a node, use dragoman status {printable(name) or 'NODE'}")
+        command = shlex.join(["dragoman", "status", printable(name) or "NODE"])
+        raise Misused(f"{text!r} cannot be explained: for a node, use {command}")
     if kind is not None and kind not in _EXPLAINABLE:
         raise Misused(f"{text!r} cannot be explained: give a file, or one of the kinds {_listed(_EXPLAINABLE)}")
     if _key(text, "") is None:

@@ -5,6 +5,7 @@ be allowed to read it. The *store* has the objects that ``dragoman explain`` has
 """
 
 import re
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
 
 from dragoman_explain._input.kueue import suspended_jobs
@@ -97,7 +98,7 @@ def _reason(store: Store, key: Key) -> str:
 
 
 def _describe(key: Key) -> str:
-    return f"kubectl -n {key.namespace} describe {key.kind.lower()} {key.name} shows why"
+    return shlex.join(["kubectl", "-n", key.namespace, "describe", key.kind.lower(), key.name]) + " shows why"
 
 
 def by_pod(store: Store, keys: Sequence[Key]) -> dict[Key, Key]:

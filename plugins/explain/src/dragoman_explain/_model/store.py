@@ -4,6 +4,7 @@ It also records what could not be read, so that a hidden object is never reporte
 An object is *hidden* if the user may not read it. A *subject* is a pod, claim or template that the user asks about.
 """
 
+import shlex
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -139,7 +140,8 @@ class Store:
             case []:
                 return f"{key} does not exist{self.suggestion(key, also)}: give its namespace with -n, or a file"
             case [namespace]:
-                return f"{key} does not exist, but namespace {namespace} has one of that name: use -n {namespace}"
+                option = shlex.join(["-n", namespace])
+                return f"{key} does not exist, but namespace {namespace} has one of that name: use {option}"
             case several:
                 names = some(several, 5)
                 return f"{key} does not exist, but namespaces {names} have one of that name: choose with -n"

@@ -10,6 +10,7 @@ plugin has already added a cause with the same reason to the report.
 A problem that names no pod becomes only a note.
 """
 
+import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
@@ -137,7 +138,7 @@ def _add_events(findings: NodeFindings, events: dict[str, str], unattributed: se
             findings.notes.append(f"its node warned it: {message}")
     if others := sorted(unattributed):
         findings.notes.append(
-            f"its node reports {some(others)}, which may not concern it; see 'dragoman status {node}'"
+            f"its node reports {some(others)}, which may not concern it; see 'dragoman status {shlex.quote(node)}'"
         )
 
 

@@ -4,6 +4,7 @@ The kubelet stops the pod's containers, and then has each driver release the cla
 succeeds, the kubelet neither changes the pod's status nor writes an event, so only the agent's report shows the cause.
 """
 
+import shlex
 from dataclasses import replace
 
 from dragoman_explain._model.cluster_state import FINISHED, ClusterState
@@ -53,5 +54,10 @@ def _release_failures(report: Report, agent: AgentReport) -> list[Cause]:
     unshared = [claim for claim in report.claims if len(claim.status.reserved_for or ()) <= 1]
     if unshared and agent.has_expired:
         text = f"the agent, which must release its devices, has stopped reporting{agent.clock_caveat}"
-        return [Cause(text=text, advice=f"bring the agent or its node back; see 'dragoman status {report.bound_to}'")]
+        return [
+            Cause(
+                text=text,
+                advice=f"bring the agent or its node back; see 'dragoman status {shlex.quote(report.bound_to)}'",
+            )
+        ]
     return agent.failures_of(unshared)

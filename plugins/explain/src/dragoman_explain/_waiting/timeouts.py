@@ -6,6 +6,7 @@ A slow node shows only that the scheduler may time out. The pod's condition PodS
 """
 
 import re
+import shlex
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
@@ -57,7 +58,7 @@ def _with_cause(report: Report, text: str, slow: Sequence[NodeReport]) -> Report
 def _way_out(nodes: Sequence[str]) -> str:
     return (
         f"repair or free the devices of {node_names(nodes)}, or keep the pod away with a node affinity; "
-        f"kubectl cordon {nodes[0]} keeps all new pods away"
+        f"kubectl cordon {shlex.quote(nodes[0])} keeps all new pods away"
     )
 
 

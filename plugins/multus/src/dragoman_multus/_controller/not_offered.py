@@ -5,6 +5,7 @@ problem for each entry of the settings whose devices the node does not publish. 
 reports a problem for the network's entry, or it lacks the link that the definition names as its parent.
 """
 
+import shlex
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -88,7 +89,8 @@ def _missing(network: Network, key: str, nodes: Sequence[NodeCauses], names: Seq
     base, _, vlan = parent.rpartition(".")
     if vlan.isdecimal() and any(base in (node.links or ()) for node in nodes if base != "lo"):
         hint = f"there is only {base}"
-        advice = f"create the VLAN link on the nodes, as with: ip link add {parent} link {base} type vlan id {vlan}"
+        command = shlex.join(["ip", "link", "add", parent, "link", base, "type", "vlan", "id", vlan])
+        advice = f"create the VLAN link on the nodes, as with: {command}"
     else:
         hint = link_hint(parent, nodes)
 

@@ -6,6 +6,7 @@ A ``Cause`` is a problem with advice. ``NodeCauses`` is what one node's NodeRepo
 has a second class, its *tag class*, which selects a placeholder device on the nodes that have the label.
 """
 
+import shlex
 from collections.abc import Iterator, Sequence
 
 from dragoman_hookspecs import Cause, ExplainSubject
@@ -96,7 +97,7 @@ def _unexplained(network: Network, names: Sequence[str], reported: Sequence[Node
         text += f"; node {node.name} reports, about this network or another: {quoted}"
     return Cause(
         text=text,
-        advice=f"check that the node has it; dragoman status {names[0]} shows why a link is not offered",
+        advice=f"check that the node has it; dragoman status {shlex.quote(names[0])} shows why a link is not offered",
         nodes=names,
     )
 
@@ -108,7 +109,9 @@ def _without_resource(request: ExplainSubject, network: Network, names: Sequence
     attributes, _optional = resource_attributes(resource)
     if resource in offered or attributes["resourceName"] in offered:
         text = f"{start}, which {node_names(names)} {'do' if len(names) > 1 else 'does'} not offer"
-        return Cause(text=text, advice=f"dragoman status {names[0]} shows devices that are held back", nodes=names)
+        return Cause(
+            text=text, advice=f"dragoman status {shlex.quote(names[0])} shows devices that are held back", nodes=names
+        )
 
     close = similar_names(resource, sorted(offered), cutoff=0.4)
     return Cause(

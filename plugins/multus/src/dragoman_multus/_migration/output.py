@@ -6,6 +6,7 @@ for each other program that the move to Dragoman affects.
 """
 
 import json
+import shlex
 import shutil
 import textwrap
 from collections.abc import Iterator, Sequence
@@ -159,6 +160,6 @@ def _quota_section(rows: Sequence[Row], namespace: str | None) -> list[str]:
     quotas = [quota for row in rows for quota in row.replacements]
     if not quotas:
         return []
-    scope = f" -n {namespace}" if namespace else ""
+    scope = f" -n {shlex.quote(namespace)}" if namespace else ""
     command = f"dragoman multus convert --quotas{scope} | kubectl apply -f -"
     return [f"# The replacement quotas. To apply them:\n# {command}\n{_manifests(quotas, form=None)}"]

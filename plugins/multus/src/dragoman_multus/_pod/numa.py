@@ -5,6 +5,7 @@ resource of the numa plugin, which a container asks for in place of the VF's res
 """
 
 import re
+import shlex
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import ClassVar
@@ -70,7 +71,7 @@ def keep_alignment(spec: JsonObject, resources: Iterable[str], alignment: Alignm
             message = (
                 f"under a Topology Manager policy, the pod's {pinned} no longer come from the NUMA node of this "
                 "device; to keep that, list the resource in the chart value plugins.numa.resources, "
-                f"and convert files with --numa-aligned {resource}"
+                f"and convert files with --numa-aligned {shlex.quote(resource)}"
             )
             notes.append(NumaNotAligned(resource, message))
     return notes

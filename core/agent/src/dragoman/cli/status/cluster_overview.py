@@ -8,6 +8,7 @@ The controller's replicas elect a leader, which holds that Lease. The *active* a
 During an upgrade the node also has a *candidate*: a new agent that is waiting to take over.
 """
 
+import shlex
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -215,7 +216,7 @@ def _stopped_for_uninstall(node: _Node) -> ReportedProblem | None:
     pods = list(node.pods.values())
     if not pods or not all(pod.uninstalls for pod in pods):
         return None
-    options = f"--namespace {pods[0].metadata.namespace} --daemonset {pods[0].daemon_set_name}"
+    options = shlex.join(["--namespace", pods[0].metadata.namespace, "--daemonset", str(pods[0].daemon_set_name)])
     return ReportedProblem(
         reason="AgentDown",
         message="the agent was stopped for an uninstall",

@@ -5,6 +5,7 @@ A plugin registers a *status explainer*: a function that reads the cluster's obj
 """
 
 import functools
+import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -95,7 +96,8 @@ class StatusPlugins:
         if unread := [kind.plural for kind in reader.denied if kind not in denied]:
             note = f"the view of networks is incomplete: you may not list {', '.join(unread)}"
             if request.is_local:
-                note += f"; an agent's pod lacks this right, so run dragoman status {request.node} on your workstation"
+                command = f"dragoman status {shlex.quote(str(request.node))}"
+                note += f"; an agent's pod lacks this right, so run {command} on your workstation"
             notes.insert(0, note)
 
         return msgspec.structs.replace(

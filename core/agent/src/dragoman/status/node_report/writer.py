@@ -11,6 +11,7 @@ that serves the node is *active*. A new agent that is still waiting is a *candid
 """
 
 import asyncio
+import shlex
 from collections.abc import Sequence
 from typing import Final
 
@@ -250,7 +251,7 @@ class NodeStatusWriter:
         # A new failure to apply the NodeConfig also gets an event.
         if applied.status == "False" and applied not in old:
             subject = Subject(kind=NODE_CONFIG, namespace="", name=metadata.name, uid=metadata.uid)
-            message = f"{applied.message}; dragoman status {live.now.node} says what to do"
+            message = f"{applied.message}; dragoman status {shlex.quote(live.now.node)} says what to do"
             self._enqueue(Event(subject=subject, reason=applied.reason, message=message))
 
     def _not_applied(self) -> tuple[str, str]:

@@ -3,6 +3,7 @@
 import asyncio
 import json
 import os
+import shlex
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
@@ -136,7 +137,8 @@ class Requests:
 
         events = self._objects("events", name=None)
         reason = "; ".join(_view.why_waiting(pod, events)) or "its container does not run"
-        return f"{subject} is {_view.phase(pod)}: {reason}; see 'dragoman explain pod/{namespace}/{name}'"
+        command = shlex.join(["dragoman", "explain", f"pod/{namespace}/{name}"])
+        return f"{subject} is {_view.phase(pod)}: {reason}; see '{command}'"
 
     def _pod_errors(self, obj: JsonObject) -> Sequence[str]:
         """Return why a plugin would refuse the object's pods.

@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import functools
 import os
+import shlex
 import signal
 import sys
 from collections.abc import Callable
@@ -117,7 +118,7 @@ async def _run_processes(node: SandboxNode, admit: Callable[[JsonObject], JsonOb
     arguments = ["controller", "--listen", "off"]
     controller = await spawn(sys.executable, node.settings_file, arguments, node.folder / "controller.log", {})
     try:
-        click.echo(_WELCOME.format(folder=node.folder))
+        click.echo(_WELCOME.format(folder=shlex.quote(str(node.folder))))
         for status in await node.agent.ask("plugins"):
             if status["state"] not in _NORMAL_STATES:
                 click.echo(f"\nPlugin {status['name']} is {status['state']}: {status['reason']}")
