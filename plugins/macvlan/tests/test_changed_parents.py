@@ -146,6 +146,16 @@ def test_the_mtu_that_a_workload_has_set_is_reported_and_stays(node, own):
         assert ([problem.reason for problem in node.settle()], node.link.mtu) == (["MtuLowered"], own)
 
 
+def test_the_advised_command_works_in_a_shell_whatever_the_links_name(node):
+    node.start_pod(9000)
+    node.in_pod("link set net1 down")
+    node.in_pod("link set net1 name a;b$c up mtu 1400")
+    (problem,) = node.settle()
+    with node.pod.entered():
+        subprocess.run(["sh", "-c", problem.advice.split("`")[1]], check=True)
+    assert node.link.mtu == 9000
+
+
 def test_a_link_without_a_written_mtu_does_not_grow_beyond_its_first(node):
     node.start_pod()
     set_parent(1500, 9100)

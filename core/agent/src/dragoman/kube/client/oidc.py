@@ -29,7 +29,7 @@ def certificate_error(error: BaseException) -> str:
     cause: BaseException | None = error
     while cause and not isinstance(cause, ssl.SSLCertVerificationError):
         cause = cause.__cause__ or cause.__context__
-    if not cause:
+    if not isinstance(cause, ssl.SSLCertVerificationError):
         return ""
     advice = f"if it has an authority of its own, name that in the auth-provider's {_AUTHORITY}"
     return f"the OIDC issuer's certificate cannot be verified ({cause.verify_message}); {advice}"
