@@ -162,6 +162,8 @@ class NetworkLink:
     """The node's link that the device's traffic takes. Empty if ``dragoman config check`` cannot tell."""
     vlan: int = 0
     """0 if untagged."""
+    is_local: bool = False
+    """Whether the parent is known to lead to no other machine, as a bridge without an uplink."""
     device_class: str = ""
     """The DeviceClass of its request."""
     address_from: Mapping[str, str] = field(default_factory=dict)

@@ -6,6 +6,7 @@ from dragoman_addresses._static import clashes
 from dragoman_addresses.controller.status import links_status
 from dragoman_addresses.spec import read_pool
 from dragoman_hookspecs import CheckAddresses, NetworkLink
+from dragoman_kit import generated
 from tests.objects.addresses import address_pool
 
 RANGE = {"cidr": "192.0.2.0/24", "gateway": "192.0.2.1", "start": "192.0.2.100", "exclude": ["192.0.2.200"]}
@@ -64,3 +65,27 @@ def test_a_pool_without_pods_keeps_its_links():
     before = {"status": links_status({}, [("eth1", 7)])}
     assert links_status(before, []) == {"links": [{"parent": "eth1", "vlan": 7}]}
     assert links_status(before, [("eth2", 0)]) == {"links": [{"parent": "eth2", "vlan": 0}]}
+
+
+@pytest.mark.parametrize(
+    ("declared", "wire", "expected"),
+    [
+        (("eth1", 0), ("eth1", 0), True),
+        (("eth1", 7), ("eth1", 7), True),
+        (("eth1", 7), ("eth1", 0), False),
+        (("eth2", 0), ("eth1", 0), False),
+        (("nowhere", 0), ("eth1", 0), False),
+        (("nowhere", 7), ("eth1", 7), False),
+        (("", 0), ("eth1", 0), False),
+        (("", 7), ("eth1", 7), True),
+    ],
+)
+def test_a_generated_pool_without_pods_counts_only_on_the_link_of_its_network(declared, wire, expected):
+    body = generated.annotated(address_pool("lan", RANGE), generated.ORIGIN_ANNOTATION, "network other/lan")
+    assert is_refused([read_pool(generated.with_link(body, *declared))], wire=wire) == expected
+
+
+@pytest.mark.parametrize(("seen_on", "expected"), [([], False), ([("ens3", 0)], False), ([("br0", 0)], True)])
+def test_a_bridge_without_an_uplink_has_only_the_pools_that_are_used_on_it(seen_on, expected):
+    request = CheckAddresses(addresses=["192.0.2.150/24"], link=NetworkLink(parent="br0", is_local=True))
+    assert any(clashes(request, [pool("lan", *seen_on)], node_has_link=lambda _: False)) == expected

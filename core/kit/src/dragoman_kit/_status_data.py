@@ -21,6 +21,7 @@ class _Part(msgspec.Struct, frozen=True, rename="camel"):
 class _Attribute(_Part, frozen=True):
     string: str = ""
     number: int = msgspec.field(default=0, name="int")
+    flag: bool | None = msgspec.field(default=None, name="bool")
 
 
 class _Advertised(_Part, frozen=True):
@@ -136,6 +137,11 @@ class StatusData(_Part, frozen=True, kw_only=True):
     def uplink(self) -> str:
         """The node's link that its traffic takes, or ""."""
         return self.parent or next(iter(self.depends_on), "") or self.host_link or ""
+
+    @property
+    def is_local(self) -> bool:
+        """Whether its traffic stays on the node, as on a bridge without an uplink."""
+        return self.advertised.attributes.get("hasUplink", _Attribute()).flag is False
 
     def attribute(self, name: str) -> str:
         """Return a string attribute as it was published when the device was prepared, or ""."""

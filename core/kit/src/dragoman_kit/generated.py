@@ -17,8 +17,10 @@ __all__ = [
     "COLLECTIONS",
     "DIGEST_ANNOTATION",
     "DRA_VERSION",
+    "LINK_ANNOTATION",
     "ORIGIN_ANNOTATION",
     "PRECEDENCE_ANNOTATION",
+    "RETIRED_ANNOTATION",
     "address_pool",
     "annotated",
     "annotation",
@@ -26,8 +28,10 @@ __all__ = [
     "device_class",
     "is_as_generated",
     "label",
+    "link_of",
     "selectors",
     "with_digest",
+    "with_link",
 ]
 
 API_VERSION: Final = "dragoman.dev/v1alpha1"
@@ -44,6 +48,10 @@ ORIGIN_ANNOTATION: Final = "dragoman.dev/origin"
 """On a fragment or pool: the text that messages show instead of its generated name, such as ``network lan``."""
 PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
 """On a fragment: a text that begins with a timestamp. Nodes rank fragments by it, in place of their creation times."""
+RETIRED_ANNOTATION: Final = "dragoman.dev/retired"
+"""On a pool: ``true`` if its network no longer has it, so that it is only kept for the claims that use it."""
+LINK_ANNOTATION: Final = "dragoman.dev/link"
+"""On a pool: its network's parent and VLAN, such as ``eth1/0``. The parent is empty if only the nodes know it."""
 
 
 def label(*parts: str, shown: int = 2) -> str:
@@ -62,6 +70,17 @@ def config_fragment(name: str, settings: JsonObject, node_selector: JsonObject |
 def address_pool(name: str, spec: JsonObject) -> JsonObject:
     """Return an AddressPool."""
     return {"apiVersion": API_VERSION, "kind": "AddressPool", "metadata": {"name": name}, "spec": spec}
+
+
+def with_link(pool: JsonObject, parent: str, vlan: int) -> JsonObject:
+    """Return a copy of a pool that names the link of its pods. VLAN 0 is the untagged network."""
+    return annotated(pool, LINK_ANNOTATION, f"{parent}/{vlan}")
+
+
+def link_of(pool: JsonObject) -> tuple[str, int] | None:
+    """Return the parent and the VLAN that ``with_link`` has stored, or None."""
+    named = re.fullmatch(r"(.*)/([0-9]{1,4})", annotation(pool, LINK_ANNOTATION))
+    return (named[1], int(named[2])) if named else None
 
 
 def device_class(name: str, spec: JsonObject) -> JsonObject:

@@ -9,10 +9,16 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
-__all__ = ["NUMBER", "may_become", "resolve", "series"]
+__all__ = ["NUMBER", "may_become", "resolve", "series", "split_vlan_link"]
 
 NUMBER = "{n}"
 """In a name: the lowest number from 1 that gives a name which the pod does not have yet."""
+
+
+def split_vlan_link(link: str) -> tuple[str, int]:
+    """Return the trunk and the VLAN that a name such as ``bond0.100`` stands for, or else the name and 0."""
+    named = re.fullmatch(r"([^:]+)\.([1-9][0-9]{0,3})", link)  # a PCI address has colons
+    return (named[1], int(named[2])) if named else (link, 0)
 
 
 def series(name: str, count: int) -> list[str]:

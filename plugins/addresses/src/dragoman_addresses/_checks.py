@@ -88,12 +88,12 @@ class _GivenPools:
 
         own, wires = request.link, _static.known_wires(pool, request.others)
         users = [link for link in request.others if link.address_from.get("pool") == pool.name]
-        if own.parent and wires:
+        if own.parent and (wires or _static.is_declared_on(pool, own)):
             return True
         if any((user.device_class, user.vlan) == (own.device_class, own.vlan) for user in users):
             return True
-        # A pool that never had a pod counts on every wire.
-        return pool.name in self._stored and not (wires or users)
+        # A hand-written pool that never had a pod counts on every wire.
+        return pool.name in self._stored and not (wires or users or pool.origin)
 
     def preview(self, name: str, namespace: str) -> list[AssignedAddresses]:
         """Return what a claim could get from each version of a pool: the first address of each of its ranges."""

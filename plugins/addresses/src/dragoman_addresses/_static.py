@@ -1,9 +1,12 @@
 """Decides whether a claim's static address belongs to an AddressPool, for nodes and for ``dragoman config check``.
 
 It does if the pool can assign it or has it as a gateway, and nothing shows that the claim's link leads to another wire.
-A pool names no link. Its wire is known only from the links of its pods: those in its status, and those that the caller
-knows. So if the pool ``lan`` has had pods on eth1 alone, a claim may have one of its addresses on eth2 or on VLAN 7 of
-eth1, but not on eth1. If ``lan`` never had a pod, a claim may have them nowhere.
+A pool's wire is known from the links of its pods: those in its status, and those that the caller knows. So if the pool
+``lan`` has had pods on eth1 alone, a claim may have one of its addresses on eth2 or on VLAN 7 of eth1, but not on eth1.
+
+Until ``lan`` has a pod, it counts on the link that its Network or definition names, and nowhere else: whoever may write
+a definition must not stop the pods of other wires. A hand-written pool names no link, and counts on all that leave the
+node.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -51,9 +54,13 @@ def _is_elsewhere(
     # The default network may stand for many wires, so only a name ties pools together.
     on_network = [other for other in pools if other is pool or (pool.network and other.network == pool.network)]
     wires = {wire for other in on_network for wire in known_wires(other, request.others)}
-    if (own.parent, own.vlan) in wires:
+    if (own.parent, own.vlan) in wires or any(is_declared_on(other, own) for other in on_network):
         return False
+    if own.is_local:
+        return True
     if not wires:
+        if pool.origin:
+            return True
         # One wire has a subnet only once, so another network with this subnet on the link rules the pool out.
         rivals = (other for other in pools if other.network != pool.network and _has_subnet_of(other, address))
         return any((own.parent, own.vlan) in known_wires(rival, request.others) for rival in rivals)
@@ -63,6 +70,12 @@ def _is_elsewhere(
     if any(parent in local_parents or node_has_link(parent) for parent, _ in wires):
         return True
     return bool(own.vlan) and all(vlan not in (0, own.vlan) for _, vlan in wires)
+
+
+def is_declared_on(pool: Pool, link: NetworkLink) -> bool:
+    """Return whether the pool's Network or definition names this link, or its VLAN without a parent."""
+    same_vlan = ("", link.vlan) if link.vlan else (link.parent, 0)
+    return pool.declared_link in ((link.parent, link.vlan), same_vlan)
 
 
 def known_wires(pool: Pool, links: Sequence[NetworkLink]) -> set[tuple[str, int]]:

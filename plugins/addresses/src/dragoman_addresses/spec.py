@@ -57,6 +57,8 @@ class Pool:
     """The addresses that the controller has found in use although they do not come from a pool on this network."""
     links: frozenset[tuple[str, int]] = frozenset()
     """The parents and VLANs on which the controller has last seen its pods."""
+    declared_link: tuple[str, int] | None = None
+    """For a generated pool, the parent and VLAN that its ``origin`` names. The parent is empty if it names none."""
     renamed: bool = False
     """Whether ``network`` was edited, and the controller has not yet reserved what was assigned before."""
     origin: str = ""
@@ -208,11 +210,17 @@ def read_pool(body: JsonObject) -> Pool:
     was_accepted = bool(status.get("size"))
     renamed = was_accepted and status.get("network", "") != (body["spec"].get("network") or "")
 
-    annotations = object_at(body, "metadata", "annotations")
-    origin, retired = str(annotations.get("dragoman.dev/origin", "")), annotations.get("dragoman.dev/retired") == "true"
-    links = frozenset((link["parent"], link.get("vlan", 0)) for link in objects_at(status, "links"))
-    pool = replace(pool, of_network=True) if NETWORK_ANNOTATION in annotations else pool
-    return replace(pool, low=low, reserved=reserved, links=links, renamed=renamed, origin=origin, retired=retired)
+    return replace(
+        pool,
+        low=low,
+        reserved=reserved,
+        links=frozenset((link["parent"], link.get("vlan", 0)) for link in objects_at(status, "links")),
+        declared_link=generated.link_of(body),
+        renamed=renamed,
+        origin=generated.annotation(body, generated.ORIGIN_ANNOTATION),
+        of_network=NETWORK_ANNOTATION in object_at(body, "metadata", "annotations"),
+        retired=generated.annotation(body, generated.RETIRED_ANNOTATION) == "true",
+    )
 
 
 def _numbers(addresses: Iterable[str], network: str) -> tuple[int, ...]:

@@ -7,14 +7,11 @@ again after a reboot, so those stay until no claim needs them. For the same reas
 import time
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from http import HTTPStatus
-from typing import Final, Protocol
+from typing import Protocol
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
 from dragoman_kit.controllers._kept_fragments import KeptFragments
-from dragoman_kit.generated import COLLECTIONS, annotated, annotation, with_digest
-
-_RETIRED: Final = "dragoman.dev/retired"
-"""On an outdated pool: tells the address controller that another pool may have taken over its range."""
+from dragoman_kit.generated import COLLECTIONS, RETIRED_ANNOTATION, annotated, annotation, with_digest
 
 type _Objects = Mapping[tuple[str, str], JsonObject]
 """By kind and name."""
@@ -104,8 +101,10 @@ class GeneratedObjects[K: Hashable]:
             if kind == "DeviceClass":
                 self._cluster.delete(path, uid=uid)
                 self._class_replaced(body, None)
-            elif kind == "AddressPool" and not annotation(body, _RETIRED):
-                self._cluster.update(path, annotated(body, _RETIRED, "true"))  # its event causes the next pass
+            elif kind == "AddressPool" and not annotation(body, RETIRED_ANNOTATION):
+                self._cluster.update(
+                    path, annotated(body, RETIRED_ANNOTATION, "true")
+                )  # its event causes the next pass
             elif not annotation(body, self._kept_annotation) and grace_left > 0:
                 waits.append(grace_left)
             else:
@@ -141,7 +140,9 @@ class GeneratedObjects[K: Hashable]:
                 raise NameTaken(body["kind"], stored)
 
         # The object is wanted, so it loses any mark of being outdated. Labels and annotations of others are kept.
-        repaired = annotated(annotated(stored, self._kept_annotation, ""), _RETIRED, "") | {"spec": body["spec"]}
+        repaired = annotated(annotated(stored, self._kept_annotation, ""), RETIRED_ANNOTATION, "") | {
+            "spec": body["spec"]
+        }
         for part in ("labels", "annotations"):
             repaired["metadata"][part] = (repaired["metadata"].get(part) or {}) | metadata[part]
         if repaired != stored:

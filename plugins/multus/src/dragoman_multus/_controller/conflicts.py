@@ -13,11 +13,11 @@ from typing import ClassVar, Final, NamedTuple
 
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.generated import PRECEDENCE_ANNOTATION
+from dragoman_kit.link_names import split_vlan_link
 from dragoman_kit.wording import some
 from dragoman_multus._definition import address_spans, addressing
 from dragoman_multus._definition.address_spans import Span, overlap
 from dragoman_multus._definition.main_plugins import parent_use
-from dragoman_multus._definition.names import split_vlan_link
 from dragoman_multus._definition.network import Network, NetworkName
 
 _NOT_CREATED: Final = "~"

@@ -13,6 +13,7 @@ from ipaddress import ip_network
 from typing import Final, NamedTuple, get_args
 
 from dragoman_hookspecs import values
+from dragoman_kit.link_names import split_vlan_link
 from dragoman_kit.wording import some
 from dragoman_multus._controller.rule_advice import how_to_allow
 from dragoman_multus._controller.settings import ALL, MultusSettings, NamespaceRule, Privilege
@@ -20,7 +21,6 @@ from dragoman_multus._definition import address_spans, node_access
 from dragoman_multus._definition.address_spans import Span, span, without
 from dragoman_multus._definition.generated import class_parameters
 from dragoman_multus._definition.main_plugins import UNTAGGED
-from dragoman_multus._definition.names import split_vlan_link
 from dragoman_multus._definition.network import Link, Network
 
 _ALL_IPV4: Final = span(ip_network("0.0.0.0/0"))

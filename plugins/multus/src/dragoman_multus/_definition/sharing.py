@@ -18,9 +18,9 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_hookspecs.values import VLANS
 from dragoman_kit import entries
+from dragoman_kit.link_names import split_vlan_link
 from dragoman_multus._definition import generated, node_access
 from dragoman_multus._definition.main_plugins import offered, parent_use
-from dragoman_multus._definition.names import split_vlan_link
 from dragoman_multus._definition.network import Network
 
 type Trunks = Mapping[str, Sequence[int | str]]

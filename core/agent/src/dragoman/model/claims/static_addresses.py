@@ -41,11 +41,13 @@ def device_link(manager: str, device: Device, merged: JsonObject, device_class: 
 
 def status_of(manager: str, attributes: Mapping[str, object], host_link: str | None = None) -> StatusData:
     """Return the part of a device's status from which the controller, too, reads where it is connected."""
-    advertised = {
+    advertised: JsonObject = {
         name: {"int": value} if isinstance(value, int) else {"string": str(value)}
         for name in WIRE_ATTRIBUTES
         if (value := attributes.get(name))
     }
+    if attributes.get("hasUplink") is False:
+        advertised["hasUplink"] = {"bool": False}
     data = {"manager": manager, "hostLink": host_link, "advertised": {"attributes": advertised}}
     return StatusData.decode({"apiVersion": StatusData.VERSION, **data}) or StatusData()
 
@@ -54,5 +56,9 @@ def link_of(status: StatusData, merged: JsonObject, device_class: str) -> Networ
     """Return where the device with this status and these parameters is connected."""
     parent, vlan = status.wire(merged)
     return NetworkLink(
-        parent=parent, vlan=vlan, device_class=device_class, address_from=object_at(merged, "addressFrom")
+        parent=parent,
+        vlan=vlan,
+        is_local=status.is_local,
+        device_class=device_class,
+        address_from=object_at(merged, "addressFrom"),
     )
