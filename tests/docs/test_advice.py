@@ -33,12 +33,13 @@ NO_WARNINGS = {
     "events of the type Normal": "AddressesProbed DeviceRecovered NetworkAttached NetworkReady ProblemResolved",
     "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool NotYetStable "
     "KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
-    "a Network's condition, shown as NetworkNotReady": "FeatureGateOff MtuTooLarge NotOffered",
+    "a Network's condition, shown as NetworkNotReady": "AddressesRefused FeatureGateOff MtuTooLarge NameTaken "
+    "NotOffered",
     "steps of the chain": "NotConfigured NotFound NotInstalled NotLoaded NotPublished SettingsRejected",
     "only in conditions": "Applied AttachFailed FewUnclaimed Healthy LinkLost Low NodeProblems NotAttached Ready "
     "Stalled",
-    "not reasons": "AddressPool AreYouThere DeviceClass InfiniBand NetworkAttachmentDefinition NoExecute NoSchedule "
-    "PeerSet Pod ResourceClaim Warning",
+    "not reasons": "AddressPool AreYouThere ConfigFragment DeviceClass InfiniBand NetworkAttachmentDefinition "
+    "NoExecute NoSchedule PeerSet Pod ResourceClaim Warning",
 }
 OTHER_WARNINGS = {
     "problems whose reason is a variable": "AllocationChanged NoController NoNodes NodeDown NotActive PluginDegraded "

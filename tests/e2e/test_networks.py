@@ -135,6 +135,42 @@ def test_an_edit_applies_to_new_pods_and_a_deletion_takes_nothing_from_running_o
 
 
 @pytest.mark.variation
+def test_a_waiting_pod_gets_a_further_range_with_its_gateway_but_no_subnet_of_another_link(node):
+    full = LAN | {"ranges": ["203.0.113.0/30"], "gateways": ["203.0.113.1"], "routes": [{"destination": "default"}]}
+
+    def wait_in_full_pool(name):
+        node.apply(pod(name, "lan"))
+        node.until(
+            lambda: any(each["spec"].get("nodeName") for each in node.items("pods") if each["metadata"]["name"] == name)
+        )
+
+    node.apply(network("lan", **full), pod("first", "lan"))
+    node.until(lambda: node.phases() == ["Running"])
+    wait_in_full_pool("second")
+    further = {"ranges": ["203.0.113.0/30", "203.0.113.4/30"], "gateways": ["203.0.113.1", "203.0.113.5"]}
+    node.apply(network("lan", **full | further))
+    node.until(lambda: node.phases() == ["Running"] * 2)
+    assert ip(node, "second", "route", "get", "198.18.0.1")[0]["gateway"] == "203.0.113.5"
+
+    wait_in_full_pool("third")
+    node.apply(network("lan", **LAN | {"parent": "uplink1", "ranges": ["198.51.100.0/24"]}))
+    node.until(lambda: "recreate the pod" in node.run("get", "pods"))
+    assert sorted(node.phases()) == ["Pending", "Running", "Running"]
+
+
+@pytest.mark.variation
+def test_a_renamed_network_serves_beside_the_pods_of_the_old_one(node):
+    two_addresses = LAN | {"ranges": ["203.0.113.0/30"]}
+    node.apply(network("lan", **two_addresses), pod("old", "lan"))
+    node.until(lambda: node.phases() == ["Running"])
+
+    node.apply(network("office", **two_addresses), pod("new", "office"))
+    node.run("delete", "network", "lan")
+    node.until(lambda: node.phases() == ["Running"] * 2)
+    assert {*addresses(node, "old", "lan"), *addresses(node, "new", "office")} == {"203.0.113.1", "203.0.113.2"}
+
+
+@pytest.mark.variation
 def test_a_stable_address_outlives_its_network(node):
     claim = {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceClaim", "metadata": {"name": "db"}}
     claim["spec"] = samples.template("db", "lan", {})["spec"]["spec"]

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 
 from dragoman_hookspecs._cluster import Cluster
 from dragoman_hookspecs._markers import hook_of
-from dragoman_hookspecs.allocations import AddressLease, Allocation, AssignedAddresses, Netns
+from dragoman_hookspecs.allocations import AddressLease, Allocation, AssignedAddresses, JsonObject, Netns
 from dragoman_hookspecs.descriptors import AddressProvider
 
 # --- Hooks ------------------------------------------------------------------------------------------------------------
@@ -145,6 +145,8 @@ class AssignAddresses:
     was_prepared: bool = False
     """Whether the claim was prepared before, and the node has lost its record. A rule that is newer than the claim must
     not keep its pod from starting again."""
+    class_parameters: Sequence[JsonObject] = ()
+    """The parameters in each ``config`` item of the class, as they were written when the claim was allocated."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -309,6 +309,8 @@ class AssignedAddresses:
     parameter ``mac`` is not set."""
     shared: bool = False
     """Whether another link has the same addresses on purpose. This link then neither probes nor announces them."""
+    replaces_routes: bool = False
+    """Whether the parameter ``routes`` is outdated, so that the link gets only these ``routes``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -42,5 +42,8 @@ class RunController:
     """``ready(function)`` does the same for ``/readyz``. The function returns why the controller is not ready, or ""
     once it is. A controller that registers none is ready as soon as it runs."""
     check_settings: Callable[[JsonObject], Sequence[Fault]] = lambda _: ()
-    """``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig or
-    ClusterConfig."""
+    """``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig,
+    ClusterConfig or ConfigFragment."""
+    check_class: Callable[[str, JsonObject], Sequence[Fault]] = lambda _key, _parameters: ()
+    """``check_class(key, parameters)`` returns the errors in the parameters of a DeviceClass for the devices of the
+    manager with this settings key. It returns none if that manager is not installed."""

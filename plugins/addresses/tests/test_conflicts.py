@@ -5,7 +5,7 @@ import pytest
 from dragoman_addresses.controller._conflicts import Conflicts, problems
 from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
-from dragoman_addresses.spec import read_pool, read_pools
+from dragoman_addresses.spec import Pool, RefusedPool, read_pool, read_pools
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset
@@ -260,13 +260,12 @@ def test_only_the_pods_of_one_guest_may_share_a_reservation(kind, second, count)
     assert len(list(conflicts(*claims).duplicates())) == count
 
 
-def test_a_pool_that_overlaps_a_deleted_network_waits_for_its_pods():
+@pytest.mark.parametrize(("origin", "expected"), [({NETWORK_ANNOTATION: "first"}, Pool), ({}, RefusedPool)])
+def test_the_range_of_a_deleted_network_is_free_at_once_unlike_that_of_a_definition(origin, expected):
     old, new = address_pool("first", "192.0.2.0/24"), address_pool("second", "192.0.2.0/24")
-    old["metadata"]["annotations"] = {NETWORK_ANNOTATION: "first", "dragoman.dev/retired": "true"}
+    old["metadata"]["annotations"] = origin | {"dragoman.dev/retired": "true"}
 
-    assert read_pools([old, new])["second"].message == (
-        "it overlaps a former range of network first at 192.0.2.1; that is free once the pods that use it have ended"
-    )
+    assert [type(pool) for pool in read_pools([old, new]).values()] == [Pool, expected]
 
 
 @pytest.mark.parametrize(

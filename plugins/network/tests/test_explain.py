@@ -69,12 +69,19 @@ def test_a_user_who_may_not_list_networks_is_not_told_that_there_is_none():
         ("NotOffered", True, [], Cause),
         ("NotOffered", True, [ALLOCATED], Fact),
         ("AddressesRefused", True, [], Fact),  # the scheduler does not look at addresses
-        ("AddressesRefused", True, [ALLOCATED], Cause),
+        ("AddressesRefused", True, [ALLOCATED], Fact),  # the last valid version serves
+        ("AddressesRefused", False, [], Cause),
     ],
 )
 def test_a_network_that_is_not_ready_is_the_cause_only_where_it_stops_the_pod(reason, has_class, claims, expected):
     records = explained(network(reason, has_class=has_class), container(), claims=claims)
     assert [type(record) for record in records if "is not ready: the cause" in record.text] == [expected]
+
+
+def test_refused_ranges_in_force_are_the_cause_for_a_placed_pod():
+    objects = network("AddressesRefused", ranges=["192.0.2.0/24"])
+    objects[1]["status"] = {"conditions": [{"type": "Ready", "status": "False", "reason": "Overlap"}]}
+    assert causes(explained(objects, container(), claims=[ALLOCATED])) == ["network lan is not ready: the cause"]
 
 
 def test_a_network_without_status_or_class_points_to_the_controller():

@@ -1,6 +1,7 @@
 import pytest
 
 from dragoman_hookspecs import InvalidConfig
+from dragoman_kit import generated
 from dragoman_kit.networks import DefinitionEntry
 from dragoman_network.translate import translate
 
@@ -36,10 +37,48 @@ def test_five_facts_yield_a_pool_a_fragment_and_a_locked_class_that_name_their_n
     }
     for each in made.values():
         assert each["metadata"]["labels"] == {"network.dragoman.dev/driver": DRIVER}
-        assert each["metadata"]["annotations"] == {
-            "network.dragoman.dev/network": "lan",
-            "dragoman.dev/origin": "network lan",
-        }
+        origin = {"network.dragoman.dev/network": "lan", "dragoman.dev/origin": "network lan"}
+        assert each["metadata"]["annotations"].items() > origin.items()
+
+
+@pytest.mark.parametrize(
+    ("spec", "link"),
+    [
+        ({"vlan": 7}, ("eth1", 7)),
+        ({"parent": "bond0.100"}, ("bond0", 100)),
+        ({"type": "bridge", "parent": "br0.100"}, ("br0.100", 0)),
+        ({"parent": "", "selectors": [{"defaultRoute": True}]}, ("", 0)),
+    ],
+)
+def test_the_pool_names_the_link_as_the_nodes_report_it(spec, link):
+    assert generated.link_of(objects(LAN | spec)["AddressPool"]) == link
+
+
+def subnets(count):
+    return [f"10.{index // 256}.{index % 256}.0/24" for index in range(count)]
+
+
+@pytest.mark.parametrize(
+    ("spec", "error"),
+    [
+        ({"ranges": subnets(4000)}, "spec.ranges: can have at most 64 items, not 4000"),
+        (
+            {"ranges": ["10.0.0.0/16"], "exclude": [*subnets(256), "10.0.0.1"]},
+            "spec.exclude: can have at most 256 items in 10.0.0.0/16, not 257",
+        ),
+        ({"routes": [{"destination": each} for each in subnets(300)]}, "spec.routes: can have at most 256 items"),
+        (
+            {"ranges": ["192.0.2.0/25", "192.0.2.128/25"], "routes": [{"destination": each} for each in subnets(33)]},
+            "spec.routes: can have at most 32 items if",
+        ),
+        ({"namespaces": [f"{index:060}" for index in range(400)]}, "spec.namespaces: is too long"),
+        ({"addressPool": {"network": "Not a label"}}, "spec.addressPool.network: "),
+        ({"addressPool": {"whereabouts": None}}, "spec.addressPool.whereabouts: "),
+    ],
+)
+def test_what_a_pool_or_a_class_cannot_hold_is_refused_by_its_field(spec, error):
+    with pytest.raises(InvalidConfig, match=error):
+        objects(LAN | spec)
 
 
 def test_the_devices_serve_only_the_classes_of_their_networks():
@@ -57,15 +96,6 @@ def test_networks_share_the_vfs_of_a_pf_unless_their_nodes_differ():
     assert (needs["pfs"], needs["vfCount"], needs["mtu"]) == (blue["pfs"], 8, 9000)
     (elsewhere,) = entries(VFS | {"nodeSelector": {"matchLabels": {"rack": "a"}}})
     assert elsewhere["name"] != red["name"]
-
-
-def test_an_edited_network_of_vfs_comes_before_its_old_fragment_and_after_older_networks():
-    def precedence(created, generation):
-        fragment = objects(VFS, creationTimestamp=created, generation=generation)["ConfigFragment"]
-        return fragment["metadata"]["annotations"]["dragoman.dev/precedence"]
-
-    older, newer = "2027-01-01T00:00:00Z", "2027-01-01T00:00:01Z"
-    assert precedence(older, 1) < precedence(newer, 10) < precedence(newer, 9)
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 import asyncio
 
 from dragoman.controller.leader_election import Lease
+from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK
 from tests.faults.fault import fault
 from tests.faults.own_pods import run_in_pod
@@ -309,6 +310,15 @@ async def no_node_has_the_parent_of_a_network(node):
     node.api.create(config("Network", "lan", {"type": "macvlan", "parent": "eht1"}))
     yield
     node.api.delete("networks", "lan")
+
+
+@fault("NetworkLabelLost", naming=["DeviceClass lan", "kubectl label"], instead=ONLY_IN_CLUSTER_STATUS)
+async def the_class_of_a_deleted_network_has_lost_its_label(node):
+    left_over = objects.device_class("lan", "false")
+    left_over["metadata"]["annotations"] = {"network.dragoman.dev/network": "lan"}
+    node.api.create(left_over)
+    yield
+    node.api.delete("deviceclasses", "lan")
 
 
 @fault("FragmentNotOffered", naming=["ConfigFragment lan needs link eht1"], instead=ONLY_IN_CLUSTER_STATUS)

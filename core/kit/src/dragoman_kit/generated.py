@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.json_access import object_at, objects_at
 
 __all__ = [
     "API_VERSION",
@@ -26,6 +27,7 @@ __all__ = [
     "annotation",
     "config_fragment",
     "device_class",
+    "fragment_entries",
     "is_as_generated",
     "label",
     "link_of",
@@ -65,6 +67,15 @@ def config_fragment(name: str, settings: JsonObject, node_selector: JsonObject |
     """Return a ConfigFragment for the nodes that a label selector matches, or for all nodes."""
     spec = ({"nodeSelector": node_selector} if node_selector else {}) | {"spec": settings}
     return {"apiVersion": API_VERSION, "kind": "ConfigFragment", "metadata": {"name": name}, "spec": spec}
+
+
+def fragment_entries(fragment: JsonObject) -> dict[str, list[JsonObject]]:
+    """Return the entries of a ConfigFragment, by the settings key of their manager."""
+    sections = object_at(fragment, "spec", "spec", "deviceManagerConfigs")
+    return {
+        manager: [item for key in object_at(sections, manager) for item in objects_at(sections, manager, key)]
+        for manager in sections
+    }
 
 
 def address_pool(name: str, spec: JsonObject) -> JsonObject:

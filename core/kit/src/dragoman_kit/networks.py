@@ -16,6 +16,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import text_at
 
 __all__ = [
+    "NAMESPACES_ANNOTATION",
     "NETWORK_ANNOTATION",
     "NETWORK_ENTRY",
     "NUMA_TOKEN_PREFIX",
@@ -36,6 +37,10 @@ _GENERATED: Final = "multus."
 """Begins the name of each DeviceClass and ConfigFragment that is generated from a definition."""
 NETWORK_ANNOTATION: Final = "network.dragoman.dev/network"
 """On a class, pool or fragment that is generated from a Network: that Network's name."""
+NAMESPACES_ANNOTATION: Final = "network.dragoman.dev/namespaces"
+"""On a Network's fragment: the only namespaces that may still use it, separated by commas. A lone comma means none.
+
+The controller sets it if it can remove a namespace neither from the class nor from the pool."""
 NETWORK_ENTRY: Final = re.compile("network-.+-[0-9a-f]{10}")
 """Matches the whole attribute ``entry`` of Networks' devices. The chart's classes avoid them by the same pattern."""
 _NETWORK_FRAGMENT: Final = re.compile(r"network\.([-a-z0-9]+)\.[0-9a-f]{10}")

@@ -1,6 +1,7 @@
 """Predicts for ``dragoman config diff`` which AddressPools a change would refuse, and which addresses it would take."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import Consequence, PreviewChange
@@ -19,11 +20,20 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     # A generated pool is named by what the user wrote.
     origins = {body["metadata"]["name"]: annotation(body, ORIGIN_ANNOTATION) for body in bodies_after}
 
+    # The controller of Networks stores no ranges that overlap those in force, so a changed Network counts as newest.
+    before = {stored.name: stored.pool for stored in stored_before}
+    edited = {stored.name for stored in stored_after if stored.of_network and stored.pool != before.get(stored.name)}
+    ranked = [replace(stored, age=("~", True)) if stored.name in edited else stored for stored in stored_after]
+
     compared_before = compare_pools(stored_before)
-    for name, pool in compare_pools(stored_after).items():
+    for name, pool in compare_pools(ranked).items():
         if isinstance(pool, RefusedPool) and pool != compared_before.get(name):
             title = origins[name] or f"AddressPool {name}"
-            yield Consequence(text=f"new pods of {title} could not start: {pool.message}")
+            in_force = compared_before.get(name)
+            if name in edited and isinstance(in_force, Pool) and not in_force.retired:
+                yield Consequence(text=f"the edit of {title} would be refused: {pool.message}")
+            else:
+                yield Consequence(text=f"new pods of {title} could not start: {pool.message}")
 
     after = {stored.name: stored.pool for stored in stored_after}
     for stored in stored_before:
@@ -31,7 +41,18 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
             yield Consequence(text=f"{stored.pool.title} {loss}")
 
 
-def _deletion(old: Pool) -> str:
+def _have_common_addresses(one: Pool, other: Pool) -> bool:
+    return any(usable & other.usable.get(family, IpSet()) for family, usable in one.usable.items())
+
+
+def _deletion(old: Pool, others: Iterable[Pool | RefusedPool]) -> str:
+    generated = (other for other in others if isinstance(other, Pool) and other.origin)
+    heir = next((other for other in generated if _have_common_addresses(old, other)), None)
+    if old.stable and old.of_network and heir:
+        return (
+            f"is deleted; its stable addresses belong to that name, so the pods of {heir.origin} get others, and the "
+            "old ones stay reserved until you delete their AddressReservations"
+        )
     if old.origin:  # its controller keeps it for the running pods, and says what becomes of new ones
         return "is deleted; its stable addresses are lost unless a network of this name returns" if old.stable else ""
     stable = "; their stable addresses are lost unless a pool of this name returns" if old.stable else ""
@@ -42,7 +63,7 @@ def _loss(old: Pool, after: Mapping[str, Pool | RefusedPool]) -> str:
     """Return what the pods of a pool would lose, as the rest of a sentence about the pool, or ""."""
     new = after.get(old.name)
     if new is None:
-        return _deletion(old)
+        return _deletion(old, after.values())
     if isinstance(new, RefusedPool):
         return ""
 

@@ -56,11 +56,9 @@ def _is_elsewhere(
     wires = {wire for other in on_network for wire in known_wires(other, request.others)}
     if (own.parent, own.vlan) in wires or any(is_declared_on(other, own) for other in on_network):
         return False
-    if own.is_local:
+    if own.is_local or (pool.origin and not wires):
         return True
     if not wires:
-        if pool.origin:
-            return True
         # One wire has a subnet only once, so another network with this subnet on the link rules the pool out.
         rivals = (other for other in pools if other.network != pool.network and _has_subnet_of(other, address))
         return any((own.parent, own.vlan) in known_wires(rival, request.others) for rival in rivals)

@@ -19,7 +19,8 @@ from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint, overlaps
-from dragoman_kit.pools.spec import PoolSpec, Subnet, WhereaboutsSpec, read_spec, routes_in
+from dragoman_kit.pools.spec import PoolSpec, Subnet, WhereaboutsSpec, read_spec, routes_in, usable_ranges
+from dragoman_kit.pools.versions import SUPERSEDED_ANNOTATION
 
 API_VERSION = "dragoman.dev/v1alpha1"
 POOLS = f"/apis/{API_VERSION}/addresspools"
@@ -69,6 +70,8 @@ class Pool:
     """Whether its ``origin`` no longer has it, so that it is only kept for the claims that use it."""
     hand_edited: bool = False
     """Whether it is generated, and somebody else has changed its addresses. Its controller is going to undo that."""
+    superseded: frozenset[str] = frozenset()
+    """The digests of its Network's earlier classes, whose pods may not have its addresses."""
     other_gateways: tuple[int, ...] | None = None
     """The gateways of other pools among its addresses. None until the controller accepts the pool's present spec."""
 
@@ -220,6 +223,7 @@ def read_pool(body: JsonObject) -> Pool:
         origin=generated.annotation(body, generated.ORIGIN_ANNOTATION),
         of_network=NETWORK_ANNOTATION in object_at(body, "metadata", "annotations"),
         retired=generated.annotation(body, generated.RETIRED_ANNOTATION) == "true",
+        superseded=frozenset(generated.annotation(body, SUPERSEDED_ANNOTATION).split()),
     )
 
 
@@ -261,5 +265,4 @@ def _pool(name: str, spec_json: str) -> Pool:
 
 def _footprint(pool: Pool) -> Footprint:
     """Return what the search for overlaps needs to know of a pool."""
-    ranges = tuple(subnet.usable for subnet in pool.subnets if subnet.usable)
-    return Footprint(pool.name, ranges, pool.allow_overlap, pool.of_network, pool.retired)
+    return Footprint(pool.name, usable_ranges(pool.subnets), pool.allow_overlap, pool.of_network, pool.retired)

@@ -1,8 +1,9 @@
 """The controller that turns each Network into a ConfigFragment, an AddressPool and a DeviceClass.
 
 ``spec`` reads a Network, and ``translate`` returns its objects. ``_status`` says whether pods can use it. None of the
-three reads a cluster; ``_controller`` applies them to the caches in ``_watches``. ``_checks``, ``_preview`` and
-``_overview`` apply them for ``config check``, ``config diff`` and ``status``, and ``_explain`` for ``explain``.
+three reads a cluster; ``_controller`` applies them to the caches in ``_watches``. It leaves the steps of an edit to
+``_edits``, and the removal of a namespace to ``_access``. ``_checks``, ``_preview`` and ``_overview`` serve
+``config check``, ``config diff`` and ``status``, and ``_explain`` serves ``explain``.
 Only ``_pods`` runs on the nodes.
 """
 

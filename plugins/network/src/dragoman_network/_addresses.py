@@ -17,8 +17,8 @@ _DEFAULT: Final = {4: "0.0.0.0/0", 6: "::/0"}
 def pool_spec(spec: NetworkSpec) -> JsonObject:
     """Return the ``spec`` of the AddressPool of a Network with ranges."""
     pool: JsonObject = {
-        "ranges": [_range(spec, cidr) for cidr in spec.ranges],
-        "routes": [_written(route) for route in spec.routes] if _pool_has_routes(spec) else [],
+        "ranges": list(_ranges(spec)),
+        "routes": [_written(route) for route in spec.routes] if pool_has_routes(spec) else [],
         "namespaces": list(spec.namespaces),
         "stable": spec.stable,
     }
@@ -27,12 +27,13 @@ def pool_spec(spec: NetworkSpec) -> JsonObject:
 
 def class_routes(spec: NetworkSpec) -> list[tuple[int, JsonObject]]:
     """Return the items of the class's parameter ``routes``, each with its index in the Network's ``routes``."""
-    if _pool_has_routes(spec):
+    if pool_has_routes(spec):
         return []
     return [(index, resolved) for index, route in enumerate(spec.routes) for resolved in _with_gateways(spec, route)]
 
 
-def _pool_has_routes(spec: NetworkSpec) -> bool:
+def pool_has_routes(spec: NetworkSpec) -> bool:
+    """Return whether the routes are in the pool, because an IP family has several ranges."""
     return len(_versions(spec)) < len(spec.ranges)
 
 
@@ -40,13 +41,15 @@ def _versions(spec: NetworkSpec) -> list[int]:
     return sorted({ip_network(cidr).version for cidr in spec.ranges})
 
 
-def _range(spec: NetworkSpec, cidr: str) -> JsonObject:
-    """Return a range of the pool, which also excludes the routers that only ``routes`` names."""
-    gateway = next((gateway for gateway in spec.gateways if spec.range_of(gateway) == cidr), None)
-    routers = (route.gateway for route in spec.routes if route.gateway and route.gateway != gateway)
-    exclude = [*spec.excluded_from(cidr), *(router for router in routers if ip_address(router) in ip_network(cidr))]
-    fields = {"cidr": cidr, "gateway": gateway, "exclude": list(dict.fromkeys(exclude))}
-    return {key: value for key, value in fields.items() if value}
+def _ranges(spec: NetworkSpec) -> Iterator[JsonObject]:
+    """Yield the ranges of the pool, which also exclude the routers that only ``routes`` names."""
+    gateways = dict(zip(spec.ranges_of_gateways(), spec.gateways, strict=True))
+    routers = {route.gateway: ip_address(route.gateway) for route in spec.routes if route.gateway}
+    for cidr, exclusions in spec.exclusions_by_range().items():
+        subnet, gateway = ip_network(cidr), gateways.get(cidr)
+        others = (router for router, address in routers.items() if router != gateway and address in subnet)
+        fields = {"cidr": cidr, "gateway": gateway, "exclude": list(dict.fromkeys((*exclusions, *others)))}
+        yield {key: value for key, value in fields.items() if value}
 
 
 def _with_gateways(spec: NetworkSpec, route: NetworkRoute) -> Iterator[JsonObject]:

@@ -1,11 +1,9 @@
 """Checks Networks, and the pods and quotas that use them, for ``dragoman config check``.
 
-The command checks the objects that a Network yields by the rules of its manager and of the address provider. This
-module maps the paths of their errors back to the Network.
+The command checks the objects that a Network yields by the rules of its manager and of the address provider.
 """
 
 import contextlib
-import re
 from collections.abc import Iterator
 from functools import partial
 from typing import Final
@@ -29,22 +27,15 @@ from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
-from dragoman_network.spec import KIND, NetworkSpec
-from dragoman_network.translate import parameter_path, translate
+from dragoman_network import _paths
+from dragoman_network.spec import KIND
+from dragoman_network.translate import translate
 
 _OBJECT_KEYS: Final = ("apiVersion", "kind", "metadata", "spec", "status")
 _LIMIT_DOMAIN: Final = "deviceclass.resource.kubernetes.io"
 _CLAIM_QUOTA: Final = ".deviceclass.resource.k8s.io/devices"
 """After a class's name: the quota that counts its devices, whether pods ask by a claim or by a limit."""
 _TARGETS: Final = (KIND, kinds.DEVICE_CLASSES.kind)
-_ENTRY_PATH: Final = re.compile(r"spec\.spec\.deviceManagerConfigs\.[^.]+\.[^.\[]+(?:\[\d+\]\.?(?P<within>.*))?")
-_ENTRY_FIELDS: Final = {
-    "parentIfName": "parent",
-    "ifName": "parent",
-    "vlans": "vlan",
-    "vfCount": "vfCount",
-    "mtu": "mtu",
-}
 
 
 def register(request: RegisterChecks) -> None:
@@ -65,52 +56,14 @@ def _generate(body: JsonObject, driver: str) -> list[GeneratedObject]:
         raise InvalidConfig(faults)
 
     network = translate(body, driver)
-    paths = {"AddressPool": _pool_path, "ConfigFragment": _fragment_path, "DeviceClass": _class_path}
     return [
         GeneratedObject(
             body=manifest,
-            source_path=partial(paths[manifest["kind"]], network.spec),
+            source_path=partial(_paths.source_path, network.spec, manifest["kind"]),
             manager=network.spec.type if manifest["kind"] == "DeviceClass" else "",
         )
         for manifest in network.objects
     ]
-
-
-def _first_key(path: str) -> str:
-    return path.partition(".")[0].partition("[")[0]
-
-
-def _class_path(spec: NetworkSpec, path: str) -> str:
-    if path.startswith("spec.selectors"):
-        return "spec.type"
-    return parameter_path(spec, path.partition(".parameters.")[2])
-
-
-def _pool_path(spec: NetworkSpec, path: str) -> str:
-    within = path.removeprefix("spec.")
-    if _first_key(within) in spec.address_pool:
-        return f"spec.addressPool.{within}"
-    if _first_key(within) != "ranges":
-        return path
-    one_range, _, field = within.partition(".")
-    return {"gateway": "spec.gateways", "exclude": "spec.exclude"}.get(_first_key(field), f"spec.{one_range}")
-
-
-def _fragment_path(spec: NetworkSpec, path: str) -> str:
-    if not (match := _ENTRY_PATH.fullmatch(path)):
-        return path if path.startswith("spec.nodeSelector") else "spec.type"
-    if (within := match["within"]) is None:
-        return "spec.entryList" if spec.entry_list else "spec.type"
-
-    key = _first_key(within)
-    if key not in spec.entry:
-        if key in _ENTRY_FIELDS:
-            return f"spec.{_ENTRY_FIELDS[key]}"
-        if key in ("selectors", "pfs"):
-            return f"spec.selectors{within.removeprefix(key)}" if spec.selectors else "spec.parent"
-        if spec.type == "netdev" and spec.selectors and key in spec.selectors[0]:
-            return f"spec.selectors[0].{within}"
-    return f"spec.entry.{within}" if within else "spec.entry"
 
 
 def _network_references(body: JsonObject) -> Iterator[Reference]:

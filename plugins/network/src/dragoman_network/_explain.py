@@ -7,7 +7,7 @@ from typing import Final
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, Origin
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.claims import device_classes
-from dragoman_kit.commands.kinds import DEVICE_CLASSES, NETWORKS, NODE_REPORTS, NODES
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NETWORKS, NODE_REPORTS, NODES
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
@@ -18,6 +18,7 @@ from dragoman_network.translate import DRIVER_LABEL, Translation, translate
 _LIMIT_PREFIX: Final = "deviceclass.resource.kubernetes.io/"
 _STOPS_ALLOCATION: Final = (PROGRESSING, "NotOffered", "Unhealthy", "MtuTooLarge", "FeatureGateOff")
 """The reasons of a Network that has its class, and for which the scheduler may find no device."""
+_NOT_APPLIED: Final = ("InvalidSpec", "NameTaken", "Refused", "AddressesRefused")
 
 
 def explain(request: ExplainSubject) -> Iterator[Cause | Origin | Fact]:
@@ -63,7 +64,7 @@ def _of_network(
         elif is_waiting:
             is_cause = reason in _STOPS_ALLOCATION
         else:
-            is_cause = reason == "AddressesRefused"
+            is_cause = reason == "AddressesRefused" and _is_pool_refused(request, name)
         if is_cause:
             first = "wait" if reason == PROGRESSING else "correct that"
             yield Cause(text=text, advice=f"{first}; the pod then starts by itself")
@@ -75,11 +76,20 @@ def _of_network(
     except InvalidConfig:
         return  # its class is from an earlier version, which is unknown
     yield from _of_subject(request.subject, network)
+    if reason in _NOT_APPLIED:
+        return  # The rest is about the written version, which new pods do not get.
     if any(name in device_classes(claim) and _has_parameters(claim, request.driver) for claim in request.claims):
         settable = f"only {some(sorted(network.spec.allowed), 6)}" if network.spec.allowed else "no parameter"
         yield Fact(text=f"network {name} lets a claim change {settable}; its field allowed decides that")
     if nodes := request.unmatched.get(name):
         yield from _not_offered(request, network, nodes)
+
+
+def _is_pool_refused(request: ExplainSubject, name: str) -> bool:
+    """Return whether the ranges in force are refused, and not just those of an edit."""
+    pools = (body for body in request.objects.list(ADDRESS_POOLS) or () if body["metadata"]["name"] == name)
+    conditions = objects_at(next(pools, None), "status", "conditions")
+    return any((each.get("type"), each.get("status")) == (READY, "False") for each in conditions)
 
 
 def _of_subject(subject: JsonObject, network: Translation) -> Iterator[Cause]:

@@ -7,27 +7,33 @@ from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary,
 from dragoman_kit import entries
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.kinds import NETWORKS
+from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
-from dragoman_network._in_force import entries_in_force, objects_in_force
+from dragoman_network._in_force import versions_in_force
 from dragoman_network._status import ADVICE, PROGRESSING, READY
+from dragoman_network._stored import Stored, has_lost_label, label_command
 
 
 def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem | Cause]:
     """Yield the Networks of the cluster, or those that one node offers. An agent's account may not read Networks."""
-    if request.is_local or not (networks := request.objects.list(NETWORKS)):
+    if request.is_local:
+        return
+    if not request.node:
+        yield from _lost_labels(request)
+    if not (networks := request.objects.list(NETWORKS)):
         return
     devices = _devices_by_entry(request)
-    in_force = objects_in_force(request.objects, kinds.ADDRESS_POOLS, request.driver)
-    pools = {name: object_at(body, "status") for name, body in in_force}
-    entries_by_network = entries_in_force(request.objects, request.driver)
+    versions = versions_in_force(request.objects, request.driver)
 
     for network in networks:
-        name, mtu = network["metadata"]["name"], object_at(network, "spec").get("mtu") or 0
-        offered = (device for entry in entries_by_network[name] for device in devices[entry])
+        name = network["metadata"]["name"]
+        in_force = versions.get(name) or Stored(name, {})
+        mtu, offered = in_force.parameters.get("mtu") or 0, devices[in_force.entry] if in_force.entry else ()
         usable = [(node, device) for node, device, parent_mtu in offered if not parent_mtu or parent_mtu >= mtu]
         if usable or not request.node:
-            pool = pools.get(name, {})
+            pool = object_at(in_force.pool, "status")
             yield NetworkSummary(name=name, devices=usable, addresses=pool.get("size"), free_addresses=pool.get("free"))
         if not request.node:
             yield from _not_ready(network)
@@ -35,6 +41,21 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem 
     if not request.node and (unseen := sorted(body["metadata"]["name"] for body in networks if not _is_observed(body))):
         advice = "if this lasts, check that dragoman controller runs, with the plugin dragoman-network"
         yield Cause(text=f"network {some(unseen)} has not been processed", advice=advice)
+
+
+def _lost_labels(request: ExplainStatus) -> Iterator[Problem]:
+    """Yield the generated objects that the controller may no longer write, also if their Network is gone."""
+    existing = {body["metadata"]["name"] for body in request.objects.list(NETWORKS) or ()}
+    for kind in (kinds.DEVICE_CLASSES, kinds.ADDRESS_POOLS, kinds.CONFIG_FRAGMENTS):
+        for body in request.objects.list(kind) or ():
+            if has_lost_label(body, request.driver):
+                name, network = body["metadata"]["name"], annotation(body, NETWORK_ANNOTATION)
+                effect = "change or remove it" if network in existing else "remove it, although the Network is gone"
+                yield Problem(
+                    reason="NetworkLabelLost",
+                    message=f"{kind.kind} {name} of network {network} has lost its label, so Dragoman cannot {effect}",
+                    advice=f"put the label back: {label_command(kind.kind, name, request.driver)}",
+                )
 
 
 def _devices_by_entry(request: ExplainStatus) -> defaultdict[str, list[tuple[str, str, int]]]:

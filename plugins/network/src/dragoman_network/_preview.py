@@ -34,8 +34,8 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     cluster = _Cluster(request)
     for name in changed:
         if name not in after:
-            kept = "its devices and ranges" if object_at(before[name], "spec").get("ranges") else "its devices"
-            text = f"new pods of network {name} could not start; running pods hold {kept} until they end"
+            kept = "devices and addresses" if object_at(before[name], "spec").get("ranges") else "devices"
+            text = f"new pods of network {name} could not start; running pods hold their {kept} until they end"
             yield Consequence(text=text, device_class=name)
             yield from (Consequence(text=text) for text in cluster.withdrawals(name))
         elif kind := cluster.taken_by(after[name]):

@@ -5,9 +5,11 @@ from dataclasses import dataclass, field, replace
 from ipaddress import IPv4Interface, IPv6Interface, ip_address, ip_interface, ip_network
 from typing import Annotated, Any, Final
 
-from dragoman_hookspecs import Fault, InvalidConfig, Route, rules, values
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
+from dragoman_kit.json_access import list_at
 from dragoman_kit.labels import LabelSelector
+from dragoman_kit.pools import ipset
 from dragoman_kit.wording import similar_names
 
 KIND: Final = "Network"
@@ -21,6 +23,12 @@ ENTRY_LISTS: Final = {
 }
 """The standard types, each with the list in its manager's settings that a Network adds to."""
 
+_MAX_EXCLUSIONS: Final = 256
+"""For each range."""
+_MAX_ITEMS: Final = {"ranges": 64, "gateways": 64, "exclude": 64 * _MAX_EXCLUSIONS, "routes": 256, "namespaces": 1024}
+MAX_POOL_ROUTES: Final = 32
+"""These limits follow from those of an AddressPool, and from the size of a class's parameters."""
+
 _SHORT_FORMS: Final = {
     "parameters": {
         **{key: key for key in ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "allowed")},
@@ -32,21 +40,14 @@ _SHORT_FORMS: Final = {
 """For each field that is passed through: the keys that it cannot have, and the field to write instead."""
 
 
-def bounds(exclusion: str) -> tuple[Any, Any]:
-    """Return the first and the last address of an item of ``exclude``. Raises ``ValueError``."""
-    if "/" in exclusion:
-        network = ip_network(exclusion)
-        return network[0], network[-1]
-    first, _, last = exclusion.replace(" ", "").partition("-")
-    start, end = ip_address(first), ip_address(last or first)
-    if start.version != end.version or int(start) > int(end):
-        raise ValueError(exclusion)
-    return start, end
-
-
 def _exclusion(text: str) -> str:
-    bounds(text)  # only to check it
+    _span(text)  # only to check it
     return text
+
+
+def _span(text: str) -> range:
+    """Return the addresses of a range, or of an item of ``exclude``. Raises ``ValueError``."""
+    return ipset.parse(text.replace(" ", ""))
 
 
 def _with_host_bits(value: object) -> IPv4Interface | IPv6Interface | None:
@@ -161,28 +162,39 @@ class NetworkSpec:
     address_pool: Mapping[str, Any] = field(default_factory=dict)
     """Further fields of the AddressPool, such as `{network: blue}` for a range that another wire uses too."""
 
+    @classmethod
+    def of(cls, network: JsonObject) -> NetworkSpec:
+        """Read a Network. Raises ``InvalidConfig``, at once for a list that is too long."""
+        counts = {key: len(list_at(network, "spec", key)) for key in _MAX_ITEMS}
+        if too_long := [key for key, count in counts.items() if count > _MAX_ITEMS[key]]:
+            raise InvalidConfig(
+                Fault(f"spec.{key}", f"can have at most {_MAX_ITEMS[key]} items, not {counts[key]}") for key in too_long
+            )
+        return schema.decode(cls, network.get("spec") or {}, "spec")
+
     def __post_init__(self) -> None:
         findings = (*self._type_errors(), *self._value_errors(), *self._address_errors(), *self._passed_through())
         if faults := [Fault(path, message) for path, message in findings if message]:
             raise InvalidConfig(faults)
 
-    def range_of(self, gateway: str) -> str | None:
-        """Return the first range in which a router can be. A link-local address fits any IPv6 range."""
-        address = ip_address(gateway)
-        is_anywhere = address.version == 6 and address.is_link_local
-        return next(
-            (cidr for cidr in self.ranges if address in ip_network(cidr) or (is_anywhere and ":" in cidr)), None
-        )
+    def ranges_of_gateways(self) -> list[str | None]:
+        """Return the first range in which each of ``gateways`` can be. A link-local address fits any IPv6 range."""
+        subnets = {cidr: ip_network(cidr) for cidr in self.ranges}
+        homes = []
+        for address in map(ip_address, self.gateways):
+            is_anywhere = address.version == 6 and address.is_link_local
+            fitting = (cidr for cidr, subnet in subnets.items() if address in subnet or (is_anywhere and ":" in cidr))
+            homes.append(next(fitting, None))
+        return homes
 
-    def excluded_from(self, cidr: str) -> list[str]:
-        """Return the items of ``exclude`` that overlap a range."""
-        subnet = ip_network(cidr)
-        spans = {exclusion: bounds(exclusion) for exclusion in self.exclude}
-        return [
-            exclusion
-            for exclusion, (start, end) in spans.items()
-            if start.version == subnet.version and start <= subnet[-1] and end >= subnet[0]
-        ]
+    def exclusions_by_range(self) -> dict[str, list[str]]:
+        """Return the items of ``exclude`` that overlap each range."""
+        spans = [(exclusion, _span(exclusion)) for exclusion in dict.fromkeys(self.exclude)]
+        subnets = {cidr: _span(cidr) for cidr in self.ranges}
+        return {
+            cidr: [exclusion for exclusion, span in spans if ipset.overlap(span, subnet)]
+            for cidr, subnet in subnets.items()
+        }
 
     def _type_errors(self) -> Iterator[tuple[str, str | None]]:
         if self.parent and self.selectors:
@@ -242,13 +254,17 @@ class NetworkSpec:
         yield from self._outside_ranges()
 
     def _outside_ranges(self) -> Iterator[tuple[str, str | None]]:
-        homes = [self.range_of(gateway) for gateway in self.gateways]
+        homes = self.ranges_of_gateways()
         for index, (gateway, cidr) in enumerate(zip(self.gateways, homes, strict=True)):
             if cidr is None:
                 yield f"gateways[{index}]", f"{gateway} is in none of the ranges"
             elif cidr in homes[:index]:
                 yield f"gateways[{index}]", f"{cidr} has a gateway already; name further ones in routes"
-        effective = {exclusion for cidr in self.ranges for exclusion in self.excluded_from(cidr)}
+        by_range = self.exclusions_by_range()
+        for cidr, exclusions in by_range.items():
+            if len(exclusions) > _MAX_EXCLUSIONS:
+                yield "exclude", f"can have at most {_MAX_EXCLUSIONS} items in {cidr}, not {len(exclusions)}"
+        effective = {exclusion for exclusions in by_range.values() for exclusion in exclusions}
         for index, exclusion in enumerate(self.exclude):
             yield f"exclude[{index}]", None if exclusion in effective else f"{exclusion} is in none of the ranges"
 

@@ -13,20 +13,23 @@ from typing import Final
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules, values
 from dragoman_kit import entries, generated, parameter_rules, schema
 from dragoman_kit.json_access import text_at
+from dragoman_kit.link_names import split_vlan_link
 from dragoman_kit.networks import NETWORK_ANNOTATION, network_fragment_name
-from dragoman_network import _addresses, _entries
-from dragoman_network.spec import NetworkSpec
+from dragoman_kit.pools.overlap import Footprint
+from dragoman_kit.pools.spec import PoolSpec, read_spec
+from dragoman_network import _addresses, _entries, _paths
+from dragoman_network.spec import MAX_POOL_ROUTES, NetworkSpec
 
 DRIVER_LABEL: Final = "network.dragoman.dev/driver"
-"""Marks generated objects. Its value keeps the objects of two releases apart."""
+"""Marks generated objects. Its value keeps the objects of two releases apart. An annotation repeats it, and so
+shows whose an object is that has lost the label."""
 KEPT_ANNOTATION: Final = "network.dragoman.dev/kept-for-claims-until"
 """On an outdated object: the creation time of the newest claim that may use it."""
 
 _ADDRESS_SOURCES: Final = ("addressFrom", "addresses", "dhcp", "inherit", "routes")
 """The parameters through which a link can get routes that compete with those of ``eth0``."""
-_SHORT_FORMS: Final = ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "allowed")
-"""The parameters whose errors have the same path in the Network's ``spec``."""
-_LAST_GENERATION: Final = 10**12 - 1
+_MAX_PARAMETER_BYTES: Final = 10 * 1024
+"""Kubernetes' limit for the parameters of a class."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,8 +42,18 @@ class Translation:
     """The attribute ``entry`` of its devices."""
     is_shared: bool
     """Whether many claims share one of its devices."""
-    objects: tuple[JsonObject, ...]
-    """In the order of creation. The class is last, since it allocates only once its devices and addresses exist."""
+    parameters: JsonObject
+    """Those of its class."""
+    footprint: Footprint | None
+    """The addresses of its pool."""
+    pool: JsonObject | None
+    fragment: JsonObject
+    device_class: JsonObject
+
+    @property
+    def objects(self) -> list[JsonObject]:
+        """In the order of creation. The class is last, since it allocates only once its devices and addresses exist."""
+        return [body for body in (self.pool, self.fragment, self.device_class) if body]
 
 
 def translate(body: JsonObject, driver: str) -> Translation:
@@ -48,9 +61,9 @@ def translate(body: JsonObject, driver: str) -> Translation:
     name = text_at(body, "metadata", "name")
     if message := rules.dns_label(name):
         raise InvalidConfig.at("metadata.name", message)
-    spec = schema.decode(NetworkSpec, body.get("spec") or {}, "spec")
+    spec = NetworkSpec.of(body)
     parameters = _parameters(name, spec)
-    if faults := [*_name_faults(name, spec)] or _parameter_faults(parameters, spec):
+    if faults := [*_name_faults(name, spec), *_size_faults(parameters, spec)] or _parameter_faults(parameters, spec):
         raise InvalidConfig(faults)
 
     entry = _entries.build(name, spec)
@@ -59,15 +72,43 @@ def translate(body: JsonObject, driver: str) -> Translation:
         "selectors": generated.selectors({entries.ATTRIBUTE: entry.name}, {}, driver, at_least=least_mtu),
         "config": [{"opaque": {"driver": driver, "parameters": parameters}}],
     }
-    pools = [generated.address_pool(name, _addresses.pool_spec(spec))] if spec.ranges else []
-    objects = (*pools, _fragment(body["metadata"], spec, entry), generated.device_class(name, class_spec))
-
-    for manifest in objects:
+    pool = generated.with_link(generated.address_pool(name, _addresses.pool_spec(spec)), *_link(spec))
+    fragment, device_class = _fragment(body["metadata"], spec, entry), generated.device_class(name, class_spec)
+    for manifest in (pool, fragment, device_class):
         metadata = manifest["metadata"]
         metadata["labels"] = {DRIVER_LABEL: driver}
-        origin = {NETWORK_ANNOTATION: name, generated.ORIGIN_ANNOTATION: f"network {name}"}
+        origin = {NETWORK_ANNOTATION: name, generated.ORIGIN_ANNOTATION: f"network {name}", DRIVER_LABEL: driver}
         metadata["annotations"] = metadata.get("annotations", {}) | origin
-    return Translation(name=name, spec=spec, entry=entry.name, is_shared=entry.is_shared, objects=objects)
+
+    return Translation(
+        name=name,
+        spec=spec,
+        entry=entry.name,
+        is_shared=entry.is_shared,
+        parameters=parameters,
+        footprint=_footprint(name, spec, pool["spec"]) if spec.ranges else None,
+        pool=pool if spec.ranges else None,
+        fragment=fragment,
+        device_class=device_class,
+    )
+
+
+def _link(spec: NetworkSpec) -> tuple[str, int]:
+    """Return the parent and the VLAN as a node reports them for the Network's pods."""
+    if spec.type in ("macvlan", "ipvlan") and not spec.vlan:
+        return split_vlan_link(spec.parent)
+    return spec.parent, spec.vlan or 0
+
+
+def _footprint(name: str, spec: NetworkSpec, pool_spec: JsonObject) -> Footprint:
+    """Check the pool as the address provider will, and return its addresses. Raises ``InvalidConfig``."""
+    try:
+        footprint = read_spec(pool_spec).footprint(name, of_network=True)
+    except InvalidConfig as error:
+        raise InvalidConfig(_paths.in_network(spec, "AddressPool", error.faults)) from None
+    if empty := list(schema.empty_errors(PoolSpec, dict(spec.address_pool), "spec")):
+        raise InvalidConfig(_paths.in_network(spec, "AddressPool", empty))
+    return footprint
 
 
 def _fragment(metadata: JsonObject, spec: NetworkSpec, entry: _entries.Entry) -> JsonObject:
@@ -76,15 +117,21 @@ def _fragment(metadata: JsonObject, spec: NetworkSpec, entry: _entries.Entry) ->
     fragment = generated.config_fragment("", {"deviceManagerConfigs": entry.settings}, nodes)
     revision = generated.label(json.dumps(fragment["spec"], sort_keys=True), shown=0)
     fragment["metadata"]["name"] = network_fragment_name(metadata["name"], revision)
-    if not (created := metadata.get("creationTimestamp")):
-        return fragment
+    return fragment
 
-    # Of two Networks that exclude each other, nodes offer the older one, however recently it was edited.
-    precedence = f"{created} {metadata['name']}"
-    if spec.type in _entries.HARDWARE:
-        # Among one Network's fragments the newest comes first, or the one kept for running pods would hold all VFs.
-        precedence += f" {_LAST_GENERATION - metadata.get('generation', 0)}"
-    return generated.annotated(fragment, generated.PRECEDENCE_ANNOTATION, precedence)
+
+def _size_faults(parameters: JsonObject, spec: NetworkSpec) -> Iterator[Fault]:
+    if _addresses.pool_has_routes(spec) and len(spec.routes) > MAX_POOL_ROUTES:
+        limit = f"at most {MAX_POOL_ROUTES} items if an IP family has several ranges"
+        yield Fault("spec.routes", f"can have {limit}, not {len(spec.routes)}")
+    if (size := _json_bytes(parameters)) > _MAX_PARAMETER_BYTES:
+        largest = max(parameters, key=lambda key: _json_bytes(parameters[key]))
+        limit = f"Kubernetes allows {_MAX_PARAMETER_BYTES} bytes for all parameters of a class, which would have {size}"
+        yield Fault(_paths.parameter_path(spec, largest), f"is too long: {limit}")
+
+
+def _json_bytes(value: object) -> int:
+    return len(json.dumps(value, separators=(",", ":")))
 
 
 def _parameters(name: str, spec: NetworkSpec) -> JsonObject:
@@ -138,19 +185,4 @@ def _parameter_faults(parameters: JsonObject, spec: NetworkSpec) -> list[Fault]:
     except InvalidConfig as error:
         faults = list(error.faults)
 
-    return [Fault(parameter_path(spec, fault.path), fault.message) for fault in faults]
-
-
-def parameter_path(spec: NetworkSpec, path: str) -> str:
-    """Return the path in the Network from which a parameter of its class comes."""
-    # One route of the Network can become two in the class.
-    routes = {
-        f"routes[{made}]": f"routes[{written}]" for made, (written, _) in enumerate(_addresses.class_routes(spec))
-    }
-    key, dot, rest = path.partition(".")
-    if key == "addressFrom" and spec.ranges:
-        return "spec.ranges"
-    if key == "locked":
-        return "spec.allowed"
-    where = routes.get(key) or (key if key.partition("[")[0] in _SHORT_FORMS else f"parameters.{key}")
-    return f"spec.{where}{dot}{rest}" if key else "spec"
+    return [Fault(_paths.parameter_path(spec, fault.path), fault.message) for fault in faults]

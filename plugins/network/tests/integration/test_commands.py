@@ -63,7 +63,7 @@ MISTAKES = {
     "Network lan: spec.addressPool.netwrk: ": [network(addressPool={"netwrk": "blue"})],
     "Network lan: spec.gateways: 192.0.2.255 is the broadcast address": [network(gateways=["192.0.2.255"])],
     "host bits, so write 10.7.0.0/24": [network(ranges=["10.7.0.128/24"])],
-    "Network two: spec.ranges: it overlaps the older network lan": [network(), network("two")],
+    "Network two: spec.ranges: it overlaps network lan": [network(), network("two")],
     "Network lan: metadata.name: is taken by the hand-written DeviceClass": [network(), objects.device_class("lan")],
     "namespace team is not among": [network(namespaces=["default"]), pod(LIMIT + "lan", namespace="team")],
     "would both be lan": [network(), network("two", ranges=[], podIfName="lan"), pod(LIMIT + "lan", LIMIT + "two")],
@@ -152,7 +152,7 @@ async def test_in_a_cluster_a_network_stands_for_its_stored_objects(cluster):
 
 CHANGES = {
     "Network two: created": network("two", ranges=["198.51.100.0/24"]),
-    "new pods of network two could not start: it overlaps the older network lan": network("two"),
+    "new pods of network two could not start: it overlaps network lan": network("two"),
     "could not start: no node has uplnk0; did you mean uplink0?": network(parent="uplnk0"),
     "could not start: nodeSelector matches no node": network(nodeSelector={"matchLabels": {"rack": "1"}}),
     "could not start on node a: mtu 9000 is above the 1500 of parent eth1": network(mtu=9000),
@@ -204,6 +204,20 @@ async def test_a_deletion_is_previewed_and_frees_a_name(cluster):
 
     _, output = await run("config diff - --delete deviceclass/own", network("own", ranges=[]))
     assert "would not be served" not in output
+
+
+async def test_a_preview_blames_the_edit_for_an_overlap_and_says_that_a_rename_leaves_stable_addresses(cluster):
+    newer = network("prod", ranges=["198.51.100.0/24"], stable=True)
+    of_newer = [body for body in served(newer) if body["kind"] in ("Network", "AddressPool", "DeviceClass")]
+    run = cluster(*served(network()), *of_newer)
+
+    _, output = await run("config diff -", network(ranges=["198.51.100.0/24"]))
+    assert "the edit of network lan would be refused: it overlaps network prod" in output
+    assert "new pods of network prod" not in output
+
+    _, output = await run("config diff - --delete network/prod", newer | {"metadata": {"name": "office"}})
+    assert "its stable addresses belong to that name, so the pods of network office get others" in output
+    assert "new pods of network office" not in output
 
 
 async def test_status_has_a_row_for_each_network_and_says_why_one_is_not_ready(cluster):

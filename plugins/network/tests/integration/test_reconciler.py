@@ -1,80 +1,9 @@
-"""The controller on the embedded API server. The tests play the parts of the scheduler and the nodes."""
-
-import asyncio
-import contextlib
-import itertools
-import threading
-from pathlib import Path
+"""The controller creates, repairs and removes the objects of one Network."""
 
 import pytest
 
-from dragoman.aio.clock import SystemClock
-from dragoman.kube.client.access import Access
-from dragoman.kube.client.rest import KubeClient
-from dragoman.kube.cluster import KubeCluster
-from dragoman_hookspecs import Context, RunController
 from dragoman_kit import generated
-from dragoman_network import _controller
-from dragoman_testkit.sandbox.apiserver import ApiServer
-from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
-from dragoman_testkit.waiting import eventually
-
-DRIVER = "net.dragoman.dev"
-LAN = {"type": "macvlan", "parent": "eth1", "ranges": ["192.0.2.0/24"]}
-GENERATED = ("addresspools", "configfragments", "deviceclasses")
-
-
-class World:
-    def __init__(self, api, client):
-        self.api, self.problems, self._client = api, [], client
-
-    @contextlib.asynccontextmanager
-    async def controller(self):
-        cluster = KubeCluster(self._client, SystemClock(), asyncio.get_running_loop(), manager="tests")
-        request = RunController(cluster=cluster, stopped=threading.Event())
-        context = Context(node_name="", driver_name=DRIVER, state_dir=Path(), cdi_dir=Path(), report_problems=self._set)
-        running = asyncio.create_task(asyncio.to_thread(_controller.run, request, context, 0.1))
-        try:
-            yield
-        finally:
-            request.stopped.set()
-            await running
-
-    def _set(self, problems):
-        self.problems = [each.message for each in problems]
-
-    async def until(self, condition):
-        await eventually(condition)  # polls, because problems are no change in the API server
-
-    def define(self, spec):
-        body = {"apiVersion": generated.API_VERSION, "kind": "Network", "metadata": {"name": "lan"}, "spec": spec}
-        (self.api.update if self.api.list("networks") else self.api.create)(body)
-
-    def allocate(self, node):
-        self.api.create(
-            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": node, "labels": {"kubernetes.io/hostname": node}}}
-        )
-        spec = {"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "lan"}}]}}
-        head = {"apiVersion": generated.DRA_VERSION, "kind": "ResourceClaim", "metadata": {"name": "web"}}
-        results = [{"request": "net", "driver": DRIVER, "pool": node, "device": "link"}]
-        claim = self.api.create(head | {"spec": spec}, "a")
-        self.api.update_status(claim | {"status": {"allocation": {"devices": {"results": results}}}})
-
-    def counts(self):
-        return [len(self.api.list(plural)) for plural in GENERATED]
-
-    def ready(self):
-        return ((self.api.get("networks", "lan").get("status") or {}).get("conditions") or [{}])[0]
-
-
-@pytest.fixture
-async def world():
-    seconds = itertools.count(1_800_000_000)
-    async with (
-        ApiServer(extra=EXTRA_KINDS, now=lambda: next(seconds)) as api,
-        KubeClient(Access(server=api.url), timeout=60) as client,
-    ):
-        yield World(api, client)
+from plugins.network.tests.integration.world import GENERATED, LAN
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@ It also serves the process's metrics and probes, and reports the plugins' proble
 
 import asyncio
 import contextlib
+import functools
 import threading
 from collections.abc import AsyncIterator, Iterator
 
@@ -14,6 +15,7 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background, run_until
+from dragoman.controller import checks
 from dragoman.controller.leader_election import LeaderElection, Lease
 from dragoman.controller.metrics import ControllerMetrics, Readiness
 from dragoman.controller.shared_watches import SharingCluster
@@ -23,7 +25,6 @@ from dragoman.kube.events import EventWriter
 from dragoman.model.claims.status import Subject
 from dragoman.plugins import PluginSet, PluginState
 from dragoman.plugins.hooks import Hooks
-from dragoman.settings.documents import check_document
 from dragoman.settings.installed import Installed
 from dragoman.status import server
 from dragoman.status.api_objects import PROBLEMS_ANNOTATION
@@ -147,7 +148,8 @@ class ControllerHost:
             stopped=stopped,
             metrics=lambda function: self._metrics.plugins.update({plugin: function}),
             ready=lambda function: self._readiness.plugins.update({plugin: function}),
-            check_settings=lambda document: check_document(document, self._installed).faults,
+            check_settings=functools.partial(checks.check_settings, self._installed),
+            check_class=functools.partial(checks.check_class, self._installed),
         )
 
     @contextlib.asynccontextmanager

@@ -11,6 +11,7 @@ from typing import Protocol
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
 from dragoman_kit.controllers._kept_fragments import KeptFragments
+from dragoman_kit.controllers._repair_limiter import DRY_RUN
 from dragoman_kit.generated import COLLECTIONS, RETIRED_ANNOTATION, annotated, annotation, with_digest
 
 type _Objects = Mapping[tuple[str, str], JsonObject]
@@ -40,6 +41,7 @@ class GeneratedObjects[K: Hashable]:
     claims, each with its creation time ``created`` and its ``node``. ``is_ours(stored, wanted)`` says whether an
     object that has a wanted name may be overwritten. ``kept_annotation`` is the key that marks an outdated object.
     ``class_replaced(old, new)`` is called after a class was updated, or with None after it was deleted.
+    ``users(key, fragment)`` returns those of the claims that may have a device of the fragment; by default all.
     """
 
     def __init__(
@@ -51,9 +53,11 @@ class GeneratedObjects[K: Hashable]:
         kept_annotation: str,
         grace_seconds: float,
         class_replaced: Callable[[JsonObject, JsonObject | None], object] = lambda *_: None,
+        users: Callable[[K, JsonObject], Sequence[_Claim]] | None = None,
     ) -> None:
         self._cluster = cluster
         self._claims = claims
+        self._users = users or (lambda key, _: claims(key))
         self._is_ours = is_ours
         self._kept_annotation = kept_annotation
         self._grace_seconds = grace_seconds
@@ -66,21 +70,32 @@ class GeneratedObjects[K: Hashable]:
         """Return whether the network had outdated objects at the last ``remove``."""
         return key in self._outdated
 
-    def write(self, wanted: _Objects, stored: _Objects, *, delay_classes: bool) -> None:
-        """Create or update the wanted objects, in their order. Raises ``NameTaken`` and ``ApiRefused``."""
+    def changes(self, wanted: _Objects, stored: _Objects) -> _Objects:
+        """Return the wanted objects that are missing, or differ from the stored ones."""
+        return {
+            key: body
+            for key, body in wanted.items()
+            if key not in stored or self._repaired(stored[key], body) != stored[key]
+        }
+
+    def write(self, wanted: _Objects, stored: _Objects, *, delay_classes: bool = False) -> None:
+        """Create or update the wanted objects, in their order. Raises ``NameTaken`` and ``ApiRefused``.
+
+        A wanted annotation with an empty value is removed.
+        """
         for key, body in wanted.items():
             # Until the class changes, new pods get the old device, and so must get the old addresses.
             is_stored_pool = body["kind"] == "AddressPool" and key in stored
             if not (delay_classes and (body["kind"] == "DeviceClass" or is_stored_pool)):
-                self._write(body, stored.get(key))
+                self.write_one(body, stored.get(key))
 
     def remove(self, key: K, wanted: _Objects, stored: _Objects) -> float | None:
         """Delete outdated objects. Return the seconds after which to call again, if any wait for the grace period.
 
         A class goes at once, because allocations have a copy of its parameters. A fragment or pool first waits for the
-        grace period, in which claims may still be allocated. Then it is marked with the creation time of the network's
-        newest allocated claim, the *cutoff*, and stays until no claim up to that time is left. A pool is marked as
-        retired at once, so that the pool of a renamed network does not assign its pods' addresses.
+        grace period, in which claims may still be allocated. Then it is marked with the creation time of the newest
+        claim that uses it, the *cutoff*, and stays until no such claim up to that time is left. A pool is marked as
+        retired at once, so that the pool of a renamed network can take over its range.
         """
         outdated = {name: body for name, body in stored.items() if name not in wanted}
         now, known = time.monotonic(), self._outdated.get(key, {})
@@ -102,9 +117,8 @@ class GeneratedObjects[K: Hashable]:
                 self._cluster.delete(path, uid=uid)
                 self._class_replaced(body, None)
             elif kind == "AddressPool" and not annotation(body, RETIRED_ANNOTATION):
-                self._cluster.update(
-                    path, annotated(body, RETIRED_ANNOTATION, "true")
-                )  # its event causes the next pass
+                # Its event causes the next pass.
+                self._cluster.update(path, annotated(body, RETIRED_ANNOTATION, "true"))
             elif not annotation(body, self._kept_annotation) and grace_left > 0:
                 waits.append(grace_left)
             else:
@@ -120,40 +134,48 @@ class GeneratedObjects[K: Hashable]:
                     if (condition["type"], condition["status"]) == ("Ready", "False"):
                         yield wanted[key], condition
 
-    def _write(self, body: JsonObject, stored: JsonObject | None) -> None:
-        """Create a generated object, or update the stored one if it differs."""
-        body = with_digest(body) if body["kind"] == "AddressPool" else body
-        collection, metadata = COLLECTIONS[body["kind"]], body["metadata"]
-        path = api_path(collection, metadata["name"])
+    def write_one(self, body: JsonObject, stored: JsonObject | None, *, dry_run: bool = False) -> JsonObject:
+        """Create a generated object, or update the stored one if it differs. Return it as it is stored then.
+
+        With ``dry_run``, the API server only checks the write. Raises ``NameTaken`` and ``ApiRefused``.
+        """
+        collection, query = COLLECTIONS[body["kind"]], DRY_RUN if dry_run else ""
+        path = api_path(collection, body["metadata"]["name"])
         if stored is None:
             try:
-                self._cluster.create(collection, body)
+                return self._cluster.create(collection + query, self._repaired(body, body))
             except ApiRefused as error:
                 if error.status != HTTPStatus.CONFLICT:
                     raise
-            else:
-                return
 
             # The name exists, although the cache has no such object for this network.
             stored = self._cluster.get(path)
             if not self._is_ours(stored, body):
                 raise NameTaken(body["kind"], stored)
 
-        # The object is wanted, so it loses any mark of being outdated. Labels and annotations of others are kept.
-        repaired = annotated(annotated(stored, self._kept_annotation, ""), RETIRED_ANNOTATION, "") | {
-            "spec": body["spec"]
-        }
-        for part in ("labels", "annotations"):
-            repaired["metadata"][part] = (repaired["metadata"].get(part) or {}) | metadata[part]
-        if repaired != stored:
-            self._cluster.update(path, body | repaired)
-            if body["kind"] == "DeviceClass":
-                self._class_replaced(stored, body)
+        repaired = self._repaired(stored, body)
+        if repaired == stored:
+            return stored
+        written = self._cluster.update(path + query, body | repaired)
+        if body["kind"] == "DeviceClass" and not dry_run:
+            self._class_replaced(stored, body)
+        return written
+
+    def _repaired(self, stored: JsonObject, wanted: JsonObject) -> JsonObject:
+        """Return the stored object as it is wanted, and so not outdated. Labels and annotations of others are kept."""
+        metadata = stored["metadata"]
+        wanted = with_digest(wanted) if wanted["kind"] == "AddressPool" else wanted
+        own = {self._kept_annotation: "", RETIRED_ANNOTATION: ""} | wanted["metadata"]["annotations"]
+        annotations = (metadata.get("annotations") or {}) | own
+        annotations = {key: value for key, value in annotations.items() if value or key not in own}
+        labels = (metadata.get("labels") or {}) | wanted["metadata"]["labels"]
+        return stored | {"metadata": metadata | {"labels": labels, "annotations": annotations}, "spec": wanted["spec"]}
 
     def _keep_for_claims_or_delete(self, key: K, body: JsonObject, *, kind: str, path: str) -> None:
         """Delete an outdated fragment or pool, unless claims up to its cutoff are left. Then mark it as kept."""
         cutoff = annotation(body, self._kept_annotation)
-        claims = [claim for claim in self._claims(key) if not cutoff or claim.created <= cutoff]
+        candidates = self._users(key, body) if kind == "ConfigFragment" else self._claims(key)
+        claims = [claim for claim in candidates if not cutoff or claim.created <= cutoff]
         if not claims:
             self._cluster.delete(path, uid=body["metadata"]["uid"])
             return

@@ -7,6 +7,7 @@ them as sorted intervals.
 
 import bisect
 import functools
+import itertools
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
@@ -14,7 +15,7 @@ from typing import NamedTuple
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 
-__all__ = ["Footprint", "overlaps"]
+__all__ = ["Footprint", "overlaps", "refusal"]
 
 
 class Footprint(NamedTuple):
@@ -29,6 +30,11 @@ class Footprint(NamedTuple):
     """Whether it is generated from the Network of its name."""
     retired: bool = False
     """Whether it is only kept for the claims that use it."""
+
+    @property
+    def has_released(self) -> bool:
+        """Whether its Network has given up the ranges. The blocks of its pods keep others from their addresses."""
+        return self.of_network and self.retired
 
 
 class _Piece(NamedTuple):
@@ -45,10 +51,20 @@ def overlaps(pools: Sequence[Footprint]) -> dict[str, str]:
     ``pools`` come oldest first. A pool that is itself refused is no reason to refuse a newer one.
     """
     refusals: dict[str, str] = {}
-    for group in _groups(pools):
+    for group in _groups([pool for pool in pools if not pool.has_released]):
         if len(group) > 1:
             refusals.update(_refusals(tuple(group)))
     return refusals
+
+
+def refusal(pool: Footprint, other: Footprint) -> str:
+    """Return why a pool cannot be used beside another that is in force, or ""."""
+    if other.has_released or (pool.shared and other.shared):
+        return ""
+    for usable, theirs in itertools.product(pool.ranges, other.ranges):
+        if ipset.overlap(usable.span, theirs.span) and (common := usable & theirs):
+            return _message(pool, other, common)
+    return ""
 
 
 def _groups(pools: Sequence[Footprint]) -> Iterable[list[Footprint]]:
@@ -104,16 +120,17 @@ def _conflict(pool: Footprint, pieces: list[_Piece]) -> str:
             if pool.shared and owner.shared:
                 continue
             if common := usable.within(range(start, stop)):
-                first = ipset.ip(common.nth(0))
-                if owner.of_network and owner.retired:
-                    where = f"it overlaps a former range of network {owner.name} at {first}"
-                    return f"{where}; that is free once the pods that use it have ended"
-                older = "network" if owner.of_network else "pool"
-                where = f"it overlaps the older {older} {owner.name} at {first}"
-                if pool.of_network:
-                    return f"{where}; change a range, or set addressPool.network if the two are on separate wires"
-                return f"{where}; change a range, name another network, or set allowOverlap in both"
+                return _message(pool, owner, common)
     return ""
+
+
+def _message(pool: Footprint, owner: Footprint, common: IpSet) -> str:
+    first = ipset.ip(common.nth(0))
+    if pool.of_network:
+        where = f"it overlaps {'network' if owner.of_network else 'AddressPool'} {owner.name} at {first}"
+        return f"{where}; change a range, or set addressPool.network if the two are on separate wires"
+    where = f"it overlaps the older {'network' if owner.of_network else 'pool'} {owner.name} at {first}"
+    return f"{where}; change a range, name another network, or set allowOverlap in both"
 
 
 def _around(usable: IpSet, pieces: list[_Piece]) -> slice:

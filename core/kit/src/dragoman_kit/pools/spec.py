@@ -9,6 +9,7 @@ from dragoman_hookspecs import InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
+from dragoman_kit.pools.overlap import Footprint
 
 __all__ = [
     "PoolSpec",
@@ -21,6 +22,7 @@ __all__ = [
     "network_named",
     "read_spec",
     "routes_in",
+    "usable_ranges",
 ]
 
 
@@ -178,6 +180,15 @@ class ValidSpec(NamedTuple):
     gateways: frozenset[int]
     """Those of its ranges and routes."""
     subnets: tuple[Subnet, ...]
+
+    def footprint(self, name: str, *, of_network: bool, retired: bool = False) -> Footprint:
+        """Return what the search for overlaps needs to know of the pool with this name."""
+        return Footprint(name, usable_ranges(self.subnets), self.spec.allow_overlap, of_network, retired)
+
+
+def usable_ranges(subnets: Iterable[Subnet]) -> tuple[IpSet, ...]:
+    """Return the usable addresses of each range that has some."""
+    return tuple(subnet.usable for subnet in subnets if subnet.usable)
 
 
 def read_spec(written: object) -> ValidSpec:

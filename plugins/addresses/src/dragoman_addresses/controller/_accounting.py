@@ -82,7 +82,7 @@ class Accounting:
         # write would make the cost quadratic.
         _, written_status = self._statuses.get(name, (None, None))
         if old and new:
-            has_same_spec = old.body.get("spec") == new.body.get("spec")
+            has_same_spec = old.body.get("spec") == new.body.get("spec") and _is_retired(old) == _is_retired(new)
             if has_same_spec and new.body.get("status", {}) == written_status:
                 return
         self._count_soon()
@@ -158,6 +158,10 @@ class Accounting:
         except ApiRefused as error:
             if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):  # else the watch brings the change
                 raise
+
+
+def _is_retired(record: PoolRecord) -> bool:
+    return isinstance(record.stored.pool, Pool) and record.stored.pool.retired
 
 
 def _other_gateways(pool: Pool) -> Iterator[int]:

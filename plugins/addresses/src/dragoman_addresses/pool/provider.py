@@ -17,7 +17,7 @@ import time
 from collections.abc import Callable, Iterator
 from http import HTTPStatus
 
-from dragoman_addresses.pool import _ipam_claims, _known
+from dragoman_addresses.pool import _ipam_claims, _known, _version
 from dragoman_addresses.pool._full_pool import FullPools
 from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
@@ -224,6 +224,7 @@ class _Session:
         pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace, all_pools)
         if pool.refusal and not request.was_prepared:
             raise DeviceError(f"{pool.title} cannot be used: {pool.refusal.message}")
+        _version.check(request, pool)
         if pool.renamed:  # The name of its layer 2 network has changed, and its old blocks do not count on the new one.
             raise AddressUnavailable(
                 f"the network of {pool.title} was changed, and the addresses that it assigned before are "
@@ -236,7 +237,7 @@ class _Session:
             orphans = _known.orphans(self._assigned.copy().values(), all_pools(), pool)
 
         try:
-            return self._assign_from(pool, request, identity, guest, orphans)
+            return _version.with_routes_of(self._assign_from(pool, request, identity, guest, orphans), request, pool)
         except Exhausted as error:
             # Normally the controller asks nodes for their free addresses, once it has marked the pool as low. That
             # does not happen while it is down, or if whereabouts has most of the addresses. Then this node asks.

@@ -53,10 +53,7 @@ class Candidates:
         """The kinds of device to check parameters against. With a missing manager, only the common rules apply."""
         if self.missing or not self.managers:
             return [ANY_DEVICE]
-        return [
-            Kind.of(each.type, each.applies, each.parameters, in_place=each.in_place, lists=each.request_lists)
-            for each in self.managers
-        ]
+        return [Kind.of_manager(each) for each in self.managers]
 
     def can_judge(self, fault: Fault) -> bool:
         """Return whether a fault is certain, no matter which parameters the managers that are missing here take."""

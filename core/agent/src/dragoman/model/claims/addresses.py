@@ -13,6 +13,8 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
     """
     if assigned is None:
         return parameters
+    if assigned.replaces_routes:
+        parameters = replace(parameters, routes=())
 
     written = {(route.network, route.table) for route in map(Route.normalised, parameters.routes)}
 

@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 from dragoman.model.claims import link_plugins, policy
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman_hookspecs import (
+    DeviceManager,
     Fault,
     InvalidConfig,
     JsonObject,
@@ -58,6 +59,12 @@ class Kind:
         # A plugin may have passed a set or a list, and a kind must be hashable.
         return cls(type=type_, applies=frozenset(applies), own=own, request_lists=tuple(lists))
 
+    @classmethod
+    def of_manager(cls, manager: DeviceManager) -> Kind:
+        """Return the kind that a descriptor declares."""
+        in_place, lists = manager.in_place, manager.request_lists
+        return cls.of(manager.type, manager.applies, manager.parameters, in_place=in_place, lists=lists)
+
     @property
     def keys(self) -> frozenset[str]:
         """All JSON names that this kind takes."""
@@ -75,6 +82,11 @@ def _select(configs: Sequence[OpaqueConfig], driver: str, request: str) -> tuple
         for config in configs
     )
     return select_parameters(entries, driver, request)
+
+
+def class_entries(configs: Sequence[OpaqueConfig], driver: str, request: str) -> list[JsonObject]:
+    """Return the parameters of the class's entries that reach a request, unmerged."""
+    return _select(configs, driver, request)[0]
 
 
 def covers(config: OpaqueConfig, request: str) -> bool:

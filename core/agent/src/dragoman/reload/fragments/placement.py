@@ -68,6 +68,10 @@ class Placement:
         """Return why a device of a Multus definition or a Network does not serve the allocation's class, or ""."""
         key = self._key(allocation.device, manager)
         fragments = self._added[key].fragments if key is not None and key in self._added else []
+        of_class = [fragment for fragment in fragments if fragment.origin == f"network {allocation.device_class}"]
+        if of_class and not any(fragment.admits(allocation.claim_namespace) for fragment in of_class):
+            return f"network {allocation.device_class} no longer allows namespace {allocation.claim_namespace}"
+
         entry = DefinitionEntry.of((fragment.object_name, fragment.definition) for fragment in fragments)
         report_as = allocation.parameters.report_as
         if entry is None or entry.serves(allocation.device_class, report_as.name if report_as else ""):

@@ -60,13 +60,15 @@ class Registry:
         self._check(resource, new, None)
         return new if dry_run else self._store.put(resource, new)
 
-    def update(self, resource: Resource, obj: JsonObject, namespace: str, *, status: bool = False) -> JsonObject:
+    def update(
+        self, resource: Resource, obj: JsonObject, namespace: str, *, status: bool = False, dry_run: bool = False
+    ) -> JsonObject:
         """Replace an object, or only its status. An update that changes nothing keeps the resource version."""
         metadata = obj.get("metadata") or {}
         name = str(metadata.get("name") or "")
         old = self.get(resource, namespace, name)
         self._check_preconditions(resource, old, metadata)
-        return self._replace(resource, old, self._merged(old, obj, resource, status=status))
+        return self._replace(resource, old, self._merged(old, obj, resource, status=status), dry_run=dry_run)
 
     def apply_status(
         self, resource: Resource, namespace: str, name: str, patch: JsonObject, manager: str, **strict: bool
@@ -171,7 +173,7 @@ class Registry:
             new["metadata"]["namespace"] = old["metadata"]["namespace"]
         return new
 
-    def _replace(self, resource: Resource, old: JsonObject, new: JsonObject) -> JsonObject:
+    def _replace(self, resource: Resource, old: JsonObject, new: JsonObject, *, dry_run: bool = False) -> JsonObject:
         """Validate and store a changed object, or remove a deleted one that has lost its last finalizer."""
         new = drop_gated(new, old, self._off())
         _forget_deallocated(resource, new, old)
@@ -184,6 +186,8 @@ class Registry:
             return old
 
         self._check(resource, new, old)
+        if dry_run:
+            return new
         is_finalized = "deletionTimestamp" in new["metadata"] and not new["metadata"].get("finalizers")
         if is_finalized and not resource.graceful:  # A pod stays until its node deletes it.
             return self._remove(resource, new)

@@ -1,0 +1,62 @@
+"""Finds out whether a claim has a device of a ConfigFragment, so that an outdated fragment lasts as long as its pods.
+
+A fragment adds entries, and each device has the name of its entry as an attribute. That name has a hash of the entry's
+settings, its VLANs among them.
+"""
+
+import sys
+from collections.abc import Callable, Collection, Iterable, Mapping
+from typing import NamedTuple
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit import entries
+from dragoman_kit.json_access import objects_at, text_at
+
+
+class ClaimedDevice(NamedTuple):
+    """A device that is allocated to a claim."""
+
+    device_class: str
+    node: str
+    name: str
+    entry: str | None
+    """Its entry when it was prepared. None until then."""
+
+    @classmethod
+    def all_in(cls, claim: JsonObject, driver: str) -> tuple[ClaimedDevice, ...]:
+        """Return the driver's devices in a claim's allocation."""
+        classes = {}
+        for request in objects_at(claim, "spec", "devices", "requests"):
+            classes[request["name"]] = text_at(request, "exactly", "deviceClassName")
+            for choice in objects_at(request, "firstAvailable"):
+                classes[f"{request['name']}/{choice['name']}"] = text_at(choice, "deviceClassName")
+        prepared = {
+            status["device"]: text_at(status, "data", "advertised", "attributes", entries.ATTRIBUTE, "string")
+            for status in objects_at(claim, "status", "devices")
+            if status["driver"] == driver
+        }
+
+        devices = []
+        for result in objects_at(claim, "status", "allocation", "devices", "results"):
+            if result["driver"] == driver:
+                # The driver's DRA pool is named after the node. Many claims have the same texts.
+                texts = classes.get(result["request"], ""), result["pool"], result["device"]
+                device_class, node, name = map(sys.intern, texts)
+                devices.append(cls(device_class, node, name, sys.intern(prepared.get(name, "")) or None))
+        return tuple(devices)
+
+    def may_be_of(self, names: Collection[str], published: Callable[[str], Iterable[Mapping[str, str]]]) -> bool:
+        """Return False if the device is known to come from none of these entries.
+
+        ``published(node)`` returns the ``entries_by_device`` of each slice of a node.
+        """
+        entry = self.entry or next((part[self.name] for part in published(self.node) if self.name in part), None)
+        return entry is None or entry in names
+
+
+def entries_by_device(resource_slice: JsonObject) -> Mapping[str, str]:
+    """Return the entry of each device in a ResourceSlice, which is "" for a device of no entry."""
+    return {
+        sys.intern(device["name"]): sys.intern(text_at(device, "attributes", entries.ATTRIBUTE, "string"))
+        for device in objects_at(resource_slice, "spec", "devices")
+    }

@@ -1,0 +1,210 @@
+"""Applies the written version of a Network whole, or not at all. Its creation counts as an edit.
+
+An edit has three steps:
+
+1. **Check.** Its ranges must be free, or about to be, and the API server must accept a dry run of each write.
+2. **Stage.** The new fragment is stored beside the old one, and the nodes get time to offer its devices. New pods
+   still get the version in force.
+3. **Commit.** The pool is written, and then the class. If the API server refuses one after all, the other is restored.
+   A pod that is placed between the two writes has a superseded class, and gets no address.
+"""
+
+import contextlib
+from collections.abc import Sequence
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import Final
+
+from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, InvalidConfig, JsonObject, api_path
+from dragoman_kit import controllers
+from dragoman_kit.generated import COLLECTIONS, PRECEDENCE_ANNOTATION, annotated
+from dragoman_kit.json_access import object_at
+from dragoman_kit.networks import NAMESPACES_ANNOTATION
+from dragoman_kit.pools.overlap import Footprint
+from dragoman_kit.wording import some
+from dragoman_network import _precedence, _versions
+from dragoman_network._ranges import Ranges, Wishes
+from dragoman_network._stored import UID_ANNOTATION, Objects, Stored, by_key
+from dragoman_network._translations import Translations
+from dragoman_network._watches import Watches
+from dragoman_network.translate import Translation
+
+_GROUP_POLL_SECONDS: Final = 0.5
+
+
+class Waiting(Exception):
+    """An edit cannot be committed yet. The message says what it waits for."""
+
+    def __init__(self, message: str, seconds: float) -> None:
+        super().__init__(message)
+        self.seconds = seconds
+        """When to try again."""
+
+
+@dataclass(slots=True)
+class _Edit:
+    """A written version that is not in force yet."""
+
+    body: JsonObject
+    network: Translation
+    is_checked: bool = False
+    is_ready: bool = False
+    """Whether it waits only for other Networks."""
+    has_failed: bool = False
+    """Whether its last attempt ended with an error, so that no other Network can count on it."""
+
+
+class Edits:
+    """Applies edits. Calls for different Networks may run at the same time."""
+
+    def __init__(
+        self,
+        cluster: Cluster,
+        watches: Watches,
+        objects: controllers.GeneratedObjects[str],
+        translations: Translations,
+        grace_seconds: float,
+    ) -> None:
+        self._cluster = cluster
+        self._watches = watches
+        self._objects = objects
+        self._translations = translations
+        self._class_delay = controllers.ClassDelay[str](watches.offers, grace_seconds)
+        self._ranges = Ranges(watches.pools.snapshot, self._wish)
+        self._edits: dict[str, _Edit] = {}
+
+    def apply(self, body: JsonObject, network: Translation, stored: Stored) -> Objects:
+        """Put a valid Network in force, and return its objects.
+
+        Raises ``Waiting``, ``Overlap``, ``NameTaken`` and ``DragomanError``. The version in force then stays.
+        """
+        name, wanted = network.name, _wanted(body, network, stored)
+        if not self._objects.changes(wanted, stored.objects):
+            self._ranges.hold({name: network.footprint})
+            self._finish(name)
+            return wanted
+
+        edit = self._edits.get(name)
+        if edit is None or edit.network is not network:
+            edit = self._edits[name] = _Edit(body, network)
+        try:
+            self._advance(edit, wanted, stored)
+        except DragomanError as error:
+            edit.is_checked = edit.is_ready = False
+            edit.has_failed = not is_conflict(error)
+            raise
+        return wanted
+
+    def abandon(self, name: str, *, keeps_pool: bool) -> None:
+        """End the wait of an edit that cannot apply now, or of a deleted Network."""
+        self._class_delay.forget(name)
+        if edit := self._edits.get(name):
+            edit.is_checked = edit.is_ready = False
+        if not keeps_pool:
+            self._ranges.hold({name: None})
+
+    def forget(self, name: str) -> None:
+        """Drop a deleted Network."""
+        self._ranges.hold({name: None})
+        self._finish(name)
+
+    def _finish(self, name: str) -> None:
+        self._class_delay.forget(name)
+        self._edits.pop(name, None)
+
+    def _wish(self, name: str) -> Footprint | None:
+        """Return the addresses that a Network is about to have. Raises ``LookupError`` if it stays as it is."""
+        body = self._watches.networks.first(name)
+        if self._watches.stored(name).pool is None:
+            raise LookupError(name)  # The pool is hand-written, or has lost its label.
+        if body is None:
+            return None
+        network, edit = self._translations.of(body), self._edits.get(name)
+        if isinstance(network, InvalidConfig) or (edit and edit.network is network and edit.has_failed):
+            raise LookupError(name)
+        return network.footprint
+
+    def _advance(self, edit: _Edit, wanted: Objects, stored: Stored) -> None:
+        network = edit.network
+        name = network.name
+        has_new_ranges = network.footprint != self._watches.footprint(name)
+        group = self._ranges.group(name, network.footprint) if has_new_ranges else {name: network.footprint}
+
+        if not edit.is_checked:
+            for key, manifest in self._objects.changes(wanted, stored.objects).items():
+                self._objects.write_one(manifest, stored.objects.get(key), dry_run=True)
+            edit.is_checked, edit.has_failed = True, False
+
+        # A first pool is staged too, so that the address controller has accepted it when the first pod comes.
+        staged = {key: manifest for key, manifest in wanted.items() if key[0] == "ConfigFragment"}
+        if network.pool and stored.pool is None and len(group) == 1 and self._ranges.take(name, group) is not None:
+            staged = by_key(wanted["AddressPool", name]) | staged
+        written = {key: self._objects.write_one(manifest, stored.objects.get(key)) for key, manifest in staged.items()}
+        stored = Stored(name, {**stored.objects, **written})
+
+        selectors = network.device_class["spec"]["selectors"]
+        is_same_link = selectors == object_at(stored.device_class, "spec").get("selectors")
+        if not is_same_link and (delay := self._class_delay.delay(name, selectors, [network.entry], is_edit=False)):
+            raise Waiting("waiting for the nodes to offer it", delay)
+
+        edit.is_ready = True
+        others = {member: self._edits.get(member) for member in group if member != name}
+        if not all(other and other.is_ready and self._is_current(other) for other in others.values()):
+            raise Waiting(f"waiting for network {some(sorted(others))} to give up its ranges", _GROUP_POLL_SECONDS)
+        changes = [(stored, wanted)]
+        for member, other in others.items():
+            assert other is not None
+            of_member = self._watches.stored(member)
+            changes.append((of_member, _wanted(other.body, other.network, of_member)))
+        self._commit(name, group if has_new_ranges else None, changes)
+
+    def _is_current(self, edit: _Edit) -> bool:
+        body = self._watches.networks.first(edit.network.name)
+        return body is not None and self._translations.of(body) is edit.network
+
+    def _commit(self, name: str, group: Wishes | None, changes: Sequence[tuple[Stored, Objects]]) -> None:
+        """Write the pools and classes of a group, or none of them. ``group`` is None if no range changes."""
+        writes = [
+            (manifest, stored.objects.get(key))
+            for kind in ("AddressPool", "DeviceClass")
+            for stored, wanted in changes
+            for key, manifest in self._objects.changes(wanted, stored.objects).items()
+            if key[0] == kind
+        ]
+        # The first check is some seconds old. A refusal of the first write leaves nothing to restore.
+        for manifest, old in writes[1:]:
+            self._objects.write_one(manifest, old, dry_run=True)
+
+        held = self._ranges.take(name, group) if group else {}
+        if held is None:
+            raise Waiting("waiting for other Networks to give up its ranges", _GROUP_POLL_SECONDS)
+        with contextlib.ExitStack() as undo:
+            undo.callback(self._ranges.hold, held)
+            for manifest, old in writes:
+                new = self._objects.write_one(manifest, old)
+                if old:
+                    undo.callback(self._restore, old, new)
+            undo.pop_all()
+
+    def _restore(self, old: JsonObject, new: JsonObject) -> None:
+        # Read again, since the address controller may have written a status meanwhile.
+        path = api_path(COLLECTIONS[old["kind"]], old["metadata"]["name"])
+        latest = self._cluster.get(path)
+        if latest["spec"] == new["spec"]:
+            metadata = latest["metadata"] | {"annotations": old["metadata"].get("annotations") or {}}
+            self._cluster.update(path, latest | {"metadata": metadata, "spec": old["spec"]})
+
+
+def is_conflict(error: DragomanError) -> bool:
+    """Return whether a write failed only because the cache was behind."""
+    return isinstance(error, ApiRefused) and error.status == HTTPStatus.CONFLICT
+
+
+def _wanted(body: JsonObject, network: Translation, stored: Stored) -> Objects:
+    """Return a Network's objects, with the annotations that depend on its earlier versions."""
+    rank = _precedence.rank(body, network, stored)
+    fragment = _precedence.ranked(body, network, rank)
+    fragment["metadata"]["annotations"][NAMESPACES_ANNOTATION] = ""
+    device_class = annotated(network.device_class, PRECEDENCE_ANNOTATION, rank)
+    device_class = annotated(device_class, UID_ANNOTATION, body["metadata"]["uid"])
+    return by_key(network.pool and _versions.marked_pool(network.pool, network, stored), fragment, device_class)

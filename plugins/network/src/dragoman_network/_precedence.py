@@ -1,0 +1,95 @@
+"""Ranks a Network's fragment, so that of two Networks that exclude each other on a node, the one that asked last loses.
+
+Nodes sort fragments by the text of an annotation. Its *rank* begins with the time at which the Network asked for its
+link. An edit keeps that rank, unless it asks for another link, another use of it, or further nodes.
+"""
+
+import re
+import time
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.generated import PRECEDENCE_ANNOTATION, annotated, annotation, fragment_entries
+from dragoman_kit.json_access import list_at, object_at
+from dragoman_kit.timestamps import format_time
+from dragoman_network._entries import HARDWARE
+from dragoman_network._stored import Objects, Stored
+from dragoman_network.translate import KEPT_ANNOTATION, Translation
+
+_RANK: Final = re.compile(r"\S+ (~\d+ )?\S+")
+"""A timestamp, the microseconds unless it is the time of the Network's creation, and the Network's name."""
+_LAST_GENERATION: Final = 10**12 - 1
+_TAKE_NOTHING: Final = frozenset(
+    ("name", "count", "shared", "bandwidth", "defaultBandwidth", "mtu", "vfCount", "rdma", "driver", "needVhostNet")
+)
+"""The keys of an entry that cannot take a link or a VF from another Network."""
+
+
+def rank(body: JsonObject, network: Translation, stored: Stored) -> str:
+    """Return the rank of the fragment of the Network ``body``."""
+    # A fragment keeps its rank for as long as all of its nodes have it.
+    same = stored.objects.get(("ConfigFragment", network.fragment["metadata"]["name"]))
+    earlier = [same] if same and not annotation(same, KEPT_ANNOTATION) else []
+    earlier += [fragment for fragment in stored.in_force().fragments if _covers(fragment, network.fragment)]
+    if stored.device_class and stored.entry == network.entry:
+        earlier.append(stored.device_class)  # in case somebody has deleted the fragment
+    for holder in earlier:
+        if found := _RANK.match(annotation(holder, PRECEDENCE_ANNOTATION)):
+            return found[0]
+
+    # Networks that the controller sees for the first time, as after a restore, keep the order of their creation.
+    if body["metadata"].get("generation") == 1 and not body.get("status"):
+        return f"{body['metadata']['creationTimestamp']} {network.name}"
+    seconds, microseconds = divmod(time.time_ns() // 1000, 10**6)
+    return f"{format_time(seconds)} ~{microseconds:06} {network.name}"
+
+
+def ranked(body: JsonObject, network: Translation, own_rank: str) -> JsonObject:
+    """Return the Network's fragment with its precedence."""
+    if network.spec.type in HARDWARE:
+        # Among fragments of one rank the newest comes first, or the one kept for running pods would hold all VFs.
+        own_rank += f" {_LAST_GENERATION - body['metadata'].get('generation', 0)}"
+    return annotated(network.fragment, PRECEDENCE_ANNOTATION, own_rank)
+
+
+def outranked(fragment: JsonObject, stored: Stored) -> Objects:
+    """Return the Network's other fragments of hardware that come before ``fragment``, each moved behind it."""
+    precedence = annotation(fragment, PRECEDENCE_ANNOTATION)
+    return {
+        ("ConfigFragment", old["metadata"]["name"]): annotated(old, PRECEDENCE_ANNOTATION, f"{precedence} ~")
+        for old in stored.fragments
+        if old["metadata"]["name"] != fragment["metadata"]["name"]
+        and fragment_entries(old).keys() & fragment_entries(fragment).keys() & set(HARDWARE)
+        and annotation(old, PRECEDENCE_ANNOTATION) < precedence
+    }
+
+
+def _covers(old: JsonObject, new: JsonObject) -> bool:
+    """Return whether the fragment ``new`` asks for nothing that ``old`` has not asked for."""
+    before, after = _request(old), _request(new)
+    has_fewer_vfs = _within(after.pop("indexes", ()), before.pop("indexes", ()))
+    return before == after and has_fewer_vfs and all(term in _node_terms(new) for term in _node_terms(old))
+
+
+def _request(fragment: JsonObject) -> JsonObject:
+    """Return the manager of a fragment, and the settings that choose its links and their use."""
+    managers = fragment_entries(fragment)
+    first = next((item for items in managers.values() for item in items), {})
+    return {key: value for key, value in first.items() if key not in _TAKE_NOTHING} | {"": list(managers)}
+
+
+def _node_terms(fragment: JsonObject) -> list[object]:
+    selector = object_at(fragment, "spec", "nodeSelector")
+    return [*object_at(selector, "matchLabels").items(), *list_at(selector, "matchExpressions")]
+
+
+def _within(indexes: list[int | str], earlier: list[int | str]) -> bool:
+    """Return whether each item, such as ``2`` or ``0-3``, lies within an earlier one. No items mean all VFs."""
+    if not (indexes and earlier):
+        return not earlier
+
+    def spans(items: list[int | str]) -> list[tuple[int, int]]:
+        bounds = ([int(number) for number in re.findall(r"\d+", str(item))] or [0] for item in items)
+        return [(numbers[0], numbers[-1]) for numbers in bounds]
+
+    return all(any(low <= first and last <= high for low, high in spans(earlier)) for first, last in spans(indexes))

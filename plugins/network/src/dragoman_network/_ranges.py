@@ -1,0 +1,120 @@
+"""Decides whether a Network may have its ranges: those in force win, and written ones without a conflict all apply.
+
+Say that ``a`` and ``b`` are edited to swap their ranges. Each overlaps what the other has in force. But the other is
+about to move, and the two written versions do not overlap, so they form a *group* that applies together. If only ``a``
+is edited, ``b`` stays where it is, and ``a`` is refused.
+"""
+
+import functools
+import itertools
+import json
+import threading
+from collections.abc import Callable, Mapping
+from typing import NamedTuple
+
+from dragoman_hookspecs import InvalidConfig, JsonObject
+from dragoman_kit.generated import RETIRED_ANNOTATION, annotation
+from dragoman_kit.json_access import objects_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.pools import overlap
+from dragoman_kit.pools.overlap import Footprint
+from dragoman_kit.pools.spec import ValidSpec, read_spec
+
+type Wishes = Mapping[str, Footprint | None]
+"""The addresses that Networks ask for, by their names. None for one that has no ranges any more."""
+
+
+class PoolInUse(NamedTuple):
+    """A stored AddressPool of any origin."""
+
+    footprint: Footprint
+    is_refused: bool
+    """Whether the address controller has refused it for an overlap, so that it has no addresses."""
+
+    @classmethod
+    def of(cls, body: JsonObject) -> PoolInUse | None:
+        """Read a pool. Returns None for an invalid one."""
+        if (valid := _valid_spec(json.dumps(body.get("spec")))) is None:
+            return None
+        of_network, retired = annotation(body, NETWORK_ANNOTATION), annotation(body, RETIRED_ANNOTATION)
+        footprint = valid.footprint(body["metadata"]["name"], of_network=bool(of_network), retired=retired == "true")
+        is_judged = (body.get("status") or {}).get("observedGeneration") == body["metadata"].get("generation")
+        reasons = [condition.get("reason") for condition in objects_at(body, "status", "conditions")]
+        return cls(footprint, is_refused=is_judged and "Overlap" in reasons)
+
+
+@functools.lru_cache(maxsize=1024)
+def _valid_spec(spec_json: str) -> ValidSpec | None:
+    """Parse a pool's spec. It is cached, because a pool's status changes with every pod."""
+    try:
+        return read_spec(json.loads(spec_json))
+    except InvalidConfig:
+        return None
+
+
+class Overlap(Exception):
+    """The ranges of a Network overlap others that stay in force."""
+
+
+class Ranges:
+    """The addresses that are in force. Thread-safe.
+
+    ``pools`` returns all stored pools by name. ``wish(name)`` returns what the Network of that name asks for, and
+    raises ``LookupError`` if its written version cannot apply.
+    """
+
+    def __init__(self, pools: Callable[[], Mapping[str, PoolInUse]], wish: Callable[[str], Footprint | None]) -> None:
+        self._pools = pools
+        self._wish = wish
+        self._lock = threading.Lock()
+        self._held: dict[str, Footprint] = {}
+        """What this controller has granted. The cache of pools lags behind, and lacks a pool that somebody deleted."""
+
+    def group(self, name: str, wanted: Footprint | None) -> Wishes:
+        """Return a Network, and those that must give up addresses for it. Raises ``Overlap``."""
+        in_force = self._in_force()
+        if wanted is None or in_force.get(name) == wanted:
+            return {name: wanted}
+
+        members: dict[str, Footprint | None] = {name: wanted}
+        refusals = []
+        unchecked = [wanted]
+        while unchecked:
+            footprint = unchecked.pop()
+            for other in in_force.values():
+                if other.name in members or not (refusal := overlap.refusal(footprint, other)):
+                    continue
+                refusals.append(refusal)
+                try:
+                    members[other.name] = wish = self._wish(other.name)
+                except LookupError:
+                    raise Overlap(refusal if footprint is wanted else refusals[0]) from None
+                if wish and (lasting := overlap.refusal(wanted, wish)):
+                    raise Overlap(lasting)
+                unchecked += filter(None, [wish])
+
+        if any(overlap.refusal(*pair) for pair in itertools.combinations(filter(None, members.values()), 2)):
+            raise Overlap(refusals[0])
+        return members
+
+    def take(self, name: str, members: Wishes) -> Wishes | None:
+        """Grant a group its addresses, and return what they held before. None if the group is no longer the same."""
+        with self._lock:
+            if self.group(name, members[name]) != members:
+                return None
+            before = {member: self._held.get(member) for member in members}
+            self.hold(members)
+        return before
+
+    def hold(self, footprints: Wishes) -> None:
+        """Record what Networks have in force."""
+        for name, footprint in footprints.items():
+            if footprint:
+                self._held[name] = footprint
+            else:
+                self._held.pop(name, None)
+
+    def _in_force(self) -> dict[str, Footprint]:
+        pools = self._pools()
+        footprints = {name: pool.footprint for name, pool in pools.items()} | self._held.copy()
+        return {name: each for name, each in footprints.items() if not (name in pools and pools[name].is_refused)}

@@ -1,0 +1,102 @@
+"""Reads the objects that are stored for one Network.
+
+The class decides which version is *in force*: the one that new pods get. It selects the entry of a fragment, and names
+the pool. Other fragments belong to an edit that is not complete, or are kept for running pods.
+"""
+
+import shlex
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.generated import annotation, fragment_entries
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.networks import NETWORK_ANNOTATION, NETWORK_ENTRY
+from dragoman_network.translate import DRIVER_LABEL, KEPT_ANNOTATION
+
+UID_ANNOTATION: Final = "network.dragoman.dev/uid"
+"""On a class: the UID of its Network, which tells it from the class of an earlier Network of that name."""
+
+type Objects = Mapping[tuple[str, str], JsonObject]
+"""By kind and name."""
+
+
+@dataclass(frozen=True, slots=True)
+class Stored:
+    """The generated objects of the Network ``name``."""
+
+    name: str
+    objects: Objects
+
+    @property
+    def device_class(self) -> JsonObject | None:
+        """Its class."""
+        return self.objects.get(("DeviceClass", self.name))
+
+    @property
+    def pool(self) -> JsonObject | None:
+        """Its pool, which may be retired."""
+        return self.objects.get(("AddressPool", self.name))
+
+    @property
+    def fragments(self) -> list[JsonObject]:
+        """All of its fragments."""
+        return [body for (kind, _), body in self.objects.items() if kind == "ConfigFragment"]
+
+    @property
+    def parameters(self) -> JsonObject:
+        """The parameters of its class."""
+        config = next(iter(objects_at(self.device_class, "spec", "config")), None)
+        return object_at(config, "opaque", "parameters")
+
+    @property
+    def entry(self) -> str:
+        """The entry that its class selects, or ""."""
+        selector = next(iter(objects_at(self.device_class, "spec", "selectors")), None)
+        quoted = text_at(selector, "cel", "expression").split('"')
+        return next(filter(NETWORK_ENTRY.fullmatch, quoted), "")
+
+    def in_force(self) -> Stored:
+        """Return the objects that new pods get."""
+        entry, has_pool = self.entry, text_at(self.parameters, "addressFrom", "pool") == self.name
+
+        def is_in_force(kind: str, body: JsonObject) -> bool:
+            if kind == "ConfigFragment":
+                return entry in entry_names(body) and not annotation(body, KEPT_ANNOTATION)
+            return kind == "DeviceClass" or has_pool
+
+        return Stored(self.name, {key: body for key, body in self.objects.items() if is_in_force(key[0], body)})
+
+    def is_of(self, network: JsonObject) -> bool:
+        """Return whether there is a class, and it is not that of an earlier Network with the same name."""
+        if self.device_class is None:
+            return False
+        return annotation(self.device_class, UID_ANNOTATION) in ("", network["metadata"]["uid"])
+
+
+def by_key(*bodies: JsonObject | None) -> dict[tuple[str, str], JsonObject]:
+    """Return manifests by kind and name, without None."""
+    return {(body["kind"], body["metadata"]["name"]): body for body in bodies if body}
+
+
+def entry_names(fragment: JsonObject) -> set[str]:
+    """Return the names of the entries that a fragment adds."""
+    return {text_at(item, "name") for items in fragment_entries(fragment).values() for item in items}
+
+
+def driver_of(body: JsonObject) -> str:
+    """Return the driver whose controller may write an object, or ""."""
+    return text_at(body, "metadata", "labels", DRIVER_LABEL)
+
+
+def has_lost_label(body: JsonObject, driver: str) -> bool:
+    """Return whether an object was generated for this driver, and its label was removed or changed."""
+    # Objects of 0.1.8 name their driver only in the label.
+    owner = annotation(body, DRIVER_LABEL) or driver_of(body) or driver
+    return bool(annotation(body, NETWORK_ANNOTATION)) and owner == driver and driver_of(body) != driver
+
+
+def label_command(kind: str, name: str, driver: str) -> str:
+    """Return the command that puts the label back."""
+    return shlex.join(["kubectl", "label", "--overwrite", kind.lower(), name, f"{DRIVER_LABEL}={driver}"])

@@ -1,0 +1,45 @@
+"""Translates each version of a Network once, and checks it by the rules of its manager, which need no node."""
+
+from typing import NamedTuple
+
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, RunController
+from dragoman_network import _paths
+from dragoman_network.translate import Translation, translate
+
+
+class _Version(NamedTuple):
+    spec: object
+    result: Translation | InvalidConfig
+
+
+class Translations:
+    """The translation of each Network's latest version. Thread-safe."""
+
+    def __init__(self, request: RunController, driver: str) -> None:
+        self._request = request
+        self._driver = driver
+        self._versions: dict[str, _Version] = {}
+
+    def of(self, body: JsonObject) -> Translation | InvalidConfig:
+        """Return a Network's translation or its errors; the same object for as long as its spec is the same."""
+        name, spec = body["metadata"]["name"], body.get("spec")
+        known = self._versions.get(name)
+        if known is None or known.spec != spec:
+            known = self._versions[name] = _Version(spec, self._translate(body))
+        return known.result
+
+    def forget(self, name: str) -> None:
+        """Drop a deleted Network."""
+        self._versions.pop(name, None)
+
+    def _translate(self, body: JsonObject) -> Translation | InvalidConfig:
+        try:
+            network = translate(body, self._driver)
+        except InvalidConfig as error:
+            return InvalidConfig(error.faults)  # without the traceback, whose frames would stay in memory
+
+        spec = network.spec
+        faults = _paths.in_network(spec, "ConfigFragment", self._request.check_settings(network.fragment))
+        for fault in self._request.check_class(spec.type, network.parameters):
+            faults.append(Fault(_paths.parameter_path(spec, fault.path), fault.message))
+        return InvalidConfig(faults) if faults else network

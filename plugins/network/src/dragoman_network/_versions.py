@@ -1,0 +1,90 @@
+"""Decides which pods that were placed before an edit may have the addresses of the edited pool.
+
+``dragoman_kit.pools.versions`` has the examples, and the format that nodes read.
+"""
+
+import json
+from typing import Final, NamedTuple
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit import schema
+from dragoman_kit.generated import annotated, annotation
+from dragoman_kit.json_access import object_at
+from dragoman_kit.pools.versions import SUPERSEDED_ANNOTATION, class_digest, digest
+from dragoman_network import _addresses
+from dragoman_network._stored import Stored
+from dragoman_network.translate import Translation
+
+_SERVED_ANNOTATION: Final = "network.dragoman.dev/served-classes"
+"""On a pool: the ``_Served`` classes as JSON, the oldest first."""
+_MOST_SERVED: Final = 20
+_MOST_SUPERSEDED: Final = 200
+"""A class is forgotten after that many edits, by when a pod that still waits with it has been told to be recreated."""
+
+
+class _Served(NamedTuple):
+    """A version of the class whose pods may have the pool's addresses."""
+
+    digest: str
+    link: str = ""
+    """A digest of all that the Network says about a pod's link and routes, except for its gateways."""
+    routes: str = ""
+    """A digest of the routes in the class, which have those gateways."""
+
+
+def marked_pool(pool: JsonObject, network: Translation, stored: Stored) -> JsonObject:
+    """Return the Network's ``pool``, with the classes that it serves and those that are superseded."""
+    current = _of_network(network)
+    earlier = [version for version in _served(stored) if version.digest != current.digest]
+
+    has_same_addresses = _addressing(stored.pool) == _addressing(pool)
+    served = [version for version in earlier if has_same_addresses or _has_link_of(version, current, network)]
+    served = [*served, current][-_MOST_SERVED:]
+
+    before = _superseded(stored.pool) if stored.pool else []
+    superseded = dict.fromkeys([*before, *(version.digest for version in earlier)])
+    for version in served:
+        superseded.pop(version.digest, None)
+    marked = annotated(pool, _SERVED_ANNOTATION, json.dumps(served))
+    marked["metadata"]["annotations"][SUPERSEDED_ANNOTATION] = " ".join(list(superseded)[-_MOST_SUPERSEDED:])
+    return marked
+
+
+def _of_network(network: Translation) -> _Served:
+    spec = network.spec
+    parameters = {key: value for key, value in network.parameters.items() if key not in ("namespaces", "routes")}
+    selectors, routes = [dict(selector) for selector in spec.selectors], list(map(schema.encode, spec.routes))
+    link = digest([spec.type, spec.parent, selectors, spec.vlan, dict(spec.entry), parameters, routes])
+    return _Served(class_digest(network.entry, network.parameters), link, digest(network.parameters.get("routes")))
+
+
+def _served(stored: Stored) -> list[_Served]:
+    """Return the classes that the stored pool serves."""
+    if stored.pool is None:
+        return []
+    try:
+        versions = [_Served(*fields) for fields in json.loads(annotation(stored.pool, _SERVED_ANNOTATION))]
+    except ValueError, TypeError:  # A pool of 0.1.8 has no such annotation.
+        versions = []
+
+    in_force = class_digest(stored.entry, stored.parameters)
+    is_known = in_force in (*(version.digest for version in versions), *_superseded(stored.pool))
+    return versions if is_known or not stored.device_class else [*versions, _Served(in_force)]
+
+
+def _superseded(pool: JsonObject) -> list[str]:
+    return annotation(pool, SUPERSEDED_ANNOTATION).split()
+
+
+def _addressing(pool: JsonObject | None) -> JsonObject:
+    return {key: value for key, value in object_at(pool, "spec").items() if key != "namespaces"}
+
+
+def _has_link_of(version: _Served, current: _Served, network: Translation) -> bool:
+    """Return whether a pod of an earlier class gets the same link and routes as a pod of the current one."""
+    if version.link != current.link:
+        return False
+    # Routes that have moved to the pool replace those of the class, which must not drop those of a claim.
+    if _addresses.pool_has_routes(network.spec) and not any(key.startswith("routes") for key in network.spec.allowed):
+        return True
+    return version.routes == current.routes

@@ -1,0 +1,190 @@
+"""An edit applies whole or not at all, harms no other Network, and takes access away at once."""
+
+import pytest
+
+from dragoman.kube.cluster import KubeCluster
+from dragoman_hookspecs import ApiRefused
+from dragoman_kit import generated
+from plugins.network.tests.integration.world import LAN
+
+FIRST, SECOND = "192.0.2.0/24", "198.51.100.0/24"
+MOVED = LAN | {"parent": "eth2", "ranges": [SECOND]}
+VFS = {"type": "sriov", "parent": "pf0"}
+APPLIED = "NotOffered"
+"""The reason of a Network in force, because there are no nodes."""
+
+
+class WithLateWebhook(KubeCluster):
+    """The API server accepts the dry run of a class's update, and then refuses the update."""
+
+    def update(self, path, body):
+        if body["kind"] == "DeviceClass" and "dryRun" not in path:
+            raise ApiRefused("denied by a webhook", status=422)
+        return super().update(path, body)
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+async def test_an_edit_whose_class_is_refused_leaves_the_pool_and_no_fragment(world, is_late):
+    async with world.controller(cluster_type=WithLateWebhook if is_late else KubeCluster):
+        await world.settle(LAN)
+        before = world.find("addresspools")
+        if not is_late:
+            world.api.faults.fail(422, verb="update", path="deviceclasses", count=1000)
+
+        assert (await world.settle(MOVED))["reason"] == "Refused"
+        await world.until(lambda: world.subnets() == [FIRST])
+        after = world.find("addresspools")
+        assert after["metadata"]["annotations"] == before["metadata"]["annotations"]
+        if not is_late:
+            assert (after, world.parents()) == (before, ["eth1"])
+
+
+@pytest.mark.parametrize(
+    ("mistake", "path"),
+    [
+        ({"entry": {"mode": "brigde"}}, "spec.entry.mode"),
+        ({"parameters": {"spoofCheck": True}}, "spec.parameters.spoofCheck"),
+        ({"allowed": {"mtuu": {}}}, "spec.allowed"),
+        ({"addressPool": {"netwrk": "blue"}}, "spec.addressPool.netwrk"),
+    ],
+)
+async def test_what_every_node_would_refuse_is_invalid_without_a_node(world, mistake, path):
+    async with world.controller():
+        ready = await world.settle(LAN | mistake)
+        assert (ready["reason"], world.counts()) == ("InvalidSpec", [0, 0, 0])
+        assert ready["message"].startswith(path)
+
+
+async def test_a_network_does_not_inherit_the_class_of_an_earlier_one_of_its_name(world):
+    async with world.controller():
+        await world.settle(LAN)
+    world.api.delete("networks", "lan")
+    world.define(LAN | {"vlna": 7})
+    async with world.controller():
+        await world.until(lambda: world.counts() == [0, 0, 0])
+
+
+async def test_an_edit_of_an_older_network_takes_no_range_and_applies_once_that_is_given_up(world):
+    async with world.controller():
+        await world.settle(LAN)
+        await world.settle(LAN | {"parent": "eth3", "ranges": [SECOND]}, "prod")
+
+        ready = await world.settle(MOVED)
+        assert ready["reason"] == "AddressesRefused"
+        assert "overlaps network prod at 198.51.100.1" in ready["message"]
+        assert (world.subnets(), world.parents()) == ([FIRST], ["eth1", "eth3"])
+
+        world.api.delete("networks", "prod")
+        await world.until(lambda: world.subnets() == [SECOND])
+
+
+async def test_a_new_network_on_the_range_of_a_hand_written_pool_gets_no_objects(world):
+    world.api.create(generated.address_pool("mine", {"ranges": [{"cidr": FIRST, "start": "192.0.2.200"}]}))
+    async with world.controller():
+        assert "overlaps AddressPool mine at 192.0.2.200" in (await world.settle(LAN))["message"]
+        assert world.counts() == [1, 0, 0]
+        assert (await world.settle(LAN | {"exclude": ["192.0.2.200-192.0.2.255"]}))["reason"] == APPLIED
+
+
+async def test_two_networks_swap_their_ranges_but_not_while_one_of_them_is_refused(world):
+    async with world.controller():
+        await world.settle(LAN)
+        await world.settle(MOVED, "prod")
+        world.api.faults.fail(422, verb="update", path="deviceclasses/prod", count=1000)
+        world.define(MOVED)
+        world.define(LAN, "prod")
+        await world.until(
+            lambda: [world.ready(name)["reason"] for name in ("lan", "prod")] == ["AddressesRefused", "Refused"]
+        )
+        assert (world.subnets(), world.subnets("prod")) == ([FIRST], [SECOND])
+
+        world.api.faults.clear()
+        await world.until(lambda: (world.subnets(), world.subnets("prod")) == ([SECOND], [FIRST]))
+
+
+async def test_the_network_that_asked_last_for_a_link_ranks_last_also_after_an_undo(world):
+    async with world.controller():
+        await world.settle({"type": "macvlan", "parent": "eth1"})
+        await world.settle({"type": "macvlan", "parent": "eth2"}, "prod")
+
+        await world.settle({"type": "macvlan", "parent": "eth1", "entry": {"count": 7}})
+        await world.until(lambda: [entry["count"] for entry in world.entries()] == [7, 1000])
+
+        for parent in ("eth3", "eth1"):
+            await world.settle({"type": "macvlan", "parent": parent})
+            await world.until(lambda parent=parent: world.parents() == ["eth2", parent])
+
+
+@pytest.mark.parametrize(("indexes", "expected"), [("0-1", ["0-1", "0-3", "4-7"]), ("0-5", ["4-7", "0-5", "0-3"])])
+async def test_edited_vfs_outrank_their_old_fragment_and_another_network_only_if_they_ask_no_more(
+    world, indexes, expected
+):
+    async with world.controller():
+        await world.settle(VFS | {"entry": {"indexes": ["0-3"]}})
+        world.allocate("one", world.entries()[0]["name"])
+        await world.settle(VFS | {"entry": {"indexes": ["4-7"]}}, "prod")
+        await world.settle(VFS | {"entry": {"indexes": [indexes]}})
+        await world.until(lambda: [entry["indexes"][0] for entry in world.entries()] == expected)
+
+
+async def test_only_the_old_fragment_whose_device_a_claim_has_stays(world):
+    async with world.controller():
+        await world.settle(LAN)
+        world.allocate("one", world.entries()[0]["name"])
+        for parent in ("eth2", "eth3"):
+            await world.settle(LAN | {"parent": parent})
+        await world.until(lambda: world.parents() == ["eth1", "eth3"])
+
+        world.api.delete("resourceclaims", "web", "a")
+        await world.until(lambda: world.parents() == ["eth3"])
+
+
+@pytest.mark.parametrize(
+    ("edit", "remaining"),
+    [
+        ({"namespaces": ["a", "c"], "parent": "eth2"}, ["a"]),
+        ({"namespaces": ["a", "Not a name"], "vlna": 7}, ["a"]),
+        ({"namespaces": ["c"], "parent": "eth2"}, []),
+        ({"namespaces": []}, []),
+        ({"namespaces": None}, []),
+    ],
+)
+async def test_a_removed_namespace_does_not_wait_for_the_rest_of_the_edit(world, edit, remaining):
+    async with world.controller():
+        await world.settle(LAN | {"namespaces": ["a", "b"]})
+    async with world.controller(grace_seconds=3600):
+        world.define(LAN | edit)
+        await world.until(lambda: world.find("addresspools")["spec"]["namespaces"] == remaining)
+        assert world.parameters()["namespaces"] == remaining
+
+
+@pytest.mark.parametrize(("lost", "kind"), [("addresspools", "addresspool"), ("deviceclasses", "deviceclass")])
+async def test_an_object_without_its_label_is_named_and_the_other_loses_the_namespace(world, lost, kind):
+    def lists():
+        return world.parameters()["namespaces"], world.find("addresspools")["spec"]["namespaces"]
+
+    async with world.controller():
+        await world.settle(LAN | {"namespaces": ["a", "b"]})
+        world.remove_label(lost)
+
+        ready = await world.settle(MOVED | {"namespaces": ["a"]})
+        assert f"kubectl label --overwrite {kind} lan " in ready["message"]
+        await world.until(lambda: sorted(lists()) == [["a"], ["a", "b"]])
+        assert (world.subnets(), world.parents()) == ([FIRST], ["eth1"])
+
+
+async def test_without_a_pool_and_a_labelled_class_the_fragment_loses_the_namespace(world):
+    def listed():
+        return generated.annotation(world.api.list("configfragments")[0], "network.dragoman.dev/namespaces")
+
+    dhcp = {"type": "macvlan", "parent": "eth1", "dhcp": True}
+    async with world.controller():
+        await world.settle(dhcp | {"namespaces": ["a", "b"]})
+        labelled = world.find("deviceclasses")["metadata"]["labels"]
+        world.remove_label("deviceclasses")
+        world.define(dhcp | {"namespaces": ["a"]})
+        await world.until(lambda: listed() == "a")
+
+        unlabelled = world.find("deviceclasses")
+        world.api.update(unlabelled | {"metadata": unlabelled["metadata"] | {"labels": labelled}})
+        await world.until(lambda: (listed(), world.parameters()["namespaces"]) == ("", ["a"]))
