@@ -3,6 +3,7 @@
 import os
 import threading
 from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 import pytest
 
@@ -10,6 +11,9 @@ from dragoman_hookspecs import Attached, AttachPending, Device, InPlace, Netns, 
 from dragoman_kit import netns
 from dragoman_testkit.bench import Bench, Blocked, WrongNamespace, allocate, durable, within
 from dragoman_testkit.sandbox.runtime import enter_network
+
+if TYPE_CHECKING:
+    from no_such_library import Handle
 
 
 def test_a_hook_that_does_not_return_is_named() -> None:
@@ -26,6 +30,14 @@ def test_a_hook_that_leaves_its_thread_elsewhere_is_named() -> None:
         # Not the kit's own way in: left behind, it would lead whoever collects it out of its namespace.
         within(60, "attach_device", enter_network, handle)
     os.close(handle)
+
+
+def test_the_annotations_of_a_hook_are_not_evaluated() -> None:
+    class Manager:
+        def discover_devices(self) -> Handle:
+            return "called"
+
+    assert Bench(Manager(), 60).call("discover_devices") == "called"
 
 
 def test_what_a_hook_raises_reaches_the_test() -> None:

@@ -3,6 +3,7 @@
 import contextlib
 import inspect
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 import pytest
 
@@ -11,6 +12,9 @@ from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink, wire
 from dragoman_kit.pod import open_link
 from dragoman_testkit.contract import LinkPluginContract
+
+if TYPE_CHECKING:
+    from no_such_library import Request  # the suite must not evaluate the annotations of hooks
 
 BLACKHOLE = {"family": 2, "type": 6, "dst": "203.0.113.0", "dst_len": 24, "table": 100, "proto": 4}
 RTM_NEWQDISC, ROOT = 36, 0xFFFFFFFF
@@ -48,7 +52,7 @@ class Correct:
                 host.delete_route(BLACKHOLE)
 
     @hookimpl
-    def plan_link(self, request):
+    def plan_link(self, request: Request):
         return {"length": length_of(request.link)}
 
     @hookimpl
