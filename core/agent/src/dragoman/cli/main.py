@@ -1,5 +1,6 @@
 """The ``dragoman`` program: global options, lazily imported commands, one-line errors."""
 
+import atexit
 import gc
 from collections.abc import Mapping
 from pathlib import Path
@@ -56,7 +57,8 @@ class Program(PluginGroup):
 
     def main(self, *args: Any, **kwargs: Any) -> Any:
         """Run the program; output that cannot be written is an error."""
-        gc.set_threshold(10_000)  # with Python's 700, collections are an eighth of an agent's start
+        gc.set_threshold(10_000)  # with Python's default, collections slow an agent's start
+        atexit.register(gc.freeze)  # or the interpreter's exit spends a tenth of a command's time on collections
         with reporting_write_errors():
             return super().main(*args, **kwargs)
 

@@ -4,11 +4,11 @@ loaded = Source(Path("/etc/dragoman/settings.yaml"), environ=os.environ).load()
 loaded.settings.driver_name
 """
 
-from dragoman.settings.environment import SectionSchemas
-from dragoman.settings.errors import LayeredFault, SettingsError
-from dragoman.settings.files import DEFAULT_FILE
-from dragoman.settings.loading import Loaded, Source, check_file
-from dragoman.settings.model import Limits, Paths, Settings
+lazy from dragoman.settings.environment import SectionSchemas
+lazy from dragoman.settings.errors import LayeredFault, SettingsError
+lazy from dragoman.settings.files import DEFAULT_FILE
+lazy from dragoman.settings.loading import Loaded, Source, check_file
+lazy from dragoman.settings.model import Limits, Paths, Settings
 
 __all__ = [
     "DEFAULT_FILE",
