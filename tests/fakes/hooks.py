@@ -123,6 +123,9 @@ class FakeHooks(Hooks):
         self._on_change: list[Callable[[str], None]] = []
         self._on_health: list[Callable[[str, Sequence[HealthReport] | None], None]] = []
 
+    def require_claim_plugins(self) -> None:
+        pass
+
     async def container_variables(self, record: Record) -> Mapping[str, str]:
         return {}
 
