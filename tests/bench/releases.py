@@ -28,7 +28,7 @@ _COMMANDS = (
     "--help",
     "plugins",
     "config show",
-    "config check -f deploy/examples/sriov.yaml",
+    "config check deploy/examples/sriov.yaml",
 )
 
 
