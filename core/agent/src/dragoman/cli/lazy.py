@@ -1,6 +1,7 @@
 """The table of the program's own commands, and a click group that imports a command only when it runs.
 
-The table also has each command's line for ``--help``, so that listing the commands imports none of them.
+The table also has each command's line for ``--help``, so that listing the commands imports none of them. It names
+the modules as text, because they import this one, and lazy imports of them would form a cycle.
 """
 
 import importlib
