@@ -243,10 +243,16 @@ def test_a_link_gets_its_mtu_back_after_its_parent_had_less(net, kind, vlan):
 def test_a_link_gets_its_ipv6_back_after_its_parent_had_less_than_1280(net, kind, vlan):
     manager = net.manager(kind, vlans=(100,))
     pod, record = net.start(manager, vlan=vlan, addresses=("2001:db8::5/64",))
-    for mtus, ips in (([900], ()), ([1500], ("2001:db8::5/64",)), ([900, 1500], ("2001:db8::5/64",))):
-        sh("; ".join(f"ip link set eth1 mtu {mtu}" for mtu in mtus))
+    for steps, has_ipv6 in (("900", kind == "ipvlan"), ("flap", False), ("1500", True), ("900 flap 1500", True)):
+        for each in steps.split():
+            if each == "flap":
+                run(pod, "ip link set net1 down; ip link set net1 up")
+            else:
+                sh(f"ip link set eth1 mtu {each}")
         record, _ = _settled_mtu(manager, pod, record)
-        assert (record.attached.ips, "2001:db8::5" in run(pod, "ip address show net1")) == (ips, bool(ips))
+        assert (bool(record.attached.ips), "2001:db8::5" in run(pod, "ip address show net1")) == (has_ipv6, has_ipv6)
+    if vlan and kind != "vlan":
+        assert sh("cat /proc/sys/net/ipv6/conf/eth1.100/disable_ipv6").strip() == "1", "the node stays out of the VLAN"
 
 
 def test_only_a_vlan_link_that_dragoman_created_is_raised_for_a_new_claim(net):

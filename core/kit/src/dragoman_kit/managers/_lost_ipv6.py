@@ -1,7 +1,7 @@
 """Gives a stacked link its IPv6 configuration back after its MTU has been below 1280.
 
 Below that MTU the kernel removes IPv6 from a link. Above it, IPv6 starts again with the namespace's default sysctls,
-and without addresses, routes or neighbours.
+and without addresses, routes or neighbours. An ipvlan link keeps its IPv6 unless its carrier changes during the dip.
 
 While IPv6 is gone, ``Attached.ips`` lacks its addresses, and ``Attached.state`` keeps them. A dip may also be over
 before anybody looks. It then shows in that the link has neither its addresses nor its sysctls, whereas a workload that
@@ -64,27 +64,29 @@ class LostIpv6:
             return result
         mtu = attached.mtu or _mtu.recorded(record)
         is_low, is_due = mtu < MTU_MIN_IPV6, _DUE in attached.state
-        if is_low:
-            self.forget(record.allocation)
-        elif not is_due and self._intact_after.get(tag) == dip:
+        if not (is_low or is_due) and self._intact_after.get(tag) == dip:
             return result
 
         with contextlib.suppress(OSError, DeviceError), self._opened(record) as pod_link:
             if pod_link is None:
                 return result
             present = _links.describe(pod_link.netlink, pod_link.link).ips
-            is_lost = is_low or (self._intact_after.get(tag) != dip if is_due else _was_reset(pod_link, present))
+            awaits_restore = is_due and tag not in self._intact_after
+            is_lost = awaits_restore or (is_low and not pod_link.has_ipv6()) or _was_reset(pod_link, present)
             if is_due or is_lost:
                 attached = _with_ips(attached, present, is_lost=is_lost)
                 result = replace(result, attached=None if attached == record.attached else attached)
 
-            if not is_lost:
+            if not (is_lost or is_low):
                 self._intact_after[tag] = dip
-            elif not is_low:
+                return result
+
+            self.forget(record.allocation)
+            if not is_low:
                 drift = f"an MTU below {MTU_MIN_IPV6} has removed the IPv6 configuration of {attached.interface}"
-                return replace(result, drift=(*result.drift, drift))
-            elif uses_ipv6(record) and not result.drift:  # With drift, the MTU is about to be raised.
-                return replace(result, problems=(*result.problems, _problem(record, attached.interface, mtu)))
+                result = replace(result, drift=(*result.drift, drift))
+            elif is_lost and uses_ipv6(record) and not result.drift:  # With drift, the MTU is about to rise.
+                result = replace(result, problems=(*result.problems, _problem(record, attached.interface, mtu)))
         return result
 
     def restore(self, record: Record, dip: float) -> None:

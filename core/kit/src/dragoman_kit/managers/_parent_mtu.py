@@ -38,11 +38,14 @@ class Lower(NamedTuple):
     """The parent, or the VLAN link on it."""
     limit: LinkInfo
     """The link whose MTU is the most that it can get: the parent if Dragoman has created ``link``, else ``link``."""
+    on_raised: Callable[[], None] = lambda: None
+    """Called after ``link`` was raised."""
 
     def make_room(self, netlink: Netlink, mtu: int) -> None:
         """Raise a VLAN link that Dragoman has created, if ``mtu`` needs that. Raises ``OSError``."""
         if self.link.mtu < min(mtu, self.limit.mtu):
             netlink.set_link(self.link.index, mtu=self.limit.mtu)
+            self.on_raised()
 
 
 @dataclass(slots=True)
@@ -234,7 +237,7 @@ class ParentMtus:
             try:
                 lower.make_room(netlink, target)
                 _mtu.write(record, target)
-            except OSError as error:
+            except (OSError, DeviceError) as error:
                 self._logger.warning("device %s cannot get its MTU %s back: %s", allocation.device.name, target, error)
                 self._refused[self._tag(allocation)] = target
             else:

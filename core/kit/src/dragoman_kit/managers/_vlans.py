@@ -65,7 +65,7 @@ class OnDemandVlans:
                 link = self._create(netlink, parent, key)
 
             if created_links.is_of(self._owner, link):
-                Lower(link, limit=parent).make_room(netlink, mtu)
+                self._own_lower(link, parent).make_room(netlink, mtu)
                 if not link.up:
                     self._bring_up(netlink, link)
             elif identity.tag_of(link) is not None or tags.is_staging_name(link.name):
@@ -80,7 +80,14 @@ class OnDemandVlans:
     def lower(self, netlink: Netlink, parent: LinkInfo, key: VlanKey) -> Lower:
         """Return what the links in a VLAN sit on. That is the parent while the VLAN has no link."""
         link = find_vlan(host_links(netlink), parent, key.id) or parent
-        return Lower(link, limit=parent if created_links.is_of(self._owner, link) else link)
+        return self._own_lower(link, parent) if created_links.is_of(self._owner, link) else Lower(link, limit=link)
+
+    def _own_lower(self, link: LinkInfo, parent: LinkInfo) -> Lower:
+        # A link that rises from an MTU below 1280 starts IPv6 with the node's defaults.
+        return Lower(link, limit=parent, on_raised=lambda: self._disable_ipv6(link))
+
+    def _disable_ipv6(self, link: LinkInfo) -> None:
+        sysctl.write_existing(self._proc, "ipv6", link.name, {"disable_ipv6": "1"})
 
     def release(self, key: VlanKey, user: str) -> None:
         """Delete the VLAN's link if this was certainly its last user. Otherwise ``recover`` will decide."""
@@ -165,6 +172,5 @@ class OnDemandVlans:
         # The node must not join the pods' VLAN: no ARP replies, no IPv4 input, no router advertisements.
         # arp_ignore=8 answers for no address. rp_filter=1 drops all input, because no route leads over this link.
         sysctl.write(self._proc, "ipv4", link.name, {"arp_ignore": "8", "rp_filter": "1", "forwarding": "0"})
-        if (self._proc / "sys/net/ipv6/conf" / link.name).exists():
-            sysctl.write(self._proc, "ipv6", link.name, {"disable_ipv6": "1"})
+        self._disable_ipv6(link)
         netlink.set_link(link.index, up=True)

@@ -105,6 +105,11 @@ class PodLink:
         self._announce([*addresses, *self._inherited_addresses()], now=was_probed)
         return self.link
 
+    def has_ipv6(self) -> bool:
+        """Return whether the kernel has IPv6 state for the link, even if that is disabled."""
+        with netns.entered(self.handle):
+            return (self.proc / "sys/net/ipv6/conf" / self.link.name).exists()
+
     def ipv6_addresses(self) -> list[Entry]:
         """Return the link's written and inherited IPv6 addresses."""
         written = map(_configure.address_entry, self.parameters.addresses)
@@ -135,6 +140,11 @@ class PodLink:
 
         ``ips`` are the link's given addresses of both families, in CIDR form.
         """
+        if not self.has_ipv6():
+            # An ipvlan link takes its parent's MTU without the notification that starts IPv6 again.
+            with step(f"start IPv6 on link {self.link.name}"):
+                for mtu in (self.link.mtu - 1, self.link.mtu):
+                    self.netlink.set_link(self.link.index, mtu=mtu)
         with netns.entered(self.handle):
             sysctls = self.ipv6_sysctls()
             if "mtu" in sysctls:  # The link may not have all of its MTU back.
