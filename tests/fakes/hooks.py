@@ -211,8 +211,8 @@ class FakeHooks(Hooks):
         self, type_: str, device: Device, allocation: Allocation, siblings: Sequence[Allocation] = ()
     ) -> InvalidConfig | None:
         """Accept any parameters."""
-        await self._run("check_config", type_, device.name, lambda: None, device, allocation)
-        return None
+        accept: Callable[[], InvalidConfig | None] = lambda: None  # noqa: E731 - a test can script another answer
+        return await self._run("check_config", type_, device.name, accept, device, allocation)
 
     async def plan_device(self, type_: str, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
         """Plan to use the device's link, or a link of its name."""
