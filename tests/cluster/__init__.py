@@ -14,7 +14,7 @@ Plain ``pytest`` leaves this folder out. ``python -m tests.cluster --help`` has 
 
 ``harness`` says how to write a test. These variables choose other programs:
 
-    DRAGOMAN_KUBE_VERSION    another release, such as 1.36.8; 1.38.0-rc.0 also needs GOTOOLCHAIN=go1.27.3
+    DRAGOMAN_KUBE_VERSION    another release, such as 1.36.8 or 1.38.0-rc.0
     DRAGOMAN_KUBE_BIN        a folder with kubectl, kubelet, kube-proxy and the control plane, instead of a build
     DRAGOMAN_KUBE_SHAPE      for fleet and chaos: "production" (the default) or "simple"
     DRAGOMAN_COREDNS         the path of coredns, instead of a build

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from tests.cluster.harness.programs import cache, toolchain
 from tests.cluster.harness.tools import again, run
-from tests.differential.releases import DEFAULT, TOOLCHAINS
+from tests.differential.releases import DEFAULT
 
 _SOURCE = Path(__file__).parent / "upstream"
 
@@ -25,8 +25,6 @@ def upstream(release: str = DEFAULT) -> Path:
 
 def _build(release: str, files: list[Path], folder: Path) -> None:
     go, env = toolchain.go(), toolchain.environment()
-    if release in TOOLCHAINS:
-        env["GOTOOLCHAIN"] = TOOLCHAINS[release]
     # The default is built as tests.cluster builds, to share Go's cache. Others compile faster without optimisation.
     flags = [] if release == DEFAULT else ["-gcflags=all=-dwarf=false -N -l"]
     with tempfile.TemporaryDirectory() as module:

@@ -3,5 +3,3 @@
 RELEASES = ("1.37", "1.38")
 DEFAULT = "1.37"
 """What CI checks. Building a second release would double its time."""
-
-TOOLCHAINS = {"1.38": "go1.27.3"}

@@ -94,11 +94,12 @@ def _module(release: str) -> str:
     download = [toolchain.go(), "mod", "download", "-json", f"k8s.io/kubernetes@v{release}"]
     found = json.loads(again(lambda: run(download, env=toolchain.environment())))
     text = Path(found["GoMod"]).read_text()
-    language = re.findall(r"^(?:go|godebug) .*$", text, re.MULTILINE)
+    godebug = re.findall(r"^godebug .*$", text, re.MULTILINE)  # the runtime behaves as in the release's own build
     staged = re.findall(r"^\s*(k8s\.io/[a-z-]+) => \./staging/", text, re.MULTILINE)
     lines = [
         "module dragoman.invalid/kube",
-        *language,
+        f"go {toolchain.VERSION}.0",
+        *godebug,
         f"require k8s.io/kubernetes v{release}",
         *(f"replace {name} => {name} {_staging_version(release)}" for name in staged),
     ]

@@ -8,6 +8,11 @@ from tests.cluster.harness.tools import Failed, again, run
 DEFAULT_CONTAINERD = "2.1"
 _SUITE_WITH_1_7 = "trixie"
 _MODULE, _VERSION = "github.com/containerd/containerd/v2", "2.4.2"
+_GO_MOD = f"""module dragoman.invalid/containerd
+go {toolchain.VERSION}.0
+godebug default=go1.26
+require {_MODULE} v{_VERSION}
+"""
 _TAGS = "no_btrfs,no_devmapper,no_zfs,no_tracing"
 _CRUN = ("crun", "libc6", "libseccomp2", "libblake3-0", "libjson-c5", "libcap2", "libsystemd0")
 
@@ -19,7 +24,7 @@ def containerd(release: str) -> Path:
     if release == "1.7":
         return cache.kept(f"runtime-containerd-{_SUITE_WITH_1_7}", _fetch_containerd) / "usr" / "bin"
     if release == "2.4":
-        return cache.kept(f"runtime-containerd-{_VERSION}-{cache.digest(_TAGS)}", _build_containerd)
+        return cache.kept(f"runtime-containerd-{_VERSION}-{cache.digest(_GO_MOD, _TAGS)}", _build_containerd)
     raise Failed(f"the tests have no containerd {release}: choose 1.7, {DEFAULT_CONTAINERD} or 2.4")
 
 
@@ -48,6 +53,6 @@ def _build_containerd(folder: Path, _: Path) -> None:
         words = [toolchain.go(), verb, "-mod=mod", f"-tags={_TAGS}", *options, *commands]
         run(words, cwd=folder, env=toolchain.environment())
 
-    (folder / "go.mod").write_text(f"module dragoman.invalid/containerd\ngo 1.26.0\nrequire {_MODULE} v{_VERSION}\n")
+    (folder / "go.mod").write_text(_GO_MOD)
     again(lambda: go("list", "-deps"))
     go("build", "-o", ".", "-ldflags", "-s -w")

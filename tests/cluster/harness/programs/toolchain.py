@@ -8,9 +8,11 @@ from pathlib import Path
 from tests.cluster.harness.programs import cache, debian
 from tests.cluster.harness.tools import run
 
+VERSION = "1.27"
+"""What the tests' modules require."""
 _OLDEST = (1, 21)
 """From here on Go fetches the version that a module asks for through its proxy."""
-_PACKAGES = ("golang-1.26-go", "golang-1.26-src")
+_PACKAGES = (f"golang-{VERSION}-go", f"golang-{VERSION}-src")
 
 
 def go() -> str:
@@ -19,7 +21,7 @@ def go() -> str:
         return found
     recipe = cache.digest(Path(__file__).read_bytes(), Path(debian.__file__).read_bytes())
     kept = cache.kept(f"go-{debian.SUITE}-{recipe}", lambda folder, _: debian.unpack(folder, *_PACKAGES))
-    return str(kept / "usr" / "lib" / "go-1.26" / "bin" / "go")
+    return str(kept / "usr" / "lib" / f"go-{VERSION}" / "bin" / "go")
 
 
 def environment() -> dict[str, str]:

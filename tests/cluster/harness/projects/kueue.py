@@ -21,7 +21,8 @@ QUEUE_LABEL = "kueue.x-k8s.io/queue-name"
 
 _VERSION = "0.18.2"
 _MODULE = f"""module dragoman.invalid/kueue
-go 1.26.0
+go {toolchain.VERSION}.0
+godebug default=go1.26
 require (
     sigs.k8s.io/kueue v{_VERSION}
     sigs.k8s.io/controller-runtime v0.25.0
