@@ -1,4 +1,4 @@
-"""A generated plugin is added, upgraded, broken and removed on three nodes, while other pods lose no packet."""
+"""Plugins are added, upgraded, broken and removed as images on three nodes, while other pods lose no packet."""
 
 import contextlib
 import json
@@ -16,14 +16,22 @@ from tests.cluster.harness import objects
 from tests.cluster.harness.programs import agent_image, helm, image
 from tests.cluster.harness.tools import Failed, run
 from tests.cluster.harness.waiting import until
+from tests.compat.commits import LAST
+from tests.compat.releases import check_out
 from tests.objects.addresses import address_pool
 
 pytestmark = pytest.mark.extended
 
 TIMEOUT = 400
-RELEASE = "0a05fd91"
-"""0.1.3, the last release whose chart knew no plugin images."""
 IMAGE = "dragoman-serial"
+COMPILING_HOOK = """
+from hatchling.builders.hooks.plugin.interface import BuildHookInterface
+
+class Hook(BuildHookInterface):
+    def initialize(self, version, build_data):
+        build_data.update(pure_python=False, infer_tag=True)
+"""
+"""Ties a wheel to the Python that builds it, as an extension module does."""
 
 
 def documented_command(start):
@@ -42,8 +50,14 @@ class Release:
     def ready(self):
         return {name for name, pod in (self.pods() | self.pods("controller")).items() if is_ready(pod)}
 
+    def install_last(self, values):
+        """Install the last release, whose defaults ``--reuse-values`` then keeps."""
+        values = VALUES | {"image.tag": agent_image.RELEASED, "agent.maxSurge": 3} | values
+        self.cluster.install(values, "--wait", f"--timeout={TIMEOUT}s", chart=agent_image.released_chart())
+
     def upgrade(self, *options, reuse="--reuse-values"):
-        self.cluster.helm("upgrade", helm.NAME, str(helm.CHART), reuse, *options)
+        tag = f"--set=image.tag={agent_image.STANDARD}"
+        self.cluster.helm("upgrade", helm.NAME, str(helm.CHART), reuse, tag, *options)
 
     def roll_out(self, *options, **reuse):
         self.upgrade(*options, "--wait", f"--timeout={TIMEOUT}s", **reuse)
@@ -52,10 +66,10 @@ class Release:
     def exec(self, pod, *command):
         return self.cluster.kubectl("exec", f"--namespace={helm.NAME}", pod, "--", *command)
 
-    def plugin(self, component="agent"):
+    def plugin(self, name, component="agent"):
         """Return the plugin's version and state in each pod that has it."""
         lists = [json.loads(self.exec(pod, "dragoman", "plugins", "--output=json")) for pod in self.pods(component)]
-        return [(row["version"], row["state"]) for rows in lists for row in rows if row["name"] == "serial"]
+        return [(row["version"], row["state"]) for rows in lists for row in rows if row["name"] == name]
 
     def wait_blocked(self, cause):
         def is_reported():
@@ -81,12 +95,7 @@ def project(session_cluster):
 
 
 @pytest.fixture
-def release(cluster, project):
-    """Installed with an earlier chart, whose defaults ``--reuse-values`` then keeps."""
-    archive = project.parent / "chart.tgz"
-    run(["git", "-C", agent_image.WORKSPACE, "archive", f"--output={archive}", f"{RELEASE}:deploy", "chart"])
-    values = VALUES | {"agent.maxSurge": 3, "admission.unknownParameters": "Deny", "uninstall.enabled": True}
-    cluster.install(values, "--wait", f"--timeout={TIMEOUT}s", chart=archive)
+def release(cluster):
     yield Release(cluster)
     cluster.uninstall()
 
@@ -133,13 +142,14 @@ def reads_zeros(case):
 
 
 def test_the_life_of_a_generated_plugin(cluster, project, release, case):
+    release.install_last({"admission.unknownParameters": "Deny", "uninstall.enabled": True})
     with losing_no_packet(cluster, case):
         release.roll_out(f"--values={project / 'values.yaml'}")
         with example_pod(cluster, case, project):
             assert reads_zeros(case)
 
             release.roll_out(f"--set=plugins.serial.image={IMAGE}:0.2.0")
-            assert release.plugin() + release.plugin("controller") == [("0.2.0", "loaded")] * 4
+            assert release.plugin("serial") + release.plugin("serial", "controller") == [("0.2.0", "loaded")] * 4
 
             serving = release.ready()
             release.upgrade(f"--set=plugins.serial.image={IMAGE}:0.3.0", "--set=agent.maxSurge=1")
@@ -154,12 +164,13 @@ def test_the_life_of_a_generated_plugin(cluster, project, release, case):
         removal = "--set=plugins.serial=null,settings.deviceManagerConfigs.serial=null"
         release.roll_out(removal, reuse="--reset-then-reuse-values")
 
-        assert release.plugin() == []
+        assert release.plugin("serial") == []
         assert "serial" not in str(cluster.api.list("ResourceSlice"))
 
 
 def test_an_agent_opens_a_device_only_if_privileged(cluster, project, release):
     """The release is then uninstalled with the entry in place."""
+    release.install_last({"uninstall.enabled": True})
     # No driver has this number, so an open that is allowed finds no device.
     cluster.on_each_node(lambda node: node.run("mknod", "/run/no-driver", "c", "60", "0"))
     entry = yaml.safe_load((project / "values.yaml").read_text())["plugins"]["serial"]
@@ -169,3 +180,28 @@ def test_an_agent_opens_a_device_only_if_privileged(cluster, project, release):
         release.roll_out(*helm.options({"plugins.serial": entry | {"privileged": privileged}}))
         with pytest.raises(Failed, match=error):
             release.exec(min(release.pods()), "cat", "/host/device")
+
+
+def test_of_the_last_releases_plugin_images_only_a_compiled_one_must_be_rebuilt(cluster, release, tmp_path):
+    def build(project, tag, *, released):
+        archive = cluster.control_plane.disk / f"{project.name}-{tag}.tar"
+        agent_image.build_plugin(project, f"docker.io/library/{project.name}:{tag}", archive, released=released)
+        cluster.import_images(archive)
+        return f"{project.name}:{tag}"
+
+    check_out(LAST, tmp_path)
+    pure, compiled = (tmp_path / "docs" / "examples" / f"dragoman-{name}" for name in ("example", "netinfo"))
+    shutil.copy(pure / "Dockerfile", compiled)
+    (compiled / "hatch_build.py").write_text(COMPILING_HOOK)
+    (compiled / "hatch.toml").write_text("[build.hooks.custom]\n")
+    images = {"example": build(pure, "old", released=True), "netinfo": build(compiled, "old", released=True)}
+    release.install_last({f"plugins.{name}.image": each for name, each in images.items()})
+    loaded, serving = [("0.1.0", "loaded")] * 6, release.ready()
+    assert release.plugin("example") + release.plugin("netinfo") == loaded
+
+    release.upgrade()
+    release.wait_blocked(f"is not built for Dragoman's image: Python {agent_image.PYTHON}")
+    assert release.ready() == serving
+
+    release.roll_out(f"--set=plugins.netinfo.image={build(compiled, 'rebuilt', released=False)}")
+    assert release.plugin("example") + release.plugin("netinfo") == loaded

@@ -1,5 +1,6 @@
 """Which wheels of a plugin's image are installed. The tests' own environment plays Dragoman's image."""
 
+import platform
 from importlib.metadata import version
 
 import pytest
@@ -37,6 +38,18 @@ def test_an_image_built_with_another_release_uses_the_packages_of_this_one(image
     write_wheel(image, "click", "999")
 
     assert select(image) == ([""], {"dragoman_tty-1.0"})
+
+
+def test_a_library_compiled_for_an_older_python_is_refused_unless_it_uses_the_stable_abi(image):
+    write_plugin(image, requires=["baud"], python=">=3.11")
+    compiled = write_wheel(image, "baud", tag=f"cp311-cp311-linux_{platform.machine()}")
+
+    [error], chosen = select(image)
+    assert f"{compiled.name} is not built for Dragoman's image: Python {platform.python_version()}" in error
+    assert not chosen
+
+    stable = write_wheel(image, "baud", tag=f"cp311-abi3-linux_{platform.machine()}")
+    assert select(image) == ([""], {"dragoman_tty-1.0", stable.name})
 
 
 @pytest.mark.parametrize(
