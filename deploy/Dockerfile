@@ -2,9 +2,9 @@
 #
 #   docker build --file deploy/Dockerfile --tag dragoman:0.1.9 .
 
-# Any glibc image with a shell, libstdc++, Python 3.11 or newer and pip 22.3 or newer. For network policy, it also
-# needs nft or apt-get. A plugin's image with compiled wheels works only with the Python that it was built for.
-ARG BASE=docker.io/library/python:3.11-slim
+# Any glibc image with a shell, libstdc++, Python 3.15 or newer and pip. For network policy, it also needs nft or apt-get.
+# A plugin's image with compiled wheels works only with the Python that it was built for.
+ARG BASE=docker.io/library/python:3.15-slim
 
 FROM ${BASE} AS wheels
 COPY requirements-build.lock /
@@ -29,7 +29,7 @@ COPY requirements.lock /opt/dragoman/
 RUN python3 -m venv --without-pip /opt/dragoman \
  && pip install --no-compile --require-hashes --only-binary :all: --requirement /opt/dragoman/requirements.lock \
  && rm -rf /opt/dragoman/lib/*/site-packages/kubernetes/aio \
- && python3 -m compileall -q -x '/(kubernetes/client/(api|models)|pip|tests?|idlelib|lib2to3|tkinter)/' \
+ && python3 -m compileall -q -x '/(kubernetes/client/(api|models)|pip|tests?|idlelib|tkinter)/' \
       /opt/dragoman/lib "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 COPY --from=wheels /dist /opt/dragoman/wheels
 # The import fails the build, and not every node, if the base lacks a shared library.

@@ -28,7 +28,9 @@ import importlib, pkgutil, sys
 for name in sys.argv[1:]:
     for module in pkgutil.walk_packages(importlib.import_module(name).__path__, f"{name}."):
         if not module.name.endswith(".__main__"):
-            importlib.import_module(module.name)
+            imported = importlib.import_module(module.name)
+            for attribute in list(vars(imported)):
+                getattr(imported, attribute)  # resolves a lazy import
 """
 
 
@@ -37,7 +39,9 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="tox run -e release --", description=__doc__)
     parser.add_argument("--repository", default="dragoman", help="the image's name, and the chart's default for it")
     parser.add_argument(
-        "--base", help="the image to build on, with Python 3.11 or newer (default: a minimal Debian 12)"
+        "--base",
+        help=f"the image to build on, with Python {agent_image.PYTHON} or newer "
+        "(default: a minimal Debian 12 with conda-forge's Python, which needs micromamba)",
     )
     images = parser.add_mutually_exclusive_group()
     images.add_argument("--no-image", action="store_true", help="leave out the image, which needs root and buildah")

@@ -8,9 +8,7 @@ DRAGOMAN_LAB_KERNEL chooses Linux 5.10, 6.1 or 6.12 instead of the newest kernel
 """
 
 import os
-import shutil
 import sys
-import sysconfig
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 
@@ -39,7 +37,7 @@ def main(arguments: Sequence[str]) -> int | str | None:
             build.kernel()
             return 0
         case ["test", *options]:
-            session = [*_session_command(), *options]
+            session = [sys.executable, "-c", "from tests.lab.session import run; run()", *options]
             if not build.chosen_kernel():
                 session += ["-o", "require_features=true"]
             # Collecting on the host compiles what the guest will import, and finds mistakes without a boot.
@@ -51,13 +49,6 @@ def main(arguments: Sequence[str]) -> int | str | None:
         case ["exec", *command] if command:
             return qemu.run(command, _ENVIRONMENT, _TIMEOUT)
     return __doc__
-
-
-def _session_command() -> list[str]:
-    """Prefer Debian's optimised build of this Python version, which is much faster than a default build."""
-    python = shutil.which(f"/usr/bin/python{sysconfig.get_python_version()}") or sys.executable
-    packages = sysconfig.get_path("purelib")
-    return [python, "-S", "-c", f"import site; site.addsitedir({packages!r}); from tests.lab.session import run; run()"]
 
 
 if __name__ == "__main__":

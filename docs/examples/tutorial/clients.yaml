@@ -7,7 +7,7 @@ spec:
   resourceClaims: [{name: lan, resourceClaimTemplateName: lan}]
   containers:
     - name: app
-      image: python:3.13-slim
+      image: python:3.15-slim
       command: [sleep, infinity]
       resources: {claims: [{name: lan}]}
 ---
@@ -20,6 +20,6 @@ spec:
   resourceClaims: [{name: lan, resourceClaimTemplateName: lan}]
   containers:
     - name: app
-      image: python:3.13-slim
+      image: python:3.15-slim
       command: [sleep, infinity]
       resources: {claims: [{name: lan}]}

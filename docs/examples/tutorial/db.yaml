@@ -19,7 +19,7 @@ spec:
   resourceClaims: [{name: lan, resourceClaimName: db}]
   containers:
     - name: app
-      image: python:3.13-slim
+      image: python:3.15-slim
       command: [python3, -c, "import socket, time; s = socket.create_server(('', 5432)); time.sleep(1e9)"]
       ports: [{name: sql, containerPort: 5432}]
       resources: {claims: [{name: lan}]}

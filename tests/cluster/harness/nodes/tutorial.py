@@ -31,7 +31,7 @@ def write(disk: Path) -> None:
         file.write_text(text.replace("[sleep, infinity]", f'[sh, -c, "{FOREVER}"]'))
     (folder / _FILES).mkdir(parents=True)
     for file in (agent_image.WORKSPACE / _FILES).iterdir():
-        text = file.read_text().replace("eth1", _LINK).replace("python:3.13-slim", _IMAGE)
+        text = file.read_text().replace("eth1", _LINK).replace("python:3.15-slim", _IMAGE)
         (folder / _FILES / file.name).write_text(text)
     values: dict[str, dict[str, str]] = {}
     for key, value in CHART_VALUES.items():

@@ -1,4 +1,7 @@
-"""Builds ``deploy/Dockerfile`` with buildah, on a Debian base from mmdebstrap: no daemon and no image registry."""
+"""Builds ``deploy/Dockerfile`` with buildah, without a daemon or an image registry.
+
+The base is a minimal Debian from mmdebstrap, with conda-forge's Python from micromamba.
+"""
 
 import functools
 import platform
@@ -12,7 +15,7 @@ from pathlib import Path
 from packaging.markers import Marker
 
 from tests.cluster.harness.programs import cache, runtime
-from tests.cluster.harness.tools import again, run
+from tests.cluster.harness.tools import Failed, again, run
 from tests.compat.commits import LAST
 
 REPOSITORY = "dragoman.invalid/dragoman"
@@ -25,9 +28,13 @@ WORKSPACE = Path(__file__).parents[4]
 _KEEP_SECONDS = 1800
 _EXAMPLE = WORKSPACE / "docs" / "examples" / "dragoman-example"
 _LOCKS = ("requirements.lock", "requirements-build.lock")
-_SUITE, PYTHON = "bookworm", "3.11"
-_PACKAGES = "python3,python3-pip,libstdc++6,nftables"
-_BASE_TAG = f"{_SUITE}-{cache.digest(_PACKAGES)}"
+PYTHON = (WORKSPACE / ".python-version").read_text().strip()
+_PYTHON_PREFIX = "/opt/python"
+_RELEASED_PYTHON = "3.11"
+"""What the last release's image has. It is Debian's own."""
+_SUITE = "bookworm"
+_PACKAGES = "libstdc++6,nftables"
+_PATH = "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _GLIBC_MINOR = 36
 """Of that suite, which is the oldest base."""
 
@@ -45,9 +52,14 @@ def archives() -> Path:
     return folder
 
 
+def standard_id() -> str:
+    """Return the id of the standard image."""
+    return (archives() / "id").read_text()
+
+
 def build(name: str, archive: Path, *options: str, base: str | None = None, architecture: str = NATIVE) -> str:
     """Build the checkout's image into an archive, and return its id. ``base`` is pulled and replaces Debian's."""
-    image = pull(base, architecture) if base else _debian(architecture)
+    image = pull(base, architecture) if base else _base(architecture)
     wheels = _locked_wheels(WORKSPACE, architecture, python_version(image, architecture) if base else PYTHON)
     return _build_workspace(WORKSPACE, name, archive, wheels, image, f"--arch={architecture}", *options)
 
@@ -58,26 +70,17 @@ def pull(base: str, architecture: str) -> str:
 
 
 def python_version(image: str, architecture: str) -> str:
-    """Return the version of an image's Python, such as ``3.13``. Raises ``Failed``."""
+    """Return the version of an image's Python, such as ``3.15``. Raises ``Failed``."""
     script = "import sysconfig; print(sysconfig.get_python_version())"
     return run_in(image, architecture, "python3", "-c", script).strip()
 
 
-def debian_base(suite: str) -> str:
-    """Return a minimal image of a Debian suite, with that suite's Python, as a ``base`` that needs no registry."""
-
-    def fill(folder: Path, _: Path) -> None:
-        name = f"localhost/dragoman-base:{suite}"
-        _bootstrap(folder / "root.tar", name, NATIVE, suite)
-        _buildah("push", name, f"docker-archive:{folder / 'image.tar'}")
-
-    return f"docker-archive:{cache.kept(f'base-{suite}-{cache.digest(_PACKAGES)}-archive', fill) / 'image.tar'}"
-
-
-def build_plugin(project: Path, name: str, archive: Path) -> None:
-    """Build a plugin's own Dockerfile, with the standard image and a local busybox in place of pulled images."""
-    bases = [f"--build-arg=DRAGOMAN={(archives() / 'id').read_text()}", f"--build-arg=BASE={_busybox()}"]
-    _build_image(project, name, archive, _locked_wheels(), "--layers=false", *bases)
+def build_plugin(project: Path, name: str, archive: Path, *, released: bool = False) -> None:
+    """Build a plugin's own Dockerfile, with a local busybox and the standard image, or else the last release's."""
+    dragoman = pull(f"docker-archive:{released_archive()}", NATIVE) if released else standard_id()
+    wheels = _locked_wheels(_release(), NATIVE, _RELEASED_PYTHON) if released else _locked_wheels()
+    bases = [f"--build-arg=DRAGOMAN={dragoman}", f"--build-arg=BASE={_busybox()}"]
+    _build_image(project, name, archive, wheels, "--layers=false", *bases)
 
 
 def run_in(image: str, architecture: str, *command: str) -> str:
@@ -107,10 +110,12 @@ def _release() -> Path:
             run(["git", "-C", WORKSPACE, "archive", f"--output={source / '.tar'}", LAST])
             run(["tar", "--extract", f"--file={source / '.tar'}", f"--directory={source}"])
             name, archive = f"{REPOSITORY}:{RELEASED}", folder / f"{RELEASED}.tar"
-            _build_workspace(source, name, archive, _locked_wheels(source), _debian(NATIVE))
+            _build_workspace(source, name, archive, _locked_wheels(source, NATIVE, _RELEASED_PYTHON), _released_base())
             shutil.copytree(source / "deploy", folder / "deploy")
+            for lock in _LOCKS:
+                shutil.copy(source / lock, folder)
 
-    return cache.kept(f"released-image-{RELEASED}-{_BASE_TAG}", fill)
+    return cache.kept(f"released-image-{RELEASED}-{cache.digest(_SUITE, _PACKAGES)}", fill)
 
 
 def _documented_dockerfile() -> str:
@@ -161,12 +166,40 @@ def _build_image(context: Path, name: str, archive: Path, wheels: Path, *options
     return image
 
 
-def _debian(architecture: str) -> str:
-    """Return the name of a minimal Debian image, which the first call creates."""
-    tag = _BASE_TAG + _suffix(architecture)
+def _base(architecture: str) -> str:
+    """Return the name of a minimal Debian image with the project's Python, which the first call creates."""
+    tag = f"{_SUITE}-{cache.digest(_PACKAGES, PYTHON, _PYTHON_PREFIX)}{_suffix(architecture)}"
     name = f"localhost/dragoman-base:{tag}"
-    cache.kept(f"base-{tag}", lambda folder, _: _bootstrap(folder / "root.tar", name, architecture))
+
+    def fill(_folder: Path, _final: Path) -> None:
+        with tempfile.TemporaryDirectory() as scratch:
+            _install_python(python := Path(scratch, "python"), architecture)
+            container = _bootstrap(_PACKAGES, architecture)
+            _buildah("add", container, python, _PYTHON_PREFIX)
+        _buildah("config", f"--env=PATH={_PYTHON_PREFIX}/bin:{_PATH}", container)
+        _buildah("commit", "--rm", container, name)
+
+    cache.kept(f"base-{tag}", fill)
     return name
+
+
+def _released_base() -> str:
+    """Return the name of a minimal Debian image with Debian's Python, which the first call creates."""
+    packages = f"python3,python3-pip,{_PACKAGES}"
+    tag = f"{_SUITE}-{cache.digest(packages)}"
+    name = f"localhost/dragoman-base:{tag}"
+    cache.kept(f"base-{tag}", lambda *_: _buildah("commit", "--rm", _bootstrap(packages, NATIVE), name))
+    return name
+
+
+def _install_python(folder: Path, architecture: str) -> None:
+    """Install Python and pip into a folder, to be run from ``_PYTHON_PREFIX``."""
+    if not shutil.which("micromamba"):
+        raise Failed(f"the image's base takes Python {PYTHON} from conda-forge: install micromamba")
+    subdir = "linux-64" if architecture == "amd64" else f"linux-{ARCHITECTURES[architecture]}"
+    options = [f"--prefix={folder}", f"--relocate-prefix={_PYTHON_PREFIX}", f"--platform={subdir}", "--no-pyc"]
+    options += ["--yes", "--override-channels", "--channel=conda-forge"]
+    again(lambda: run(["micromamba", "create", *options, f"python={PYTHON}", "pip"]))
 
 
 @functools.cache
@@ -178,15 +211,17 @@ def _busybox() -> str:
     return _buildah("commit", "--quiet", "--rm", container).strip()
 
 
-def _bootstrap(root: Path, name: str, architecture: str, suite: str = _SUITE) -> None:
-    options = ["--variant=essential", f"--include={_PACKAGES}", '--aptopt=Acquire::Check-Valid-Until "false"']
+def _bootstrap(packages: str, architecture: str) -> str:
+    """Return a new container with a minimal Debian and these packages."""
+    options = ["--variant=essential", f"--include={packages}", '--aptopt=Acquire::Check-Valid-Until "false"']
     options += [f"--dpkgopt=path-exclude=/usr/share/{each}/*" for each in ("doc", "locale", "man")]
-    again(lambda: run(["mmdebstrap", f"--architectures={architecture}", *options, suite, root]))
-    container = _buildah("from", "scratch").strip()
-    _buildah("add", container, root, "/")
-    _buildah("config", f"--arch={architecture}", "--env=PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", container)
-    _buildah("commit", "--rm", container, name)
-    root.unlink()
+    with tempfile.TemporaryDirectory() as scratch:
+        root = Path(scratch, "root.tar")
+        again(lambda: run(["mmdebstrap", f"--architectures={architecture}", *options, _SUITE, root]))
+        container = _buildah("from", "scratch").strip()
+        _buildah("add", container, root, "/")
+    _buildah("config", f"--arch={architecture}", f"--env=PATH={_PATH}", container)
+    return container
 
 
 def _locked_wheels(source: Path = WORKSPACE, architecture: str = NATIVE, python: str = PYTHON) -> Path:
