@@ -4,12 +4,20 @@ It sets what each environment installs, and adds an environment ``isolated-<plug
 """
 
 import os
+import platform
 import sys
 
 from tox.config.loader.memory import MemoryLoader
 from tox.config.sets import ConfigSet, EnvConfigSet
 from tox.plugin import impl
 from tox.session.state import State
+
+# Without this, an older Python would fail later, once in each environment and with the resolver's words.
+if sys.version_info < (3, 15):
+    sys.exit(
+        f"Dragoman needs Python 3.15 or newer, but tox runs on Python {platform.python_version()}. "
+        "Install tox in an environment from `python3.15 -m venv`; README.md says how to get that Python."
+    )
 
 from tools import distributions
 

@@ -21,31 +21,25 @@ jobs:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       - uses: actions/setup-python@v6
-        with: {python-version: "3.11"}
+        with: {python-version-file: .python-version}
       - run: pip install pre-commit tox
       - run: pre-commit run --all-files --show-diff-on-failure
 
   tests:
-    name: ${{ matrix.environments }} on Python ${{ matrix.python }}
+    name: ${{ matrix.environments }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {python: "3.11", environments: lowest}
-          - {python: "3.12", environments: "isolated,py"}
-          - {python: "3.13", environments: "type,isolated,py"}
-          - {python: "3.14", environments: "isolated,py"}
-          - {python: "3.15", environments: "isolated,py"}
+        environments: [lowest, "type,isolated,py"]
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0  # the compatibility tests install earlier releases
           persist-credentials: false
       - uses: actions/setup-python@v6
-        with:
-          python-version: ${{ matrix.python }}
+        with: {python-version-file: .python-version}
       - name: Install tox, and the kernel modules for VRFs and virtual links
         run: |
           pip install tox
@@ -62,10 +56,7 @@ jobs:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       - uses: actions/setup-python@v6
-        with:
-          python-version: |
-            3.15
-            3.11
+        with: {python-version-file: .python-version}
       - run: pip install tox
       # git clones a repository of another user only if that is declared safe.
       - run: sudo git config --system --add safe.directory '*'
@@ -86,12 +77,15 @@ jobs:
           sudo apt-get install --yes "linux-modules-extra-$(uname -r)"
           sudo modprobe br_netfilter
           sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: ${{ runner.temp }}/micromamba
+          init-shell: none
       # containerd and buildah cannot stack their overlays on the container's, so /tmp and /root are volumes.
       - name: Run it on Debian, from whose archive the test nodes take their programs
         run: |
           docker run --rm --privileged --init --volume /tmp --volume /root \
-            --volume /lib/modules:/lib/modules:ro --volume "$PWD:/checkout:ro" debian:12 sh -ec '
-              apt-get update
-              apt-get install --yes --no-install-recommends ca-certificates git python3
+            --volume "$RUNNER_TEMP/micromamba:/usr/local/bin/micromamba:ro" \
+            --volume /lib/modules:/lib/modules:ro --volume "$PWD:/checkout:ro" python:3.15-slim-bookworm sh -ec '
               cp --recursive /checkout /root/dragoman
               exec /root/dragoman/.ci/run'

@@ -19,7 +19,7 @@ jobs:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       - uses: actions/setup-python@v6
-        with: {python-version: "3.11"}
+        with: {python-version-file: .python-version}
       - name: Install tox, buildah, and the emulator that builds and checks the arm64 image
         run: |
           pip install tox
@@ -28,7 +28,7 @@ jobs:
       - name: Build the release, if the tag names its version
         run: >-
           sudo env PATH="$PATH" tox run -e release --
-          --tag "$GITHUB_REF_NAME" --repository "ghcr.io/${GITHUB_REPOSITORY,,}" --base docker.io/library/python:3.11-slim
+          --tag "$GITHUB_REF_NAME" --repository "ghcr.io/${GITHUB_REPOSITORY,,}" --base docker.io/library/python:3.15-slim
           --arch amd64 --arch arm64
       - run: sudo chown --recursive "$USER" dist
       - uses: actions/upload-artifact@v5

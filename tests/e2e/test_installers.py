@@ -35,14 +35,8 @@ def sandbox(**options):
             node.communicate()
 
 
-@pytest.mark.parametrize(
-    ("installer", "python"),
-    [("pip", sys.executable), ("pip", "python3.15"), ("pipx", sys.executable), ("uv", sys.executable)],
-    ids=["pip", "pip-3.15", "pipx", "uv"],
-)
-def test_the_installed_commands_run_the_readmes_example(installer, python, tmp_path):
-    if not shutil.which(python):
-        pytest.skip(f"{python} is not on the path")
+@pytest.mark.parametrize("installer", ["pip", "pipx", "uv"])
+def test_the_installed_commands_run_the_readmes_example(installer, tmp_path):
     venv, commands = tmp_path / "venv", tmp_path / "bin"
     variables = {name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "DRAGOMAN"))}
     variables |= {
@@ -59,7 +53,7 @@ def test_the_installed_commands_run_the_readmes_example(installer, python, tmp_p
     def run(command):
         return subprocess.check_output(["sh", "-c", f"exec 2>&1; {command}; true"], **options)
 
-    subprocess.run([python, "-m", "venv", venv], check=True)
+    subprocess.run([sys.executable, "-m", "venv", venv], check=True)
     subprocess.run(["pip", "install", "--quiet", installer], check=True, **options)
     subprocess.run(["sh", "-c", documented_line(installer)], check=True, **options)
 
