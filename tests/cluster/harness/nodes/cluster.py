@@ -130,6 +130,12 @@ class Cluster:
         until(lambda: not self.api.within(helm.NAME).list("Pod"), "the release's pods are gone")
         crds = self.api.list("CustomResourceDefinition")
         names = {each["metadata"]["name"] for each in crds if each["spec"]["group"].endswith(_CHART_GROUPS)}
+        if "addressreservations.dragoman.dev" in names.difference(keep):
+            # No agent is left to release one that a pod still held, and its finalizer would keep the CRD.
+            for reservation in self.api.list("AddressReservation"):
+                self.api.patch(
+                    "AddressReservation", reservation["metadata"]["name"], {"metadata": {"finalizers": None}}
+                )
         self.api.delete_crds(*names.difference(keep))
 
 
