@@ -11,6 +11,7 @@ import sys
 import threading
 from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from urllib.parse import parse_qs
 
 import pytest
 import yaml
@@ -44,11 +45,15 @@ class OidcIssuer(BaseHTTPRequestHandler):
         self.answer({"token_endpoint": f"{self.server.url}/token"})
 
     def do_POST(self):
-        self.rfile.read(int(self.headers["Content-Length"]))
-        self.answer({"access_token": "unused", "id_token": "new.e30.c", "refresh_token": "new"})
+        form = parse_qs(self.rfile.read(int(self.headers["Content-Length"])).decode())
+        is_client = self.headers["Authorization"] == f"Basic {base64.b64encode(b'cli:').decode()}"
+        if is_client and (form["grant_type"], form["refresh_token"]) == (["refresh_token"], ["old"]):
+            self.answer({"access_token": "unused", "id_token": "new.e30.c", "refresh_token": "new"})
+        else:
+            self.answer({"error": "invalid_grant"}, status=400)
 
-    def answer(self, body):
-        self.send_response(200)
+    def answer(self, body, status=200):
+        self.send_response(status)
         self.end_headers()
         self.wfile.write(json.dumps(body).encode())
 
@@ -241,6 +246,45 @@ async def test_an_oidc_issuer_with_an_unknown_certificate_gets_no_request(echo, 
             async with connect(tmp_path, echo, user):
                 pass
     assert issuer.seen == []
+
+
+@pytest.fixture
+def handmade_tls(tmp_path):
+    """A server context whose authority, ca.crt, has no keyUsage, like most that are created with openssl by hand."""
+    new = "openssl req -x509 -newkey ed25519 -nodes"
+    for command in (
+        f"{new} -keyout ca.key -out ca.crt -subj /CN=authority",
+        f"{new} -keyout tls.key -out tls.crt -subj /CN=issuer -CA ca.crt -CAkey ca.key "
+        "-addext basicConstraints=CA:FALSE -addext subjectAltName=IP:127.0.0.1",
+    ):
+        subprocess.run(command.split(), cwd=tmp_path, check=True, capture_output=True)
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(tmp_path / "tls.crt", tmp_path / "tls.key")
+    return context
+
+
+async def test_an_oidc_issuer_may_have_an_authority_that_only_lenient_checking_accepts(echo, handmade_tls, tmp_path):
+    with serving(handmade_tls, OidcIssuer) as issuer:
+        login = expired_login(issuer) | {"idp-certificate-authority": str(tmp_path / "ca.crt")}
+        async with connect(tmp_path, echo, {"auth-provider": {"name": "oidc", "config": login}}) as client:
+            assert await client.get("/") == b"Bearer new.e30.c"
+
+
+@pytest.mark.parametrize(
+    ("change", "why"),
+    [
+        ({"refresh-token": "revoked"}, "the OIDC issuer answered with status 400; log in again"),
+        ({"refresh-token": ""}, "has no refresh-token; log in again"),
+        ({"idp-issuer-url": "http://127.0.0.1:1"}, "must begin with https://"),
+        ({"idp-certificate-authority": "missing.crt"}, "idp-certificate-authority cannot be read"),
+    ],
+)
+async def test_an_oidc_token_that_cannot_be_renewed_is_reported(echo, tls, tmp_path, change, why):
+    with serving(tls, OidcIssuer) as issuer:
+        login = expired_login(issuer) | {"idp-certificate-authority": str(tmp_path / "ca.crt")} | change
+        with pytest.raises(Refused, match=why):
+            async with connect(tmp_path, echo, {"auth-provider": {"name": "oidc", "config": login}}):
+                pass
 
 
 async def test_skipping_verification_prints_no_python_warning(tls, tmp_path, recwarn):

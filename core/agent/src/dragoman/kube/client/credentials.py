@@ -29,7 +29,6 @@ _STATIC = {"token", "tokenFile", "username", "client-certificate", "client-certi
 """Keys of a kubeconfig user that supply credentials. If one is set, the user's exec plugin is not run."""
 _TOKEN_SOURCES = {"tokenFile": "the token file", "token": "the token", "auth-provider": "the auth-provider's token"}
 """The keys of a kubeconfig user that supply a token, each with what error messages call it."""
-_LOG_IN = "log in again or use an exec plugin"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, repr=False)
@@ -79,7 +78,7 @@ def load(context: Context) -> Credentials:
     # The official client would copy this data to a temporary file, but the root file system may be read-only.
     cluster.pop("certificate-authority-data", None)
 
-    configuration = _configure(oidc.with_defaults(Context(cluster, user, context.save)), authority)
+    configuration = _configure(oidc.with_token(Context(cluster, user, context.save)), authority)
     certificate = Path(configuration.cert_file).read_bytes() if configuration.cert_file else b""
     authorization = _authorization(configuration.api_key.get("BearerToken", ""), user)
     return Credentials(
@@ -121,8 +120,7 @@ def _configure(context: Context, authority: str | None) -> Any:
         KubeConfigLoader(config, "-", config_persister=context.save).load_and_set(configuration)
     except Exception as error:  # noqa: BLE001 - it raises any type, with messages that quote credentials
         if "auth-provider" in context.user:
-            no_token = f"the auth-provider returned no token ({type(error).__name__}); {_LOG_IN}"
-            why = oidc.certificate_error(error) or no_token
+            why = f"the auth-provider returned no token ({type(error).__name__}); {oidc.LOG_IN}"
         elif isinstance(error, binascii.Error):
             why = "certificate-authority-data, client-certificate-data or client-key-data is not base64"
         elif isinstance(error, OSError):
@@ -144,7 +142,7 @@ def _authorization(header: str, user: JsonObject) -> str:
 
     source = f"token file {user[key]}" if key == "tokenFile" else _TOKEN_SOURCES[key]
     if not (token := header.removeprefix("Bearer ").removeprefix("\ufeff").strip()):
-        raise AccessError(f"{source} is empty" + (f"; {_LOG_IN}" if key == "auth-provider" else ""))
+        raise AccessError(f"{source} is empty" + (f"; {oidc.LOG_IN}" if key == "auth-provider" else ""))
     # Checked here because http.client would quote the whole header in its error.
     if not re.fullmatch(r"[ -~]+", token):
         raise AccessError(f"{source} must be one line of ASCII text")

@@ -1,4 +1,4 @@
-"""Builds the TLS context for the API server. It trusts what Go clients such as kubectl trust."""
+"""Builds the TLS context for the API server or an OIDC issuer. It trusts what Go clients such as kubectl trust."""
 
 import contextlib
 import re
@@ -14,14 +14,11 @@ _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE
 
 def create_context(configuration: Any) -> ssl.SSLContext:
     """Load the certificates that a ``Configuration`` of the official client names. Raises ``AccessError``."""
-    context = create_urllib3_context(cert_reqs=ssl.CERT_REQUIRED if configuration.verify_ssl else ssl.CERT_NONE)
-    # A cluster's authority may be an intermediate, whose root is not in the file.
-    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
-    # Strict checking, which is the default, would refuse the authorities of older MicroK8s and EKS clusters.
-    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
-
     if configuration.verify_ssl:
-        _load_authorities(context, configuration.ca_cert_data)
+        context = trusting(configuration.ca_cert_data, "certificate-authority")
+    else:
+        context = create_urllib3_context(cert_reqs=ssl.CERT_NONE)
+
     if configuration.cert_file:
         try:
             context.load_cert_chain(configuration.cert_file, configuration.key_file, _refuse_password)
@@ -30,15 +27,23 @@ def create_context(configuration: Any) -> ssl.SSLContext:
     return context
 
 
-def _load_authorities(context: ssl.SSLContext, bundle: str | None) -> None:
+def trusting(bundle: str | None, key: str) -> ssl.SSLContext:
+    """Return a context that trusts the authorities from a key of the kubeconfig, or without any, the system's."""
+    context = create_urllib3_context(cert_reqs=ssl.CERT_REQUIRED)
+    # A cluster's authority may be an intermediate, whose root is not in the file.
+    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
+    # Strict checking, which is the default, would refuse the authorities of older MicroK8s and EKS clusters.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+
     if not bundle:
         context.load_default_certs()
-        return
+        return context
     for certificate in _CERTIFICATE.findall(bundle):
         with contextlib.suppress(ssl.SSLError):  # Go skips a damaged one too.
             context.load_verify_locations(cadata=certificate)
     if not context.cert_store_stats()["x509"]:
-        raise AccessError("the certificate-authority holds no certificate in PEM")
+        raise AccessError(f"the {key} holds no certificate in PEM")
+    return context
 
 
 def _refuse_password() -> NoReturn:
