@@ -186,6 +186,25 @@ def test_of_nodes_that_race_for_one_owner_only_one_wins(world):
 
 
 @pytest.mark.variation
+def test_a_replica_that_is_slow_to_terminate_keeps_its_addresses_and_one_that_runs_without_them_does_not(world):
+    world.controller(retention_seconds=0)
+    a = world.agent("a", wait=20)
+    leases = [a.assign(*world.schedule(f"db-{number}", "a")) for number in range(2)]
+    for path in (f"{PODS}/db-0", f"{PODS}/db-1"):
+        pod = world.api.update(f"{path}/status", world.api.get(path) | {"status": {"phase": "Running"}})
+        world.api.update(path, pod | {"metadata": pod["metadata"] | {"finalizers": ["example.com/slow"]}})
+    world.api.delete(f"{PODS}/db-0")
+    for lease in leases:
+        a.release(lease)
+
+    def names():
+        return [each["metadata"]["name"].split(".")[1] for each in world.api.list(RESERVATIONS)]
+
+    until(lambda: "db-1" not in names(), "the running replica's addresses are freed")
+    assert names() == ["db-0"]
+
+
+@pytest.mark.variation
 def test_addresses_are_freed_when_their_owner_is_gone_but_not_by_a_scale_down_or_while_in_use(world):
     world.controller(retention_seconds=0)
     a = world.agent("a", wait=20)

@@ -225,9 +225,10 @@ class Reservations:
             unwanted = find_claim(self._cluster, namespace, owner.name) is None
         elif self._has_stateful_set(namespace, owner.name):
             # Like its volumes, a pod's addresses outlast a scale-down. But a pod that runs without holding the
-            # reservation has got another template or pool by now.
+            # reservation has got another template or pool by now. One that is terminating has merely released it.
             pod = find_pod(self._cluster, namespace, owner.instance) or {}
-            unwanted = (pod.get("status") or {}).get("phase") == "Running"
+            is_running = (pod.get("status") or {}).get("phase") == "Running"
+            unwanted = is_running and "deletionTimestamp" not in pod["metadata"]
         else:
             # A restore creates the StatefulSet after its pods, so its absence does not show that it was deleted.
             unwanted = not reservation.is_restored or find_pod(self._cluster, namespace, owner.instance) is None
