@@ -1,7 +1,8 @@
 """A failure stays local, for every hook of every kind of plugin. ``plugin_faults/rows.py`` has the table.
 
 ``DRAGOMAN_PLUGIN_FAULTS`` is a regular expression that selects rows, such as ``.`` for all or ``Writer.*:hang``.
-Without it a sample runs. ``DRAGOMAN_PLUGIN_SEED`` chooses the sample, and which faults happen together.
+Without it a sample runs, and a further one in ``soak``. ``DRAGOMAN_PLUGIN_SEED`` chooses the samples, and which faults
+happen together.
 """
 
 import asyncio
@@ -50,6 +51,11 @@ class Plugin:
     @property
     def new_pod(self):
         return f"new{self.number}"
+
+    @property
+    def brief_pod(self):
+        """The pod that starts and ends while the fault lasts."""
+        return f"brief{self.number}"
 
     @property
     def has_pods(self):
@@ -110,7 +116,7 @@ class Scene:
             of_claim["linkPlugins"] = {plugin.name: {}}
         elif plugin.row.point == "check_addresses":
             selector = objects.manager_is("macvlan")  # Only addresses on a wire are checked.
-            of_claim["addresses"] = [f"192.0.2.{1 + name.startswith('new')}/24"]
+            of_claim["addresses"] = [f"192.0.2.{1 + (plugin.old_pod, plugin.new_pod, plugin.brief_pod).index(name)}/24"]
         elif plugin.row.kind == "AddressProvider":
             of_claim["addressFrom"] = {plugin.name: "lan"}
         elif plugin.row.point == "report_pod":
@@ -155,6 +161,16 @@ class Scene:
         await self.trial.until(lambda: self.phase("other") == "Running", "a pod without the plugins starts", TIMEOUT)
         self.trial.delete_pod("other")
         await self.trial.until(lambda: self.phase("other") == "gone", "a pod without the plugins ends", TIMEOUT)
+
+    async def own_pods_start_and_end(self):
+        """Call this once the faults have happened: a pod that started earlier may have got past a hook that hangs."""
+        working = [plugin for plugin in self.plugins if plugin.has_pods and plugin.row.expected.pods is Pods.WORK]
+        for plugin in working:
+            self.start_pod(plugin, plugin.brief_pod)
+        await self.expect("its pod starts during the fault", working, lambda p: self.phase(p.brief_pod) == "Running")
+        for plugin in working:
+            self.trial.delete_pod(plugin.brief_pod)
+        await self.expect("its pod ends during the fault", working, lambda p: self.phase(p.brief_pod) == "gone")
 
     async def run(self, *arguments, **environ):
         output = await self.trial.run(*arguments, **environ)
@@ -206,7 +222,7 @@ async def in_the_agent(scene, moment):
         scene.expect("status names it", scene.to_be_named, scene.is_named, scene.read_status),
     )
     if not any(plugin.row.stops_every_claim for plugin in plugins):
-        await scene.other_pod_starts_and_ends()
+        await asyncio.gather(scene.other_pod_starts_and_ends(), scene.own_pods_start_and_end())
     for command in ("status", "plugins", "devices", "allocations"):
         assert (await scene.run(command)).out
     held_back = [plugin for plugin in starting if plugin.row.expected.pods is Pods.CANNOT_START]
@@ -342,18 +358,24 @@ def selected_batches():
     seed, pattern = int(os.environ.get("DRAGOMAN_PLUGIN_SEED", "1")), os.environ.get("DRAGOMAN_PLUGIN_FAULTS")
     batches = rows.batches([row for row in rows.ROWS if re.search(pattern or "", str(row))], seed)
     if pattern:
-        return batches
-    return [next(batch for batch in batches if batch[0].scene == scene)[:10] for scene in ("node-start", "node-later")]
+        return [(batch, pytest.mark.variation) for batch in batches]
+
+    at_start = next(batch for batch in batches if batch[0].scene == "node-start")
+    later, further, *_ = (batch for batch in batches if batch[0].scene == "node-later")
+    later = [*rows.ALWAYS_SAMPLED, *(row for row in later[:10] if row not in rows.ALWAYS_SAMPLED)]
+    return [(at_start[:10], pytest.mark.variation), (later, pytest.mark.variation), (further[:10], pytest.mark.soak)]
 
 
-BATCHES = selected_batches()
+BATCHES = [
+    pytest.param(batch, marks=mark, id=f"{number}-{batch[0].scene}-{len(batch)}rows")
+    for number, (batch, mark) in enumerate(selected_batches())
+]
 
 
-@pytest.mark.variation
-@pytest.mark.parametrize("batch", BATCHES, ids=[f"{n}-{b[0].scene}-{len(b)}rows" for n, b in enumerate(BATCHES)])
+@pytest.mark.parametrize("batch", BATCHES)
 async def test_a_plugins_fault_stays_local_is_named_and_clears(make_trial, batch):
     trial = await make_trial(defaults=True)
-    trial.configure(deviceManagerConfigs=trial.with_dummies(2 * len(batch) + 1))
+    trial.configure(deviceManagerConfigs=trial.with_dummies(3 * len(batch) + 1))
     scene, first = Scene(trial, batch), batch[0]
     try:
         if first.kind == "Commands":

@@ -157,7 +157,7 @@ def _manager(saboteur):
         type = saboteur.name
 
         def inventory(self):
-            names = [f"{saboteur.name.replace('bad', 'nic')}x{index}" for index in range(2)]
+            names = [f"{saboteur.name.replace('bad', 'nic')}x{index}" for index in range(3)]
             return api.Inventory(devices=tuple(api.Device(name=name, identity=f"tag:{name}") for name in names))
 
         def make_link(self, netlink, name, allocation):

@@ -21,6 +21,8 @@ class Pods(enum.Enum):
     WORK = enum.auto()
     CANNOT_START = enum.auto()
     CANNOT_END = enum.auto()
+    MAY_WAIT = enum.auto()
+    """Their hooks share a thread with the one that hangs."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -123,6 +125,13 @@ POINTS = {
         ),
     },
 }
+_AFTER_HANG = {
+    "prune_metadata": Pods.CANNOT_START,  # It might yet remove a new claim's files.
+    **dict.fromkeys(
+        ("stop", "apply_settings", "recover_devices", "sweep_links", "detach_addresses", "check_standby"), Pods.MAY_WAIT
+    ),
+}
+"""The hooks that affect pods only if they hang."""
 NEVER_CALLED = {
     *((kind, "register_commands") for kind in KINDS if kind != "Commands"),
     *(("Commands", hook) for hook in ("start", "stop", "apply_settings")),
@@ -154,8 +163,8 @@ class Row:
         is_refusal = self.point in {"check_config", "check_link"} and self.fault.endswith("-answer")  # of the claim
         if is_expected or is_refusal or (self.point == "stop" and self.fault != "hang"):
             return replace(expected, is_named=False)
-        if self.point == "prune_metadata" and self.fault == "hang":  # It might yet remove a new claim's files.
-            return replace(expected, pods=Pods.CANNOT_START)
+        if self.fault == "hang" and self.point in _AFTER_HANG and self.kind not in {"NodeService", "Controller"}:
+            return replace(expected, pods=_AFTER_HANG[self.point])
         if self.point in {"settings", "constructor"} and self.moment == "later":  # The old plugin object goes on.
             return replace(expected, pods=Pods.WORK)
         if self.point == "import":
@@ -197,6 +206,18 @@ ROWS = [
     for fault in _faults(point)
     for moment in expected.moments
 ]
+
+
+ALWAYS_SAMPLED = (
+    # The failure fails no claim, so only the plugin's status can show it.
+    Row("AddressProvider", "detach_addresses", "raise", "later"),
+    # The plugin's own error does not say where it comes from.
+    Row("DeviceManager", "setup_device", "latin1-error", "later"),
+    # The plugin's pods must not wait behind a verification.
+    Row("DeviceManager", "verify_devices", "hang", "later"),
+    Row("LinkPlugin", "verify_links", "hang", "later"),
+)
+"""The rows that depend on a safeguard which few others need, so that a random sample is unlikely to test it."""
 
 
 def batches(rows, seed):
