@@ -6,7 +6,6 @@ Several histories share a node and take their steps together, so that one run of
 import asyncio
 import os
 import signal
-import time
 
 import pytest
 
@@ -15,6 +14,7 @@ from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e.histories import checker
 from tests.e2e.histories.history import History, shorten_flapping
 from tests.e2e.histories.observed import Reports
+from tests.e2e.histories.settling import attempts
 from tests.e2e.setups import multus
 from tests.e2e.setups.multus import SERVED, controller
 from tests.e2e.trial import UPLINK
@@ -25,8 +25,6 @@ pytestmark = pytest.mark.variation
 SEEDS = range(*map(int, os.environ.get("DRAGOMAN_HISTORY_SEEDS", "0:5").split(":")))
 _PER_NODE = 10
 _STEPS = 8
-_SETTLE_SECONDS, _SETTLE_ATTEMPTS = 90, 5
-"""A difference is an error once it has lasted that long, and has been seen that often."""
 
 
 @pytest.mark.timeout(3600)
@@ -115,7 +113,7 @@ class Group:
 
     async def check_reports(self):
         """Return the reports once they have settled."""
-        for is_last in _attempts():
+        for is_last in attempts():
             reports = await Reports.read(self._trial, [pod for history in self._active for pod in history.pods])
             errors = {history: "\n".join(checker.report_errors(history, reports)) for history in self._active}
             if is_last or not any(errors.values()):
@@ -148,19 +146,10 @@ class Group:
             self._trial.reload(deviceManagerConfigs=sections)
 
 
-def _attempts():
-    """Yield for each attempt whether it is the last."""
-    deadline = time.monotonic() + _SETTLE_SECONDS
-    yield from [False] * (_SETTLE_ATTEMPTS - 1)
-    while time.monotonic() < deadline:
-        yield False
-    yield True
-
-
 async def _await_new_pods(history):
     """Wait until a change has reached new pods. Meanwhile too, none may get an address that is in use."""
     probe = await history.probe()
-    for is_last in _attempts():
+    for is_last in attempts():
         errors = await checker.probe_errors(history, probe)
         if is_last or not errors:
             break

@@ -47,6 +47,7 @@ def report_errors(history, reports):
     """Yield what is wrong with the running pods and their reports. A probe has confirmed what new pods get."""
     links = history.links()
     check_no_duplicates(links)
+    yield from _reservation_errors(history)
     for name, pod in history.pods.items():
         link = links[name]
         errors = [
@@ -57,6 +58,15 @@ def report_errors(history, reports):
         if link and link.shape.mtu < pod.network.mtu and not history.trial.events(name, "MtuLowered"):
             errors.append(f"no event says that its MTU is {link.shape.mtu}, not {pod.network.mtu}")
         yield from (f"pod {name}: {error}" for error in errors)
+
+
+def _reservation_errors(history):
+    """A pod may get a freed address again by luck, so the reservation itself is checked too."""
+    stored = history.trial.api.stored("addressreservations")
+    reserved = without_prefixes(address for body in stored for address in body["spec"].get("addresses", ()))
+    for name, addresses in history.kept.items():
+        if lost := without_prefixes(addresses) - reserved:
+            yield f"pod {name}: its stable {lost} is no longer reserved"
 
 
 def _link_errors(history, pod, link):

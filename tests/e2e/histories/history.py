@@ -8,7 +8,7 @@ from unittest import mock
 from dragoman.devices.health import debounce
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
-from tests.e2e.histories import observed
+from tests.e2e.histories import observed, openings
 from tests.e2e.histories.network import Network
 from tests.e2e.setups import multus
 from tests.iproute import ip
@@ -50,7 +50,9 @@ class History:
         self._applied = {}
         self._dipped = []
         """A parent with the MTU that it gets back in the next step."""
-        self.network = Network.random(seed, self._dice)
+        opening = openings.of(seed)
+        self._planned = list(opening.steps) if opening else []
+        self.network = Network(seed, **opening.network) if opening else Network.random(seed, self._dice)
 
     def begin(self):
         for parent in "ab":
@@ -60,15 +62,18 @@ class History:
 
     def change(self):
         """Take a step that changes the network or a parent."""
-        if self._dipped:
+        if self._planned and self._planned[0].parent_mtu:
+            self._set_mtu(self.network.full(self.network.parent), self._planned[0].parent_mtu)
+        elif self._planned:
+            self._edit(self._planned[0].edit)
+        elif self._dipped:
             self._set_mtu(*self._dipped.pop())
         elif self._dice.random() < 0.35:
             self._change_parent()
         else:
-            self._edit()
+            self._edit(self.network.edit(self._dice))
 
-    def _edit(self):
-        change = self.network.edit(self._dice)
+    def _edit(self, change):
         self.log.append(f"edit {change}")
         before, self.network = self.network, self.network.edited(change)
         if before.stable_pool != self.network.stable_pool:
@@ -77,6 +82,10 @@ class History:
 
     def turnover(self):
         """Return the pods to end, and those to start afterwards."""
+        if self._planned:
+            step = self._planned.pop(0)
+            return list(map(self.network.full, step.ending)), list(map(self.network.full, step.starting))
+
         pod = self.network.full(self._dice.choice(_PODS))
         action = self._dice.choice(["nothing", "start", "start", "recreate", "end"] if self.pods else ["start"])
         ending = [pod] if pod in self.pods and action in ("recreate", "end") else []
@@ -84,7 +93,7 @@ class History:
         return ending, [pod] if is_starting and not self.network.obstacles(self.parents) else []
 
     def follows_advice(self):
-        return self._dice.random() < 0.4
+        return not self._planned and self._dice.random() < 0.4
 
     def links(self, *probes):
         """Read the link of each running pod from the kernel."""

@@ -80,7 +80,7 @@ class Network:
     @property
     def stable_pool(self):
         """What must stay the same for a stable address to stay, or None if addresses are not stable."""
-        return (self.pool, self.subnet, self.first, self.ipv6) if self.stable and self.pool_exists else None
+        return (self.pool, self.subnet, self.first, self.ipv6) if self.stable else None
 
     def objects(self):
         """Return the objects by plural and name."""
