@@ -29,7 +29,7 @@ from dragoman_testkit.sandbox.runtime import (
 from dragoman_testkit.sandbox.runtime._confinement import user_of
 from dragoman_testkit.sandbox.scheduler import Scheduler
 
-type BeforeSandbox = Callable[[JsonObject], Awaitable[None]]
+type PodHook = Callable[[JsonObject], Awaitable[None]]
 _HEALTH_SECONDS = 1.0
 """How often the health of a running container's devices is read."""
 
@@ -58,7 +58,9 @@ class Components:
     runtime: FakeRuntime
     clock: Clock
     pauses: Pauses = field(default_factory=Pauses)
-    before_sandbox: BeforeSandbox = no_delay
+    before_prepare: PodHook = no_delay
+    """Awaited once the pod is scheduled, so that a test can hold it there."""
+    before_sandbox: PodHook = no_delay
     """Awaited between prepare and the start of the pod sandbox, so that a test can interfere there."""
 
 
@@ -112,6 +114,7 @@ class PodWorker:
             self._status.rejected(self.pod, rejection.reason, rejection.message)
             return "Failed"
 
+        await self._node.before_prepare(self.pod)
         await self._prepare(spec)
         await self._node.before_sandbox(self.pod)
         sandbox = await self._run_sandbox()

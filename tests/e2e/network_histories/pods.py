@@ -1,0 +1,117 @@
+"""Starts pods with the limit of a Network, holds some before they are prepared, and reads their links."""
+
+import asyncio
+import socket
+from dataclasses import dataclass, field
+from ipaddress import IPv4Address, ip_interface
+from typing import NamedTuple
+
+from dragoman_kit import netns
+from dragoman_kit.netlink import Netlink
+from dragoman_testkit import objects
+from dragoman_testkit.sandbox import kernel
+from dragoman_testkit.sandbox.apiserver import Resource
+from dragoman_testkit.waiting import eventually
+from tests.e2e.network_histories.model import Shape
+
+STATEFUL_SETS = Resource(group="apps", plural="statefulsets", kind="StatefulSet")
+WIRE = "-wire"
+"""After the name of a parent: its veth peer."""
+_TIMEOUT = 300
+"""Seconds for one pod to start or end, while those of all other histories do too."""
+
+
+class Link(NamedTuple):
+    shape: Shape
+    addresses: tuple[IPv4Address, ...]
+
+
+@dataclass(eq=False)
+class Pod:
+    name: str
+    namespace: str
+    network: str
+    uid: str
+    link: Link | None = None
+    """What it has started with."""
+    released: asyncio.Event = field(default_factory=asyncio.Event)
+    """The node does not prepare the pod before this is set."""
+
+
+def replica_of(network):
+    return f"{network}-db-0"
+
+
+class Pods:
+    """The pods of one node."""
+
+    def __init__(self, trial):
+        self._trial, self._api = trial, trial.api
+        self._by_uid = {}
+        trial.node.pods.components.before_prepare = lambda body: self._by_uid[body["metadata"]["uid"]].released.wait()
+
+    def create(self, name, namespace, network):
+        """Create a pod that is held once it is placed."""
+        body = objects.pod(name, namespace=namespace)
+        body["spec"]["containers"][0]["resources"] = {"limits": {f"deviceclass.resource.kubernetes.io/{network}": 1}}
+        if name == replica_of(network):
+            body["metadata"]["ownerReferences"] = [self._stateful_set(name.removesuffix("-0"), namespace)]
+        uid = self._api.create(body)["metadata"]["uid"]
+        pod = self._by_uid[uid] = Pod(name, namespace, network, uid)
+        return pod
+
+    def is_placed(self, pod):
+        return bool(self._body(pod)["spec"].get("nodeName"))
+
+    def is_running(self, pod):
+        return self._body(pod).get("status", {}).get("phase") == "Running"
+
+    def refusal(self, pod):
+        """Return what the scheduler or the kubelet says about a pod that does not start."""
+        if not self.is_placed(pod):
+            return " ".join(each.get("message", "") for each in self._body(pod).get("status", {}).get("conditions", ()))
+        events = (event for event in self._api.stored("events") if event["involvedObject"].get("uid") == pod.uid)
+        return " ".join(event["message"] for event in events if event["reason"].startswith("Failed"))
+
+    async def tried(self, pod):
+        """Wait until a pod runs or is refused, or is placed if it is held."""
+
+        def is_tried():
+            is_held = self.is_placed(pod) and not pod.released.is_set()
+            return is_held or self.is_running(pod) or self.refusal(pod)
+
+        await eventually(is_tried, f"pod {pod.name} is tried", _TIMEOUT, pause=0.2)
+
+    async def delete(self, pod):
+        self._api.delete("pods", pod.name, pod.namespace, grace_seconds=None)
+
+        def is_gone():
+            return all(body["metadata"]["uid"] != pod.uid for body in self._api.stored("pods"))
+
+        await eventually(is_gone, f"pod {pod.name} ends", _TIMEOUT, pause=0.2)
+        del self._by_uid[pod.uid]
+
+    def link(self, pod):
+        """Read a running pod's ``net1`` from the kernel."""
+        path = self._trial.node.pods.netns(pod.name, pod.namespace)
+        view = next((each for each in kernel.links(path) if each.name == "net1"), None)
+        assert view, f"pod {pod.name} runs without its link"
+        with netns.opened(str(path)) as handle, Netlink.inside(handle) as netlink:
+            _, lower = netlink.link("net1").lower_elsewhere
+        parent = socket.if_indextoname(lower).removesuffix(WIRE)
+
+        addresses = list(map(ip_interface, view.addresses))
+        subnets = tuple(address.network for address in addresses)
+        routes = tuple(route for route in view.routes if route.startswith("203.0.113."))
+        shape = Shape(parent, view.kind == "veth", view.mtu, subnets, routes)
+        return Link(shape, tuple(address.ip for address in addresses))
+
+    def _body(self, pod):
+        return self._api.stored_object("pods", pod.name, pod.namespace)
+
+    def _stateful_set(self, name, namespace):
+        """Return a reference to a StatefulSet, which stays when its pod ends, as in a scale-down."""
+        head = {"apiVersion": "apps/v1", "kind": "StatefulSet"}
+        found = self._api.stored("statefulsets", namespace, f"metadata.name={name}")
+        body = found[0] if found else self._api.create(head | {"metadata": {"name": name, "namespace": namespace}})
+        return head | {"name": name, "uid": body["metadata"]["uid"], "controller": True}
