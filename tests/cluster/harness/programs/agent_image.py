@@ -188,7 +188,11 @@ def _released_base() -> str:
     packages = f"python3,python3-pip,{_PACKAGES}"
     tag = f"{_SUITE}-{cache.digest(packages)}"
     name = f"localhost/dragoman-base:{tag}"
-    cache.kept(f"base-{tag}", lambda *_: _buildah("commit", "--rm", _bootstrap(packages, NATIVE), name))
+
+    def fill(_folder: Path, _final: Path) -> None:
+        _buildah("commit", "--rm", _bootstrap(packages, NATIVE), name)
+
+    cache.kept(f"base-{tag}", fill)
     return name
 
 
