@@ -123,14 +123,31 @@ def scale(case, deployment, replicas):
     case.until(lambda: list(map(is_ready, case.api.list("Pod"))) == [True] * replicas, f"{replicas} replicas run")
 
 
+def create_network(cluster, name, spec):
+    cluster.api.create(
+        {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
+    )
+
+
+@contextlib.contextmanager
+def router(cluster, uplink, target):
+    """Let the switch answer to an address on one wire only."""
+    # Otherwise the kernel answers for the address on each of its links.
+    cluster.switch.run("sh", "-c", "echo 1 > /proc/sys/net/ipv4/conf/all/arp_ignore")
+    cluster.switch.ip(f"address add {target}/24 dev {uplink}")
+    try:
+        yield target
+    finally:
+        cluster.switch.ip(f"address delete {target}/24 dev {uplink}")
+        cluster.switch.run("sh", "-c", "echo 0 > /proc/sys/net/ipv4/conf/all/arp_ignore")
+
+
 @contextlib.contextmanager
 def stateful_set(cluster, case):
     """Run the StatefulSet ``db``, whose three replicas join the stable Network ``san`` and fill its range."""
     spec = {"type": "macvlan", "parent": "uplink0", "ranges": ["198.18.9.0/29"], "stable": True}
     spec["exclude"] = ["198.18.9.4-198.18.9.6"]
-    cluster.api.create(
-        {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": "san"}, "spec": spec}
-    )
+    create_network(cluster, "san", spec)
     try:
         wait_ready(cluster, "san")
         template = {"metadata": {"labels": {"app": "db"}}, "spec": joined("db", "san")["spec"]}
@@ -240,6 +257,89 @@ def test_the_controller_may_give_no_class_an_extended_resource_name(cluster):
 
     with pytest.raises(ApiError, match="no extendedResourceName"):
         update(cluster.api.bearing(token), "DeviceClass", "lan", "spec", {"extendedResourceName": "example.com/gpu"})
+
+
+@pytest.mark.usefixtures("web")
+def test_a_network_without_a_namespace_is_closed(cluster):
+    def namespaces():
+        parameters = cluster.api.get("DeviceClass", "closed")["spec"]["config"][0]["opaque"]["parameters"]
+        return parameters["namespaces"], cluster.api.get("AddressPool", "closed")["spec"].get("namespaces")
+
+    before = generated(cluster)
+    spec = {"type": "macvlan", "parent": "uplink0", "ranges": ["198.18.11.0/24"], "namespaces": ["team-a"]}
+    create_network(cluster, "closed", spec)
+    try:
+        wait_ready(cluster, "closed")
+        cluster.api.patch("Network", "closed", {"spec": {"namespaces": []}})
+        until(lambda: namespaces() == ([], []), "the class and the pool serve no namespace")
+    finally:
+        cluster.api.delete("Network", "closed")
+        until(lambda: generated(cluster) == before, "the Network's generated objects are gone")
+
+
+@pytest.mark.extended
+@pytest.mark.usefixtures("web")
+def test_a_deployments_network_is_renamed_by_a_rolling_update(cluster, case):
+    """Follows "Rename a network" in docs/operate/maintain-nodes.md."""
+
+    def template(network):
+        return {"metadata": {"labels": {"app": "shop"}}, "spec": joined("shop", network)["spec"]}
+
+    def replicas():
+        cluster.kubectl("rollout", "status", "deployment/shop", f"--namespace={case.namespace}", "--timeout=100s")
+        case.until(lambda: len(case.api.list("Pod", labelSelector="app=shop")) == 3, "only the new replicas are left")
+        return addresses(case, "shop", "old")
+
+    before = generated(cluster)
+    # Five addresses: three replicas, the one that the update adds, and a pod that stays on the old name.
+    spec = {"type": "macvlan", "parent": "uplink0", "ranges": ["198.18.10.0/29"], "exclude": ["198.18.10.6"]}
+    create_network(cluster, "old", spec)
+    try:
+        wait_ready(cluster, "old")
+        workload = {"replicas": 3, "selector": {"matchLabels": {"app": "shop"}}, "template": template("old")}
+        case.create({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "shop"}, "spec": workload})
+        case.create(joined("witness", "old"))
+        case.running("witness")
+        old_replicas, witness = replicas(), address(case, "witness", "old")
+
+        create_network(cluster, "new", spec | {"podIfName": "old"})
+        cluster.api.delete("Network", "old")
+        wait_ready(cluster, "new")
+        assert all(reaches(case, "witness", "old", target) for target in old_replicas.values())
+        case.api.patch("Deployment", "shop", {"spec": {"template": template("new")}})
+
+        everyone = replicas() | {"witness": witness}
+        assert not everyone.keys() & old_replicas.keys()
+        assert len(set(everyone.values())) == 4
+        wait_connected(case, "old", everyone)
+    finally:
+        case.api.delete("Deployment", "shop")
+        case.api.delete("Pod", "witness")
+        for name in ("old", "new"):
+            cluster.api.delete("Network", name)
+    until(lambda: generated(cluster) == before, "both Networks' generated objects are gone")
+
+
+@pytest.mark.extended
+@pytest.mark.usefixtures("web")
+def test_a_stateful_sets_network_moves_to_another_parent_by_a_rolling_update(cluster, case):
+    before = generated(cluster)
+    with stateful_set(cluster, case), router(cluster, "uplink1", "198.18.9.6") as on_new_wire:
+        stable = stable_links(case)
+
+        cluster.api.patch("Network", "san", {"spec": {"parent": "uplink1"}})
+        wait_ready(cluster, "san")
+        assert reaches(case, "db-0", "san", stable[1][0])
+        assert not reaches(case, "db-0", "san", on_new_wire)
+
+        cluster.kubectl("rollout", "restart", "statefulset/db", f"--namespace={case.namespace}")
+        assert stable_links(case) == stable
+        replicas = addresses(case, "db", "san")
+        assert all(reaches(case, name, "san", on_new_wire) for name in replicas)
+        wait_connected(case, "san", replicas)
+        until(lambda: len(generated(cluster) - before) == len(GENERATED_KINDS), "the old fragment is gone")
+
+    until(lambda: generated(cluster) == before, "the Network's generated objects are gone")
 
 
 @pytest.mark.extended
