@@ -28,6 +28,12 @@ def written_namespaces(network: JsonObject) -> list[str] | None:
     return [name for name in names if isinstance(name, str) and not rules.dns_label(name)]
 
 
+def loses_namespace(stored: Stored, network: JsonObject) -> bool:
+    """Return whether the stored class serves a namespace that the Network does not list."""
+    allowed = written_namespaces(network)
+    return allowed is not None and _remaining(stored.parameters.get("namespaces"), allowed) is not None
+
+
 class Access:
     """Narrows the namespaces of stored objects, with the Network's name as the queue's key."""
 

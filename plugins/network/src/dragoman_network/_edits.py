@@ -23,6 +23,7 @@ from dragoman_kit.networks import NAMESPACES_ANNOTATION
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.wording import some
 from dragoman_network import _precedence, _versions
+from dragoman_network._access import loses_namespace
 from dragoman_network._ranges import Ranges, Wishes
 from dragoman_network._stored import UID_ANNOTATION, Objects, Stored, by_key
 from dragoman_network._translations import Translations
@@ -204,7 +205,9 @@ def _wanted(body: JsonObject, network: Translation, stored: Stored) -> Objects:
     """Return a Network's objects, with the annotations that depend on its earlier versions."""
     rank = _precedence.rank(body, network, stored)
     fragment = _precedence.ranked(body, network, rank)
-    fragment["metadata"]["annotations"][NAMESPACES_ANNOTATION] = ""
+    # A fragment may stand in for a class that cannot be written. It does so until the class has lost the namespace.
+    if stored.device_class and not loses_namespace(stored, body):
+        fragment["metadata"]["annotations"][NAMESPACES_ANNOTATION] = ""
     device_class = annotated(network.device_class, PRECEDENCE_ANNOTATION, rank)
     device_class = annotated(device_class, UID_ANNOTATION, body["metadata"]["uid"])
     return by_key(network.pool and _versions.marked_pool(network.pool, network, stored), fragment, device_class)

@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, RunController
+from dragoman_kit import schema
 from dragoman_network import _paths
 from dragoman_network.translate import Translation, translate
 
@@ -25,7 +26,11 @@ class Translations:
         name, spec = body["metadata"]["name"], body.get("spec")
         known = self._versions.get(name)
         if known is None or known.spec != spec:
-            known = self._versions[name] = _Version(spec, self._translate(body))
+            try:
+                result = self._translate(body)
+            except Exception as error:  # noqa: BLE001 - a bug in a plugin's check must not stop the other Networks
+                result = InvalidConfig.at("spec", f"could not be checked, because a check failed with {error!r}")
+            known = self._versions[name] = _Version(spec, result)
         return known.result
 
     def forget(self, name: str) -> None:
@@ -41,5 +46,9 @@ class Translations:
         spec = network.spec
         faults = _paths.in_network(spec, "ConfigFragment", self._request.check_settings(network.fragment))
         for fault in self._request.check_class(spec.type, network.parameters):
-            faults.append(Fault(_paths.parameter_path(spec, fault.path), fault.message))
+            is_left_to_claims = fault.message == schema.MISSING_KEY and any(
+                f"{fault.path}.".startswith(f"{key}.") for key in spec.allowed
+            )
+            if not is_left_to_claims:
+                faults.append(Fault(_paths.parameter_path(spec, fault.path), fault.message))
         return InvalidConfig(faults) if faults else network

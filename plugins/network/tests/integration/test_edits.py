@@ -1,7 +1,10 @@
 """An edit applies whole or not at all, harms no other Network, and takes access away at once."""
 
+from dataclasses import dataclass, replace
+
 import pytest
 
+import dragoman_macvlan
 from dragoman.kube.cluster import KubeCluster
 from dragoman_hookspecs import ApiRefused
 from dragoman_kit import generated
@@ -188,3 +191,50 @@ async def test_without_a_pool_and_a_labelled_class_the_fragment_loses_the_namesp
         unlabelled = world.find("deviceclasses")
         world.api.update(unlabelled | {"metadata": unlabelled["metadata"] | {"labels": labelled}})
         await world.until(lambda: (listed(), world.parameters()["namespaces"]) == ("", ["a"]))
+
+
+async def test_a_namespace_that_is_removed_again_and_again_is_no_fight_with_another_program(world):
+    async with world.controller():
+        for _ in range(6):
+            assert (await world.settle(LAN | {"namespaces": ["a", "b"]}))["reason"] == APPLIED
+            world.define(LAN | {"namespaces": ["a"], "vlna": 7})
+            await world.until(lambda: world.parameters()["namespaces"] == ["a"])
+    assert not world.api.list("events")
+
+
+async def test_a_fragment_keeps_a_namespace_out_for_as_long_as_the_class_cannot_be_written(world):
+    def listed():
+        return generated.annotation(world.api.list("configfragments")[0], "network.dragoman.dev/namespaces")
+
+    dhcp = {"type": "macvlan", "parent": "eth1", "dhcp": True}
+    async with world.controller():
+        await world.settle(dhcp | {"namespaces": ["a", "b"]})
+    async with world.controller(cluster_type=WithLateWebhook):
+        world.define(dhcp | {"namespaces": ["a"]})
+        await world.until(lambda: listed() == "a")
+        narrowed = world.api.list("configfragments")
+
+        assert (await world.settle(dhcp | {"namespaces": ["a"], "podIfName": "net1"}))["reason"] == "Refused"
+        assert world.api.list("configfragments") == narrowed
+
+
+async def test_a_check_that_crashes_refuses_its_network_and_stops_no_other(world):
+    def check(parameters):
+        return [] if parameters.mtu is None else parameters.mtu[0]
+
+    async with world.controller(manager=replace(dragoman_macvlan.plugin, check_parameters=check)):
+        ready = await world.settle(LAN | {"mtu": 1400})
+        assert ready["reason"] == "InvalidSpec"
+        assert "could not be checked" in ready["message"]
+        assert "TypeError" in ready["message"]
+        assert (await world.settle(MOVED, "prod"))["reason"] == APPLIED
+
+
+async def test_a_required_parameter_may_be_missing_only_if_claims_can_set_it(world):
+    @dataclass(frozen=True, kw_only=True)
+    class Own:
+        tenant: str
+
+    async with world.controller(manager=replace(dragoman_macvlan.plugin, parameters=Own)):
+        assert (await world.settle(LAN))["message"].startswith("spec.parameters.tenant")
+        assert (await world.settle(LAN | {"allowed": {"tenant": {}}}))["reason"] == APPLIED

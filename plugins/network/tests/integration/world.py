@@ -26,8 +26,8 @@ class World:
         self.api, self.problems, self._client = api, [], client
 
     @contextlib.asynccontextmanager
-    async def controller(self, grace_seconds=0.1, cluster_type=KubeCluster):
-        installed = Installed(descriptors=[dragoman_macvlan.plugin])
+    async def controller(self, grace_seconds=0.1, cluster_type=KubeCluster, manager=dragoman_macvlan.plugin):
+        installed = Installed(descriptors=[manager])
         request = RunController(
             cluster=cluster_type(self._client, SystemClock(), asyncio.get_running_loop(), manager="tests"),
             stopped=threading.Event(),

@@ -32,7 +32,7 @@ def check_class(installed: Installed, settings_key: str, written: JsonObject) ->
         _, decoded = parameters.effective(
             [config], "", "", kinds[settings_key], class_known=False, installed=[*kinds.values(), *link_plugins]
         )
+        check = managers[settings_key].check_parameters
+        return [fault for fault in (check(decoded) if check else ()) if not isinstance(fault, ConfigWarning)]
     except InvalidConfig as error:
         return error.faults
-    check = managers[settings_key].check_parameters
-    return [fault for fault in (check(decoded) if check else ()) if not isinstance(fault, ConfigWarning)]
