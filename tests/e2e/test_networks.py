@@ -5,6 +5,7 @@ from functools import partial
 
 import pytest
 
+from dragoman_network.translate import DRIVER_LABEL
 from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import samples
 from tests.e2e.setups.terminal import terminal
@@ -168,6 +169,30 @@ def test_a_renamed_network_serves_beside_the_pods_of_the_old_one(node):
     node.run("delete", "network", "lan")
     node.until(lambda: node.phases() == ["Running"] * 2)
     assert {*addresses(node, "old", "lan"), *addresses(node, "new", "office")} == {"203.0.113.1", "203.0.113.2"}
+
+
+@pytest.mark.variation
+def test_a_network_without_ranges_loses_a_namespace_although_its_class_has_lost_the_label(node):
+    def label(value):
+        (stored,) = (each for each in node.items("classes") if each["metadata"]["name"] == "lan")
+        metadata = {"name": "lan", "annotations": stored["metadata"]["annotations"], "labels": {DRIVER_LABEL: value}}
+        node.apply(stored | {"metadata": metadata})
+
+    bare = {"type": "macvlan", "parent": "eth2"}
+    node.apply(network("lan", **bare, namespaces=["default", "team"]))
+    node.until(lambda: "True" in row(node))
+    label("other")
+    try:
+        node.apply(network("lan", **bare, namespaces=["default"]))
+        node.until(lambda: "network.dragoman.dev/namespaces" in str(node.items("configfragments")))
+        node.apply(pod("allowed", "lan"))
+        node.until(lambda: node.phases() == ["Running"])
+
+        node.apply(pod("removed", "lan", namespace="team"))
+        node.until(lambda: "no longer allows namespace team" in node.run("get", "pods"))
+        assert sorted(node.phases()) == ["Pending", "Running"]
+    finally:
+        label(DRIVER)
 
 
 @pytest.mark.variation
