@@ -70,6 +70,21 @@ async def test_running_pods_keep_their_devices_and_pool_whatever_happens_to_the_
         await world.until(lambda: world.counts() == [0, 0, 0] and not world.names(TEMPLATES))
 
 
+@pytest.mark.variation
+async def test_only_the_old_fragment_whose_device_a_claim_has_stays(world):
+    world.define(LAN)
+    world.pod("web", "default/lan")
+    async with world.controller():
+        await world.until(lambda: world.names(TEMPLATES))
+        world.offer("node")
+        (device,) = world.api.get("resourceslices", "node")["spec"]["devices"]
+        world.allocate("first", device=device["name"])
+
+        for parent in ("eth2", "eth3"):
+            world.define(LAN | {"master": parent})
+            await world.until(lambda parent=parent: world.parents() == ["eth1", parent])
+
+
 async def test_generated_objects_are_repaired_and_those_of_others_left_alone(world):
     foreign = {"apiVersion": "resource.k8s.io/v1", "kind": "DeviceClass", "metadata": {"name": "multus.default.lan"}}
     world.api.create(foreign | {"spec": {}})

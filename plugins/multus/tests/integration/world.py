@@ -58,10 +58,10 @@ class World:
         pod = admit({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}, list(limits or ()))
         return self.api.create(pod)["spec"]["resourceClaims"][0]["resourceClaimTemplateName"]
 
-    def allocate(self, name, node="node"):
+    def allocate(self, name, node="node", device="link"):
         spec = {"devices": {"requests": [{"name": "net1", "exactly": {"deviceClassName": "multus.default.lan"}}]}}
         head = {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceClaim", "metadata": {"name": name}}
-        results = [{"request": "net1", "driver": DRIVER, "pool": node, "device": "link"}]
+        results = [{"request": "net1", "driver": DRIVER, "pool": node, "device": device}]
         claim = self.api.create(head | {"spec": spec}, "a")
         self.api.update_status(claim | {"status": {"allocation": {"devices": {"results": results}}}})
 
