@@ -29,7 +29,7 @@ class PoolInUse(NamedTuple):
 
     footprint: Footprint
     is_refused: bool
-    """Whether the address controller has refused it for an overlap, so that it has no addresses."""
+    """Whether the address controller has refused it for an overlap with an older one."""
 
     @classmethod
     def of(cls, body: JsonObject) -> PoolInUse | None:
@@ -72,7 +72,8 @@ class Ranges:
 
     def group(self, name: str, wanted: Footprint | None) -> Wishes:
         """Return a Network, and those that must give up addresses for it. Raises ``Overlap``."""
-        in_force = self._in_force()
+        pools = self._pools()
+        in_force = {key: pool.footprint for key, pool in pools.items()} | self._held.copy()
         if wanted is None or in_force.get(name) == wanted:
             return {name: wanted}
 
@@ -83,6 +84,10 @@ class Ranges:
             footprint = unchecked.pop()
             for other in in_force.values():
                 if other.name in members or not (refusal := overlap.refusal(footprint, other)):
+                    continue
+                # A refused pool counts too, since it serves once its rival is gone. But not for that rival itself.
+                own = in_force.get(footprint.name)
+                if own and other.name in pools and pools[other.name].is_refused and overlap.refusal(own, other):
                     continue
                 refusals.append(refusal)
                 try:
@@ -113,8 +118,3 @@ class Ranges:
                 self._held[name] = footprint
             else:
                 self._held.pop(name, None)
-
-    def _in_force(self) -> dict[str, Footprint]:
-        pools = self._pools()
-        footprints = {name: pool.footprint for name, pool in pools.items()} | self._held.copy()
-        return {name: each for name, each in footprints.items() if not (name in pools and pools[name].is_refused)}

@@ -50,6 +50,11 @@ def marked_pool(pool: JsonObject, network: Translation, stored: Stored) -> JsonO
     return marked
 
 
+def is_superseded(stored: Stored) -> bool:
+    """Return whether the pool refuses the pods of the stored class, as it does between the two writes of an edit."""
+    return stored.pool is not None and class_digest(stored.entry, stored.parameters) in _superseded(stored.pool)
+
+
 def _of_network(network: Translation) -> _Served:
     spec = network.spec
     parameters = {key: value for key, value in network.parameters.items() if key not in ("namespaces", "routes")}

@@ -89,6 +89,28 @@ async def test_a_new_network_on_the_range_of_a_hand_written_pool_gets_no_objects
         assert (await world.settle(LAN | {"exclude": ["192.0.2.200-192.0.2.255"]}))["reason"] == APPLIED
 
 
+async def test_a_refused_pool_keeps_its_range_from_other_networks_but_not_from_its_rival(world):
+    async with world.controller():
+        await world.settle(LAN)
+        mine = world.api.create(generated.address_pool("mine", {"ranges": [{"cidr": FIRST}, {"cidr": SECOND}]}))
+        refused = {"type": "Ready", "status": "False", "reason": "Overlap"}
+        world.api.update_status(mine | {"status": {"observedGeneration": 1, "conditions": [refused]}})
+    async with world.controller():
+        assert (await world.settle(MOVED, "prod"))["reason"] == "AddressesRefused"
+        assert (await world.settle(LAN | {"exclude": ["192.0.2.7"]}))["reason"] == APPLIED
+
+
+async def test_an_edit_that_was_interrupted_and_then_turns_invalid_does_not_claim_to_serve(world):
+    async with world.controller():
+        await world.settle(LAN)
+        old = world.find("deviceclasses")
+        await world.settle(MOVED)
+    world.api.update(world.find("deviceclasses") | {"spec": old["spec"]})  # as if only the pool had been written
+    world.define(MOVED | {"vlna": 7})
+    async with world.controller():
+        assert (await world.verdict())["message"].endswith("so no new pod starts")
+
+
 async def test_two_networks_swap_their_ranges_but_not_while_one_of_them_is_refused(world):
     async with world.controller():
         await world.settle(LAN)
