@@ -69,6 +69,10 @@ class Checker:
 
     def _status_error(self):
         history = self.history
+        for name in (body["metadata"]["name"] for body in self._api.stored("deviceclasses")):
+            if name.startswith(history.prefix) and name not in history.written:
+                return f"network {name} is deleted, and its class is left"
+
         for name, written in history.written.items():
             if not written.is_valid:
                 expected = {"InvalidSpec"}
@@ -157,8 +161,10 @@ class Checker:
             assert not is_last, f"{rule}: {namespace}/{name} should get {shapes or 'no link'}, and gets {got}"
             await asyncio.sleep(1)
 
-        if is_replica:
-            (address,) = pod.link.addresses
+        (address,) = pod.link.addresses
+        # An address that only one of two outcomes contains may be freed at any time.
+        is_safe = all(version.contains(address) for version in self.history.versions(network))
+        if is_replica and (is_safe or network in self._stable):
             assert self._stable.setdefault(network, address) == address, f"rule 7: {name} has another address"
 
     def _check_started(self, pod):
