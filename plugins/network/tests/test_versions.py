@@ -46,3 +46,10 @@ def test_a_class_is_superseded_if_neither_its_version_nor_the_new_one_is_possibl
 
 def test_the_class_of_a_pool_without_annotations_is_superseded_too():
     assert is_first_superseded({}, OTHER | {"parent": "eth2"}, is_of_0_1_8=True)
+
+
+def test_the_class_in_force_is_superseded_by_a_pool_that_replaces_a_missing_one():
+    specs = (LAN, LAN | OTHER | {"parent": "eth2"})
+    old, new = (translate({"metadata": {"name": "lan"}, "spec": spec}, "d") for spec in specs)
+    pool = marked_pool(new.pool, new, Stored("lan", by_key(old.device_class)))
+    assert annotation(pool, SUPERSEDED_ANNOTATION) == class_digest(old.entry, old.parameters)

@@ -25,7 +25,7 @@ from dragoman_kit.wording import some
 from dragoman_network import _precedence, _versions
 from dragoman_network._access import loses_namespace
 from dragoman_network._ranges import Ranges, Wishes
-from dragoman_network._stored import UID_ANNOTATION, Objects, Stored, by_key
+from dragoman_network._stored import UID_ANNOTATION, Objects, Stored, by_key, driver_of
 from dragoman_network._translations import Translations
 from dragoman_network._watches import Watches
 from dragoman_network.translate import Translation
@@ -79,6 +79,7 @@ class Edits:
 
         Raises ``Waiting``, ``Overlap``, ``NameTaken`` and ``DragomanError``. The version in force then stays.
         """
+        stored = self._with_uncached_pool(network, stored)
         name, wanted = network.name, _wanted(body, network, stored)
         if not self._objects.changes(wanted, stored.objects):
             self._ranges.hold({name: network.footprint})
@@ -108,6 +109,14 @@ class Edits:
         """Drop a deleted Network."""
         self._ranges.hold({name: None})
         self._finish(name)
+
+    def _with_uncached_pool(self, network: Translation, stored: Stored) -> Stored:
+        """Add a pool whose label has only just returned. It would be overwritten as a first one, ahead of its class."""
+        if network.pool and stored.pool is None and stored.device_class:
+            found = self._watches.find("AddressPool", network.name)
+            if found and driver_of(found) == driver_of(network.pool):
+                return Stored(stored.name, {**stored.objects, ("AddressPool", network.name): found})
+        return stored
 
     def _finish(self, name: str) -> None:
         self._class_delay.forget(name)

@@ -64,16 +64,15 @@ def _of_network(network: Translation) -> _Served:
 
 
 def _served(stored: Stored) -> list[_Served]:
-    """Return the classes that the stored pool serves."""
-    if stored.pool is None:
-        return []
+    """Return the classes that the stored pool serves. The class in force counts also if its pool is missing."""
+    pool = stored.pool or {"metadata": {}}
     try:
-        versions = [_Served(*fields) for fields in json.loads(annotation(stored.pool, _SERVED_ANNOTATION))]
+        versions = [_Served(*fields) for fields in json.loads(annotation(pool, _SERVED_ANNOTATION))]
     except ValueError, TypeError:  # A pool of 0.1.8 has no such annotation.
         versions = []
 
     in_force = class_digest(stored.entry, stored.parameters)
-    is_known = in_force in (*(version.digest for version in versions), *_superseded(stored.pool))
+    is_known = in_force in (*(version.digest for version in versions), *_superseded(pool))
     return versions if is_known or not stored.device_class else [*versions, _Served(in_force)]
 
 
