@@ -195,7 +195,8 @@ def test_of_the_last_releases_plugin_images_only_a_compiled_one_must_be_rebuilt(
     (compiled / "hatch_build.py").write_text(COMPILING_HOOK)
     (compiled / "hatch.toml").write_text("[build.hooks.custom]\n")
     images = {"example": build(pure, "old", released=True), "netinfo": build(compiled, "old", released=True)}
-    release.install_last({f"plugins.{name}.image": each for name, each in images.items()})
+    settings = {"settings.deviceManagerConfigs.bridgePort": {"bridge": "br0"}}  # without these, the example is disabled
+    release.install_last({f"plugins.{name}.image": each for name, each in images.items()} | settings)
     loaded, serving = [("0.1.0", "loaded")] * 6, release.ready()
     assert release.plugin("example") + release.plugin("netinfo") == loaded
 
