@@ -59,11 +59,11 @@ class KubeCluster:
 
     def get(self, path: str) -> JsonObject:
         """Read one object."""
-        return self._object(path, self._read(partial(self._client.get, path)))
+        return self._object(path, partial(self._read, partial(self._client.get, path)))
 
     def list(self, path: str) -> Sequence[JsonObject]:
         """Read all objects of a collection, page by page."""
-        items, _ = self._result(path, self._read(partial(read_all, self._client, path)))
+        items, _ = self._result(path, partial(self._read, partial(read_all, self._client, path)))
         return items
 
     def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
@@ -93,15 +93,18 @@ class KubeCluster:
     def apply(self, path: str, body: JsonObject) -> JsonObject:
         """Write an object with server-side apply, and take over fields that others own."""
         query = {"fieldManager": self._manager, "force": "true"}
-        return self._object(path, self._client.request("PATCH", path, query=query, body=body, content_type=APPLY_PATCH))
+        send = partial(self._client.request, "PATCH", path, query=query, body=body, content_type=APPLY_PATCH)
+        return self._object(path, send)
 
     def create(self, path: str, body: JsonObject) -> JsonObject:
         """Create an object in a collection."""
-        return self._object(path, self._client.request("POST", path, query={"fieldManager": self._manager}, body=body))
+        query = {"fieldManager": self._manager}
+        return self._object(path, partial(self._client.request, "POST", path, query=query, body=body))
 
     def update(self, path: str, body: JsonObject) -> JsonObject:
         """Replace an object or its status."""
-        return self._object(path, self._client.request("PUT", path, query={"fieldManager": self._manager}, body=body))
+        query = {"fieldManager": self._manager}
+        return self._object(path, partial(self._client.request, "PUT", path, query=query, body=body))
 
     def delete(self, path: str, *, uid: str | None = None, resource_version: str | None = None) -> None:
         """Delete an object. A missing object is not an error."""
@@ -111,7 +114,7 @@ class KubeCluster:
             body["preconditions"] = preconditions
 
         try:
-            self._result(path, self._client.request("DELETE", path, body=body))
+            self._result(path, partial(self._client.request, "DELETE", path, body=body))
         except ApiError as error:
             if error.status != 404:
                 raise
@@ -120,24 +123,22 @@ class KubeCluster:
         """Send a read once, because a pod or a user may be waiting."""
         return await send()
 
-    def _object(self, path: str, request: Coroutine[Any, Any, bytes]) -> JsonObject:
-        return decode(path, self._result(path, request), dict[str, Any])
+    def _object(self, path: str, send: Callable[[], Coroutine[Any, Any, bytes]]) -> JsonObject:
+        return decode(path, self._result(path, send), dict[str, Any])
 
-    def _result[T](self, path: str, work: Coroutine[Any, Any, T]) -> T:
-        reported = self._wait_policy.wait(f"the API server to answer about {path}", work)
-        return interruptible_result(self._submit(reported, work))
+    def _result[T](self, path: str, send: Callable[[], Coroutine[Any, Any, T]]) -> T:
+        # The request is created in the task. A loop that ends may cancel that before it starts, and leave it unawaited.
+        async def reported() -> T:
+            return await self._wait_policy.wait(f"the API server to answer about {path}", send())
 
-    def _submit[T](self, work: Coroutine[Any, Any, T], *within: Coroutine[Any, Any, T]) -> Future[T]:
-        """Start ``work`` on the event loop.
+        return interruptible_result(self._submit(reported()))
 
-        ``within`` are the coroutines that it would await. If the loop has ended, they are closed together with
-        ``work``, so that Python does not warn that they were never awaited.
-        """
+    def _submit[T](self, work: Coroutine[Any, Any, T]) -> Future[T]:
+        """Start ``work`` on the event loop. If that has ended, close it, so that Python does not warn of it."""
         try:
             return asyncio.run_coroutine_threadsafe(work, self._loop)
         except RuntimeError as error:
-            for coroutine in (work, *within):
-                coroutine.close()
+            work.close()
             raise ServerUnavailable("the connection to the API server was closed") from error
 
 
