@@ -89,14 +89,14 @@ spec:
                 nullable: true
               ranges:
                 type: array
-                description: IPv4 and IPv6 subnets, such as `192.0.2.0/24`. A pod gets one address of each IP family that
-                  occurs here.
+                description: IPv4 and IPv6 subnets, such as `192.0.2.0/24`, or parts of them, such as `192.0.2.200-192.0.2.250/24`.
+                  A pod gets one address of each IP family that occurs here.
                 items:
                   type: string
                 nullable: true
               gateways:
                 type: array
-                description: At most one router in each range. It is the next hop of `routes`, and no pod gets its address.
+                description: At most one router in each subnet. It is the next hop of `routes`, and no pod gets its address.
                 items:
                   type: string
                 nullable: true

@@ -171,6 +171,13 @@ def test_another_manager_gets_its_entry_and_parameters_as_written():
         ({"mtu": 10}, "mtu", "68"),
         ({"mtu": 1000, "ranges": ["2001:db8::/64"]}, "mtu", "1280"),
         ({"ranges": ["192.0.2.0/24", "192.0.2.128/25"]}, "ranges[1]", "overlaps"),
+        ({"ranges": ["192.0.2.9-192.0.2.20/24", "192.0.2.20-192.0.2.30/24"]}, "ranges[1]", "overlaps 192.0.2.9-"),
+        ({"ranges": ["192.0.2.9-192.0.2.20/24", "192.0.2.128/25"]}, "ranges[1]", "same prefix length"),
+        ({"ranges": ["192.0.2.9-192.0.2.20"]}, "ranges[0]", "prefix length"),
+        ({"ranges": ["192.0.2.20-192.0.2.9/24"]}, "ranges[0]", "ascending"),
+        ({"ranges": ["192.0.2.9-192.0.3.9/24"]}, "ranges[0]", "of that subnet"),
+        ({"ranges": [{"cidr": "10.0.0.0/16", "start": "10.0.1.5"}]}, "ranges[0]", "write 10.0.1.5-10.0.255.254/16"),
+        ({"ranges": [{"cidr": "10.0.0.0/8", "gateway": "10.0.0.1"}]}, "ranges[0]", "under spec.gateways"),
         ({"dhcp": True}, "ranges[0]", "dhcp"),
         ({"gateways": ["192.0.3.1"]}, "gateways[0]", "none of the ranges"),
         ({"exclude": ["192.0.3.0/28"]}, "exclude[0]", "none of the ranges"),
@@ -195,10 +202,10 @@ def test_a_mistake_is_named_by_its_field(edit, path, hint):
 @pytest.mark.parametrize(
     ("written", "subnet", "others"),
     [
-        ("10.7.0.128/24", "10.7.0.0/24", ["10.7.0.0-10.7.0.127 under exclude", "10.7.0.128/25"]),
-        ("10.7.0.100/24", "10.7.0.0/24", ["10.7.0.0-10.7.0.99 under exclude"]),
+        ("10.7.0.128/24", "10.7.0.0/24", ["10.7.0.128-10.7.0.254/24", "10.7.0.128/25"]),
+        ("10.7.0.100/24", "10.7.0.0/24", ["10.7.0.100-10.7.0.254/24"]),
         ("10.7.0.1/24", "10.7.0.0/24", []),
-        ("2001:db8::100/64", "2001:db8::/64", ["2001:db8::-2001:db8::ff under exclude"]),
+        ("2001:db8::100/64", "2001:db8::/64", ["2001:db8::100-2001:db8::ffff:ffff:ffff:ffff/64"]),
     ],
 )
 def test_a_range_with_host_bits_is_refused_with_the_ways_to_write_it(written, subnet, others):
@@ -208,6 +215,19 @@ def test_a_range_with_host_bits_is_refused_with_the_ways_to_write_it(written, su
     _, whole, *ways = fault.message.split("; ")
     assert (fault.path, whole) == ("spec.ranges[0]", f"it has host bits, so write {subnet} for the whole subnet")
     assert all(expected in way for expected, way in zip(others, ways, strict=True))
+
+
+def test_parts_of_one_subnet_share_its_gateway_exclusions_and_routes():
+    parts = ["192.0.2.10 - 192.0.2.20/24", "192.0.2.200-192.0.2.250/24"]
+    routes = [{"destination": "10.0.0.0/8"}]
+    spec = LAN | {"ranges": parts, "gateways": ["192.0.2.1"], "exclude": ["192.0.2.50"], "routes": routes}
+    common = {"cidr": "192.0.2.0/24", "gateway": "192.0.2.1", "exclude": ["192.0.2.50"]}
+
+    assert objects(spec)["AddressPool"]["spec"]["ranges"] == [
+        common | {"start": "192.0.2.10", "end": "192.0.2.20"},
+        common | {"start": "192.0.2.200", "end": "192.0.2.250"},
+    ]
+    assert parameters(spec)["routes"] == [{"destination": "10.0.0.0/8", "gateway": "192.0.2.1"}]
 
 
 def test_a_name_that_is_too_long_for_an_interface_needs_one_written():

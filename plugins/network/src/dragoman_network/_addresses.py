@@ -1,7 +1,7 @@
 """Builds a Network's AddressPool, and places its routes.
 
 Routes go into the class, of which each allocation has a copy, so that pods with old routes show as outdated. But with
-several ranges of one IP family, a route's gateway depends on the pod's address. Then the pool has the routes.
+several subnets of one IP family, a route's gateway depends on the pod's address. Then the pool has the routes.
 """
 
 from collections.abc import Iterator
@@ -9,6 +9,7 @@ from ipaddress import ip_address, ip_network
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
+from dragoman_network._formats import Range
 from dragoman_network.spec import NetworkRoute, NetworkSpec
 
 _DEFAULT: Final = {4: "0.0.0.0/0", 6: "::/0"}
@@ -33,22 +34,25 @@ def class_routes(spec: NetworkSpec) -> list[tuple[int, JsonObject]]:
 
 
 def pool_has_routes(spec: NetworkSpec) -> bool:
-    """Return whether the routes are in the pool, because an IP family has several ranges."""
-    return len(_versions(spec)) < len(spec.ranges)
+    """Return whether the routes are in the pool, because an IP family has several subnets."""
+    return len(_versions(spec)) < len(spec.subnets)
 
 
 def _versions(spec: NetworkSpec) -> list[int]:
-    return sorted({ip_network(cidr).version for cidr in spec.ranges})
+    return sorted({ip_network(cidr).version for cidr in spec.subnets})
 
 
 def _ranges(spec: NetworkSpec) -> Iterator[JsonObject]:
     """Yield the ranges of the pool, which also exclude the routers that only ``routes`` names."""
     gateways = dict(zip(spec.ranges_of_gateways(), spec.gateways, strict=True))
     routers = {route.gateway: ip_address(route.gateway) for route in spec.routes if route.gateway}
-    for cidr, exclusions in spec.exclusions_by_range().items():
-        subnet, gateway = ip_network(cidr), gateways.get(cidr)
+    exclusions = spec.exclusions_by_range()
+    for subnet, start, end in map(Range.of, spec.ranges):
+        cidr = str(subnet)
+        gateway = gateways.get(cidr)
         others = (router for router, address in routers.items() if router != gateway and address in subnet)
-        fields = {"cidr": cidr, "gateway": gateway, "exclude": list(dict.fromkeys((*exclusions, *others)))}
+        excluded = list(dict.fromkeys((*exclusions[cidr], *others)))
+        fields = {"cidr": cidr, "start": start, "end": end, "gateway": gateway, "exclude": excluded}
         yield {key: value for key, value in fields.items() if value}
 
 

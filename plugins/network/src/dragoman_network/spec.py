@@ -1,8 +1,8 @@
 """A Network's ``spec``. The docstrings of the fields are what ``kubectl explain`` shows."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field, replace
-from ipaddress import IPv4Interface, IPv6Interface, ip_address, ip_interface, ip_network
+from dataclasses import dataclass, field
+from ipaddress import ip_address, ip_network
 from typing import Annotated, Any, Final
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Route, rules, values
@@ -11,6 +11,7 @@ from dragoman_kit.json_access import list_at
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import ipset
 from dragoman_kit.wording import similar_names
+from dragoman_network import _formats
 
 KIND: Final = "Network"
 ENTRY_LISTS: Final = {
@@ -38,61 +39,6 @@ _SHORT_FORMS: Final = {
     "addressPool": {key: key for key in ("ranges", "routes", "namespaces", "stable")},
 }
 """For each field that is passed through: the keys that it cannot have, and the field to write instead."""
-
-
-def _exclusion(text: str) -> str:
-    _span(text)  # only to check it
-    return text
-
-
-def _span(text: str) -> range:
-    """Return the addresses of a range, or of an item of ``exclude``. Raises ``ValueError``."""
-    return ipset.parse(text.replace(" ", ""))
-
-
-def _with_host_bits(value: object) -> IPv4Interface | IPv6Interface | None:
-    """Return a value such as ``10.7.0.128/24``, whose address is not the first of its subnet. Otherwise None."""
-    try:
-        written = ip_interface(str(value))
-    except ValueError:
-        return None
-    return written if int(written) != int(written.network[0]) else None
-
-
-def _subnet_advice(value: object) -> str:
-    if not (written := _with_host_bits(value)):
-        return values.INTERFACE_ADDRESS.advice(value)
-
-    subnet, start = written.network, written.ip
-    ways = [f"it has host bits, so write {subnet} for the whole subnet"]
-    if start != subnet[1]:
-        ways.append(f"to start at {start}, also list {subnet[0]}-{start - 1} under exclude")
-    remaining = int(subnet[-1]) - int(start) + 1
-    if remaining > 2 and remaining.bit_count() == 1:  # the addresses from the start on are a subnet themselves
-        prefix_length = start.max_prefixlen - (remaining - 1).bit_length()
-        ways.append(f"if the subnet itself is smaller, write {start}/{prefix_length}")
-    return "; ".join(ways)
-
-
-def _exclusion_advice(value: object) -> str:
-    if not (written := _with_host_bits(value)):
-        return ""
-    return f"it has host bits, so write {written.network} for that whole network, {written.ip} alone, or FIRST-LAST"
-
-
-_IP = values.IP_ADDRESS.pattern
-_SUBNET = replace(
-    values.INTERFACE_ADDRESS,
-    expected="a subnet such as 192.0.2.0/24",
-    convert=lambda text: str(ip_network(text)),
-    advice=_subnet_advice,
-)
-_EXCLUSION = values.Format(
-    expected="an address, a network, or a range in ascending order such as 192.0.2.1-192.0.2.9",
-    pattern=f"{_IP}(/[0-9]+| ?- ?{_IP})?",
-    convert=_exclusion,
-    advice=_exclusion_advice,
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -133,11 +79,12 @@ class NetworkSpec:
     """The MTU in the pod. Pods avoid nodes whose parent has a smaller one. The MTU of a PF is raised to it."""
     vf_count: int | None = None
     """For `sriov`: how many VFs to create on a PF that has none."""
-    ranges: tuple[Annotated[str, _SUBNET], ...] = ()
-    """IPv4 and IPv6 subnets, such as `192.0.2.0/24`. A pod gets one address of each IP family that occurs here."""
+    ranges: tuple[Annotated[str, _formats.RANGE], ...] = ()
+    """IPv4 and IPv6 subnets, such as `192.0.2.0/24`, or parts of them, such as `192.0.2.200-192.0.2.250/24`. A pod gets
+    one address of each IP family that occurs here."""
     gateways: tuple[values.IpAddress, ...] = ()
-    """At most one router in each range. It is the next hop of `routes`, and no pod gets its address."""
-    exclude: tuple[Annotated[str, _EXCLUSION], ...] = field(default=(), metadata=schema.NOT_EMPTY)
+    """At most one router in each subnet. It is the next hop of `routes`, and no pod gets its address."""
+    exclude: tuple[Annotated[str, _formats.EXCLUSION], ...] = field(default=(), metadata=schema.NOT_EMPTY)
     """Addresses, networks and ranges (`FIRST-LAST`) that no pod gets."""
     stable: bool = False
     """`true` lets a StatefulSet's pod or a named claim keep its addresses from `ranges` when it is recreated."""
@@ -177,9 +124,14 @@ class NetworkSpec:
         if faults := [Fault(path, message) for path, message in findings if message]:
             raise InvalidConfig(faults)
 
+    @property
+    def subnets(self) -> list[str]:
+        """The subnets of ``ranges``. Several ranges may be parts of one."""
+        return list(dict.fromkeys(str(_formats.Range.of(text).subnet) for text in self.ranges))
+
     def ranges_of_gateways(self) -> list[str | None]:
-        """Return the first range in which each of ``gateways`` can be. A link-local address fits any IPv6 range."""
-        subnets = {cidr: ip_network(cidr) for cidr in self.ranges}
+        """Return the first subnet in which each of ``gateways`` can be. A link-local address fits any IPv6 range."""
+        subnets = {cidr: ip_network(cidr) for cidr in self.subnets}
         homes = []
         for address in map(ip_address, self.gateways):
             is_anywhere = address.version == 6 and address.is_link_local
@@ -188,9 +140,9 @@ class NetworkSpec:
         return homes
 
     def exclusions_by_range(self) -> dict[str, list[str]]:
-        """Return the items of ``exclude`` that overlap each range."""
-        spans = [(exclusion, _span(exclusion)) for exclusion in dict.fromkeys(self.exclude)]
-        subnets = {cidr: _span(cidr) for cidr in self.ranges}
+        """Return the items of ``exclude`` that overlap each subnet."""
+        spans = [(exclusion, _formats.span(exclusion)) for exclusion in dict.fromkeys(self.exclude)]
+        subnets = {cidr: ipset.parse(cidr) for cidr in self.subnets}
         return {
             cidr: [exclusion for exclusion, span in spans if ipset.overlap(span, subnet)]
             for cidr, subnet in subnets.items()
@@ -243,10 +195,14 @@ class NetworkSpec:
                 yield key, "needs ranges" if value else None
             return
 
-        subnets = [ip_network(cidr) for cidr in self.ranges]
-        for index, subnet in enumerate(subnets):
-            if earlier := next((other for other in subnets[:index] if other.overlaps(subnet)), None):
+        ranges = list(map(_formats.Range.of, self.ranges))
+        for index, part in enumerate(ranges):
+            subnet = part.subnet
+            neighbours = [other for other in ranges[:index] if other.subnet.overlaps(subnet)]
+            if earlier := next((other for other in neighbours if ipset.overlap(other.span, part.span)), None):
                 yield f"ranges[{index}]", f"overlaps {earlier}"
+            elif earlier := next((other for other in neighbours if other.subnet != subnet), None):
+                yield f"ranges[{index}]", f"its subnet overlaps {earlier.subnet}; give both the same prefix length"
             if subnet.version == 4 and self.dhcp:
                 yield f"ranges[{index}]", "an IPv4 range cannot be combined with dhcp; remove one of them"
             if subnet.version == 6 and self.mtu is not None and self.mtu < rules.MTU_MIN_IPV6:
