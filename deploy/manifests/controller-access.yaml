@@ -61,6 +61,10 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [list, watch, create, update, delete]
+  # Leave out the pods whose links are dead.
+  - apiGroups: [dragoman.dev]
+    resources: [nodereports]
+    verbs: [list, watch]
   # addresses: report the usage of pools, and keep the nodes' own addresses out of them.
   - apiGroups: [""]
     resources: [nodes]

@@ -19,6 +19,7 @@ SOURCES = {
     if not REPORTS_NOTHING.search(str(path))
 }
 SHOWN_INSIDE_ANOTHER = {
+    "dragoman/devices/health/board.py": "the cause of DeviceUnhealthy",
     "dragoman/model/devices/host_links.py": "the cause of DeviceUnhealthy",
     "dragoman/status/node_report/causes.py": "facts for explain",
     "dragoman/upgrade/succession.py": "the new agent's problem, whose text ends with its advice",
@@ -32,7 +33,7 @@ NO_WARNINGS = {
     "NoHandover PluginFailing PluginLost SettingsRefused StateDirChanged",
     "events of the type Normal": "AddressesProbed DeviceRecovered NetworkAttached NetworkReady ProblemResolved",
     "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool NotYetStable "
-    "KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
+    "HostUsesLink KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
     "a Network's condition, shown as NetworkNotReady": "AddressesRefused FeatureGateOff MtuTooLarge NameTaken "
     "NotOffered",
     "steps of the chain": "NotConfigured NotFound NotInstalled NotLoaded NotPublished SettingsRejected",

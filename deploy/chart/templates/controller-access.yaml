@@ -49,6 +49,10 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [list, watch, create, update, delete]
+  # Leave out the pods whose links are dead.
+  - apiGroups: [dragoman.dev]
+    resources: [nodereports]
+    verbs: [list, watch]
   {{- end }}
   {{- if dig "addresses" "enabled" true .Values.plugins }}
   # addresses: report the usage of pools, and keep the nodes' own addresses out of them.

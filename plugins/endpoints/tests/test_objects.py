@@ -24,7 +24,8 @@ def test_only_a_scheduled_pod_with_a_claim_can_be_an_endpoint(parts, kept):
 
 
 def test_a_pod_without_labels_or_a_status_is_not_ready():
-    read = read_pod(pod("db-0") | {"metadata": {"name": "db-0", "uid": "uid"}, "status": None})
+    metadata = {"namespace": "shop", "name": "db-0", "uid": "uid"}
+    read = read_pod(pod("db-0") | {"metadata": metadata, "status": None})
     assert (read.labels, read.ready) == ({}, False)
 
 

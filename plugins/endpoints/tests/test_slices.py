@@ -185,3 +185,15 @@ def test_an_invalid_service_gets_advice_and_no_endpoints(body, advice):
     result = planned(body, [DB], [claim(DB, V4)])
     assert not result.slices
     assert [(each.reason, advice in each.message) for each in result.notices] == [("InvalidService", True)]
+
+
+@pytest.mark.parametrize("publishes_all", [False, True])
+@pytest.mark.parametrize("is_lost", [False, True])
+def test_a_dead_or_lost_link_is_ready_only_if_the_service_publishes_all(publishes_all, is_lost):
+    body = claim(DB, V4)
+    if is_lost:
+        body["status"]["devices"][0]["conditions"] = [{"type": "NetworkReady", "status": "False", "reason": "LinkLost"}]
+    wanted = read_service(service(publishNotReadyAddresses=publishes_all))
+    result = plan(wanted, [read_pod(DB)], read_links(body, DRIVER), {}, lambda _: () if is_lost else ["eth1-mv0"])
+    conditions = endpoints(result)["192.0.2.7"]["conditions"]
+    assert (conditions["ready"], conditions["serving"]) == (publishes_all, False)

@@ -16,9 +16,13 @@ from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject, merge_parameters, values
 from dragoman_kit.claims import ReportedDevice, reported_devices
+from dragoman_kit.json_access import objects_at
 from dragoman_kit.networks import network_of
 
 type Address = ipaddress.IPv4Address | ipaddress.IPv6Address
+
+_LOST = ("LinkLost", "DeviceLost")
+"""The reasons of the condition ``NetworkReady`` for a link that has left its pod, and for a lost vfio device."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,6 +39,10 @@ class Link:
     """The static addresses that may not, because no administrator has chosen or allowed them."""
     of_network: bool = False
     """Whether its class is generated from the Network of the same name."""
+    device: str = ""
+    """The device's name on the pod's node."""
+    is_lost: bool = False
+    """Whether it has disappeared from the pod."""
 
     @property
     def class_title(self) -> str:
@@ -68,9 +76,17 @@ def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
             addresses=addresses,
             refused=refused,
             of_network=bool(network_of(device.device_class, device.data)),
+            device=device.name,
+            is_lost=_is_lost(claim, device),
         )
         for uid in pods
     ]
+
+
+def _is_lost(claim: JsonObject, device: ReportedDevice) -> bool:
+    # Several shares of one device have the same name, so the entry is found by its data.
+    entry = next(entry for entry in claim["status"]["devices"] if entry.get("data") == device.data)
+    return any(condition.get("reason") in _LOST for condition in objects_at(entry, "conditions"))
 
 
 def _vetted(device: ReportedDevice) -> tuple[tuple[Address, ...], tuple[Address, ...]]:

@@ -1,7 +1,8 @@
 """The controller that keeps the EndpointSlices of Services which ask for their pods' addresses on an extra network.
 
-It always watches Services and its own slices, but pods and claims only while there is such a Service or slice. A change
-queues the Services that it concerns. For each, ``_slices.plan`` computes the slices, and only differences are written.
+It always watches Services and its own slices, but pods, claims and NodeReports only while there is such a Service or
+slice. A change queues the Services that it concerns. For each, ``_slices.plan`` computes the slices, and only
+differences are written.
 """
 
 from collections.abc import Callable
@@ -11,6 +12,7 @@ from typing import Any
 
 from dragoman_endpoints._claims import Link, read_links
 from dragoman_endpoints._objects import Pod, Service, read_pod, read_service
+from dragoman_endpoints._outages import Outage, read_outage
 from dragoman_endpoints._slices import MANAGED, SERVICE_LABEL, Plan, ServiceNotice, plan, read_slice
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, RunController, api_path
 from dragoman_kit import controllers
@@ -20,6 +22,7 @@ from dragoman_kit.controllers import Index, Informer, WorkQueue
 _SERVICES = "/api/v1/services"
 _DISCOVERY = "/apis/discovery.k8s.io/v1"
 _SLICES = api_path(f"{_DISCOVERY}/endpointslices", labels=MANAGED)
+_REPORTS = "/apis/dragoman.dev/v1alpha1/nodereports"
 _CLAIMS = tuple(collection_paths(RESOURCE_CLAIMS).values())
 _BATCH_SECONDS = 0.1
 """How long changes are gathered before a Service is reconciled."""
@@ -49,6 +52,9 @@ class _Reconciler:
         self._pods = Index[str, Pod](_namespace)
         self._claims = Index[str, tuple[Link, ...]](_namespace)
         self._claims.listeners.append(self._claim_changed)
+        self._pods_by_node = Index[str, Pod](lambda _, pod: [pod.node])
+        self._outages = Index[str, Outage](lambda _, outage: [outage.node])
+        self._outages.listeners.append(self._outage_changed)
 
         informer: Callable[..., Informer[Any]] = partial(
             Informer,
@@ -62,9 +68,11 @@ class _Reconciler:
         self._slice_informer = informer(
             _SLICES, transform=read_slice, indexes=[self._slices], on_change=self._slice_changed
         )
+        pod_indexes = [self._pods, self._pods_by_node]
         self._member_informers = (
-            informer("/api/v1/pods", transform=read_pod, indexes=[self._pods], on_change=self._pod_changed),
+            informer("/api/v1/pods", transform=read_pod, indexes=pod_indexes, on_change=self._pod_changed),
             informer(*_CLAIMS, transform=partial(read_links, driver=context.driver_name), indexes=[self._claims]),
+            informer(_REPORTS, transform=partial(read_outage, driver=context.driver_name), indexes=[self._outages]),
         )
 
     def wait_for_work(self, request: RunController) -> None:
@@ -96,6 +104,14 @@ class _Reconciler:
         for service in self._services.get(namespace):
             self._enqueue(f"{namespace}/{service.name}")
 
+    def _outage_changed(self, node: str) -> None:
+        for pod in self._pods_by_node.get(node):
+            self._pod_changed(f"{pod.namespace}/{pod.name}", None, pod)
+
+    def _dead_devices(self, node: str) -> frozenset[str]:
+        outage = self._outages.first(node)
+        return outage.devices if outage else frozenset()
+
     def _reconcile(self, key: str) -> None:
         """Write and delete the slices of the Service ``namespace/name``, and report what is wrong with it."""
         namespace, _, name = key.partition("/")
@@ -104,7 +120,7 @@ class _Reconciler:
         wanted = Plan({})
         if service := self._service_informer.get(key):
             links = (link for claim in self._claims.get(namespace) for link in claim)
-            wanted = plan(service, self._pods.get(namespace), links, existing)
+            wanted = plan(service, self._pods.get(namespace), links, existing, self._dead_devices)
         notices = list(wanted.notices)
 
         collection = api_path(f"{_DISCOVERY}/namespaces", namespace, "endpointslices")

@@ -50,6 +50,7 @@ class Service:
 class Pod:
     """A scheduled pod that has claims and has not ended."""
 
+    namespace: str
     name: str
     uid: str
     labels: Mapping[str, str]
@@ -120,6 +121,7 @@ def read_pod(body: JsonObject) -> Pod | None:
 
     conditions = status.get("conditions") or ()
     return Pod(
+        namespace=metadata["namespace"],
         name=metadata["name"],
         uid=metadata["uid"],
         labels=metadata.get("labels") or {},

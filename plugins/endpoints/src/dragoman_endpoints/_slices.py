@@ -8,7 +8,7 @@ import hashlib
 import itertools
 import json
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from dragoman_endpoints._claims import Link
@@ -52,7 +52,13 @@ def read_slice(body: JsonObject) -> JsonObject:
     }
 
 
-def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing: Mapping[str, JsonObject]) -> Plan:
+def plan(
+    service: Service,
+    pods: Iterable[Pod],
+    links: Iterable[Link],
+    existing: Mapping[str, JsonObject],
+    dead_devices: Callable[[str], Container[str]] = lambda _node: (),
+) -> Plan:
     """Plan from the pods and links of the Service's namespace. An endpoint stays in its ``existing`` slice."""
     if service.selector is None:
         # Only a Service with an error has no selector here.
@@ -69,10 +75,11 @@ def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing:
     # Terminating pods come first, so that a pod which has taken over an address overwrites their endpoint.
     for pod, link in sorted(members, key=lambda member: (not member[0].terminating, member[0].name)):
         ports = json.dumps(list(_ports(service, pod)))
+        is_serving = pod.ready and not link.is_lost and link.device not in dead_devices(pod.node)
         for address in link.addresses:
             family = f"IPv{address.version}"
             if family in service.families:
-                groups[family, ports][str(address)] = _endpoint(service, pod, str(address))
+                groups[family, ports][str(address)] = _endpoint(service, pod, str(address), is_serving=is_serving)
 
     slices: dict[str, JsonObject] = {}
     for (family, ports), endpoints in groups.items():
@@ -127,11 +134,11 @@ def _ports(service: Service, pod: Pod) -> Iterator[JsonObject]:
             yield {"name": port.name, "port": number, "protocol": port.protocol, **optional}
 
 
-def _endpoint(service: Service, pod: Pod, address: str) -> JsonObject:
-    ready = service.publish_not_ready or (pod.ready and not pod.terminating)
+def _endpoint(service: Service, pod: Pod, address: str, *, is_serving: bool) -> JsonObject:
+    ready = service.publish_not_ready or (is_serving and not pod.terminating)
     return {
         "addresses": [address],
-        "conditions": {"ready": ready, "serving": pod.ready, "terminating": pod.terminating},
+        "conditions": {"ready": ready, "serving": is_serving, "terminating": pod.terminating},
         **({"hostname": pod.hostname} if pod.hostname else {}),
         "nodeName": pod.node,
         "targetRef": {"kind": "Pod", "namespace": service.namespace, "name": pod.name, "uid": pod.uid},

@@ -138,3 +138,34 @@ async def test_a_pod_leaves_or_joins_a_service_when_its_label_changes(server, be
     server.update(body | {"metadata": body["metadata"] | {"labels": {"app": after}}})
 
     await server.until(lambda: published(server) == ["192.0.2.1", *expected])
+
+
+def node_report(server, node, reason=None, driver=DRIVER):
+    """Let a node report that its device is unhealthy for this reason, or that it works."""
+    name = f"{node}.{driver}"
+    head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeReport", "metadata": {"name": name}}
+    stored = next((body for body in server.list("nodereports") if body["metadata"]["name"] == name), None)
+    stored = stored or server.create(head | {"spec": {"nodeName": node, "driver": driver}})
+    unhealthy = [{"cause": "it is broken", "facts": {"reason": reason}, "devices": ["eth1-mv0"]}] if reason else []
+    server.update_status(stored | {"status": {"unhealthy": unhealthy}})
+
+
+def resolved(server):
+    endpoints = (each for body in server.list("endpointslices") for each in body["endpoints"])
+    return [each["addresses"][0] for each in endpoints if each["conditions"]["ready"]]
+
+
+async def test_a_pod_is_not_ready_while_its_link_is_dead(server):
+    for number in (1, 2, 3):
+        body = pod(f"db-{number}")
+        body["spec"]["nodeName"] = f"node-{number}"
+        start(server, body, f"192.0.2.{number}/24")
+    node_report(server, "node-2", "LinkLost")  # another pod's share of the device
+    node_report(server, "node-3", "NoCarrier", driver="other.example.com")
+    server.create(service())
+    await server.until(lambda: resolved(server) == ["192.0.2.1", "192.0.2.2", "192.0.2.3"])
+
+    node_report(server, "node-1", "NoCarrier")
+    await server.until(lambda: resolved(server) == ["192.0.2.2", "192.0.2.3"])
+    node_report(server, "node-1")
+    await server.until(lambda: len(resolved(server)) == 3)

@@ -164,7 +164,7 @@ class HealthBoard:
         # former parent must not keep new pods off the present one. Its claim still reports the loss.
         lost = self._lost.keys() - inventory.moved
         reports = tuple(
-            self._unhealthy(observation.item, self._lost[report.device]) if report.device in lost else report
+            self._lost_report(observation.item) if report.device in lost else report
             for observation, report in zip(observed, debounced, strict=True)
         )
         self._latest = inventory, reports
@@ -247,6 +247,10 @@ class HealthBoard:
         return HealthReport(
             device=item.device.name, health=Health.UNHEALTHY, message=message, cause=cause, timeout=self._times.lease
         )
+
+    def _lost_report(self, item: NodeDevice) -> HealthReport:
+        message = self._lost[item.device.name]
+        return self._unhealthy(item, message, Problem(reason="LinkLost", message=message))
 
     def _report_of_watch(self, manager: str, name: str) -> HealthReport:
         entry = self._entries.get(_Key(manager, name))
