@@ -10,6 +10,7 @@ import pytest
 
 from dragoman_bridge import BridgeEntry, BridgeParameters, BridgeSettings, plugin
 from dragoman_hookspecs import CheckConfig, DeviceError, InvalidConfig, Parameters, Recovery
+from dragoman_kit.netlink import Netlink
 from dragoman_kit.parameter_rules import MAX_ENTRIES
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate, host_links
@@ -228,6 +229,15 @@ def test_a_link_that_is_left_down_has_never_had_carrier(host, tmp_path):
         with pod.entered():
             ip("link set net1 up")
             assert "LOWER_UP" in ip("link show net1")[0]["flags"]
+
+
+def test_the_device_of_a_network_shows_the_mtu_of_the_uplink_and_not_of_the_bridge(node_bridge, tmp_path):
+    with Netlink() as netlink:
+        netlink.set_link(netlink.link("br0").index, mtu=8000)
+        netlink.set_link(netlink.link("eth1").index, mtu=1500)
+    entries = (BridgeEntry(name="network-lan-0123456789", if_name="br0"), BridgeEntry(name="own", if_name="br0"))
+    devices = Bench.of(plugin, BridgeSettings(bridges=entries), tmp_path, 30).scan().devices
+    assert [device.attributes.get("parentMtu") for device in devices] == [1500, None]
 
 
 def test_only_usable_bridges_are_offered_and_the_others_say_why(node_bridge, tmp_path):

@@ -11,7 +11,7 @@ import contextlib
 import functools
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final
 
 import msgspec
@@ -22,8 +22,10 @@ from dragoman_kit._problems import UNKNOWN, Facts, OptionalFacts, ReportedProble
 from dragoman_kit.json_access import list_at
 from dragoman_kit.wording import similar_names, some
 
-__all__ = ["DeviceOutage", "NodeCauses", "NodeChain", "link_hint", "link_outage", "not_offered"]
+__all__ = ["HOST_USES_LINK", "DeviceOutage", "NodeCauses", "NodeChain", "link_hint", "link_outage", "not_offered"]
 
+HOST_USES_LINK: Final = "HostUsesLink"
+"""The reason of the cause that a Network leaves a link alone, because the node itself uses it."""
 _OUTAGE: Final = "dragoman.dev/outage"
 _NAMES_SHOWN: Final = 3
 _LINKS_SHOWN: Final = 8
@@ -107,6 +109,8 @@ class NodeCauses:
 
     The first part of a key is the attribute ``pool`` or ``deviceManager``.
     """
+    left_to_host: Mapping[str, Problem] = field(default_factory=dict)
+    """The causes ``HOST_USES_LINK``, by entry. Unlike ``withheld``, this also has entries with other devices."""
 
     @classmethod
     def of(cls, report: JsonObject, driver: str) -> NodeCauses | None:
@@ -120,13 +124,15 @@ class NodeCauses:
 def causes_in(node: str, status: JsonObject, problems: Sequence[ReportedProblem]) -> NodeCauses:
     """Read the causes from a report's status, whose ``problems`` have been read already."""
     links = status.get("links")
+    withheld = _by_name(status.get("withheld"), "entries")
     return NodeCauses(
         name=node,
         links=_link_set(tuple(map(str, links))) if isinstance(links, list) else None,
         unhealthy=_by_name(status.get("unhealthy"), "devices"),
-        withheld=_by_name(status.get("withheld"), "entries"),
+        withheld=withheld,
         warnings=tuple(problem.message for problem in problems if _is_text_only_warning(problem)),
         absent=_absent(problems),
+        left_to_host=_left_to_host(problems, withheld),
     )
 
 
@@ -186,6 +192,14 @@ def _absent(problems: Iterable[ReportedProblem]) -> dict[tuple[str, str], Proble
                 causes["pool", facts.pool] = cause
             for manager in facts.missing_managers:
                 causes.setdefault(("deviceManager", manager), cause)
+    return causes
+
+
+def _left_to_host(problems: Iterable[ReportedProblem], withheld: Mapping[str, Problem]) -> dict[str, Problem]:
+    causes = {entry: cause for entry, cause in withheld.items() if cause.reason == HOST_USES_LINK}
+    for problem in problems:
+        if problem.facts and problem.message and problem.facts.reason == HOST_USES_LINK:
+            causes |= dict.fromkeys(problem.facts.entries, _as_cause(problem.message, problem.facts))
     return causes
 
 

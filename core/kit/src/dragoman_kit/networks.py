@@ -16,6 +16,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import text_at
 
 __all__ = [
+    "HOST_ADDRESS",
     "NAMESPACES_ANNOTATION",
     "NETWORK_ANNOTATION",
     "NETWORK_ENTRY",
@@ -25,6 +26,7 @@ __all__ = [
     "NetworkState",
     "NetworkStatus",
     "VfCount",
+    "addressed_nics_entry",
     "network_fragment_name",
     "network_of",
     "numa_token",
@@ -43,7 +45,17 @@ NAMESPACES_ANNOTATION: Final = "network.dragoman.dev/namespaces"
 The controller sets it if it can remove a namespace neither from the class nor from the pool."""
 NETWORK_ENTRY: Final = re.compile("network-.+-[0-9a-f]{10}")
 """Matches the whole attribute ``entry`` of Networks' devices. The chart's classes avoid them by the same pattern."""
+HOST_ADDRESS: Final = "hostAddress"
+"""An attribute of a Network's NIC: the node's address on it, or "" if there is none or the Network names the NIC."""
 _NETWORK_FRAGMENT: Final = re.compile(r"network\.([-a-z0-9]+)\.[0-9a-f]{10}")
+
+
+def addressed_nics_entry(entry: str) -> str:
+    """Return the name of the companion that lets a Network's netdev entry take NICs with an address of the node.
+
+    It is a second entry and not a setting, because agents up to 0.1.8 refuse a fragment with an unknown key.
+    """
+    return f"{entry}-addressed"
 
 
 def network_fragment_name(network: str, revision: str) -> str:

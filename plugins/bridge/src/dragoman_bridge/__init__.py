@@ -18,6 +18,6 @@ plugin = DeviceManager(
     own_mac=lambda _: True,  # Every veth has a MAC of its own, which an address provider may therefore choose.
     concurrent=16,  # An attach may wait for DHCP.
     # All attributes that a device can have. "entry" is the name of the item in the settings that the device comes from.
-    attributes=frozenset({"ifName", "parentIfName", "hasUplink", "defaultMtu", "entry"}),
+    attributes=frozenset({"ifName", "parentIfName", "hasUplink", "defaultMtu", "parentMtu", "entry"}),
     reach="node",  # A bridge may have no uplink, so a pod's traffic is only sure to get as far as the node.
 )

@@ -59,6 +59,7 @@ from dragoman_kit.host import created_links, host_links, tags
 from dragoman_kit.host.nat_exemptions import NatExemptions
 from dragoman_kit.managers import LINKS, NetdevManager, vlan_ids
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
+from dragoman_kit.networks import NETWORK_ENTRY
 
 _DEFAULT_MTU = 1500
 _ONLY_TAGGED = "onlyTagged"
@@ -103,10 +104,10 @@ class Bridge(NetdevManager[BridgeSettings]):
                 if link and link.kind != "bridge":
                     causes.append(_not_offered(entry, "NotABridge", f"link {entry.bridge} is not a bridge"))
                 elif link and self._bridges.is_ours(link):
-                    device = device.with_cause(_uplinks.outage(link, links))
+                    device = _with_uplink_mtu(device, entry, link, links).with_cause(_uplinks.outage(link, links))
                     devices.append(replace(device, unhealthy=self._kernel_problem(entry) or device.unhealthy))
                 elif link:
-                    device = self._on_the_nodes_bridge(entry, link, links)
+                    device = _with_uplink_mtu(self._on_the_nodes_bridge(entry, link, links), entry, link, links)
                     problem = self._bridges.vlan_problem(netlink, link) if entry.vlans else ""
                     devices.append(replace(device, unhealthy=problem or device.unhealthy))
                 elif (entry.create or entry.bridge in in_use) and self._of_the_node.get(entry.bridge):
@@ -329,6 +330,15 @@ def _device(entry: BridgeEntry, *, has_uplink: bool) -> Device:
         filter_values={"ifNames": name, "pfNames": Match.ALWAYS, "parentIfNames": entry.bridge},
         private={"create": entry.create, "vlans": list(entry.vlans)},
     )
+
+
+def _with_uplink_mtu(device: Device, entry: BridgeEntry, bridge: LinkInfo, links: Sequence[LinkInfo]) -> Device:
+    """Add ``parentMtu`` to a Network's device, so that its class avoids an uplink that would drop large frames.
+
+    The bridge's own MTU does not limit what it forwards. Claims of other entries may exceed the uplink's.
+    """
+    mtu = _uplinks.mtu(bridge, links) if NETWORK_ENTRY.fullmatch(entry.name) else 0
+    return replace(device, attributes={**device.attributes, "parentMtu": mtu}) if mtu else device
 
 
 def _mac(allocation: Allocation, tag: str) -> str:

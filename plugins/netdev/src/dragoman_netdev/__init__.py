@@ -2,6 +2,7 @@
 
 from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
 from dragoman_kit import device_nodes
+from dragoman_kit.networks import HOST_ADDRESS
 from dragoman_netdev.manager import Netdev, _WatchedNetdev
 from dragoman_netdev.parameters import NetdevParameters, check
 from dragoman_netdev.settings import NetdevSettings
@@ -19,6 +20,6 @@ plugin = DeviceManager(
     parameters=NetdevParameters,
     check_parameters=check,
     concurrent=16,  # Hooks for this many devices may run at once.
-    attributes=_ATTRIBUTES | _RDMA_ATTRIBUTES,
+    attributes=_ATTRIBUTES | _RDMA_ATTRIBUTES | {HOST_ADDRESS},
     device_nodes=device_nodes.expected,
 )

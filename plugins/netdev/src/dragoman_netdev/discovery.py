@@ -7,7 +7,7 @@ A *selector* is an item of the settings that matches links. Selectors with the s
 shows in its attribute ``entry``.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -18,7 +18,9 @@ from dragoman_kit.hardware import pci, rdma
 from dragoman_kit.hardware.rdma_only import Facts
 from dragoman_kit.host import Selected, Selector, identity, select, tags
 from dragoman_kit.netlink import LinkInfo
-from dragoman_netdev import functions
+from dragoman_kit.networks import HOST_ADDRESS
+from dragoman_netdev import _addressed_nics, functions
+from dragoman_netdev._addressed_nics import AddressedNics
 from dragoman_netdev.settings import NamedSelector, by_entry, fitting, giving_rdma, with_entry
 
 _IMMOVABLE = frozenset({"bond", "bridge", "openvswitch", "team", "vrf"})
@@ -66,11 +68,21 @@ class _Nic:
         return "nic-" + _mac(self.link).replace(":", "")
 
 
-def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]) -> tuple[list[Device], list[Problem]]:
-    """Return the devices, and the reason for each selected link that cannot be offered."""
+def discover(
+    sys: Path,
+    selectors: Sequence[Selector],
+    links: Sequence[LinkInfo],
+    addresses: Mapping[str, str] = frozendict(),
+    held: Container[str] = (),
+) -> tuple[list[Device], list[Problem]]:
+    """Return the devices, and the reason for each selected link that cannot be offered.
+
+    ``addresses`` is the result of ``AddressedNics.read``, and ``held`` has the names of the devices that claims hold.
+    """
     devices, problems = [], []
     rdma_devices = rdma.devices(sys)
-    selectors_by_entry = by_entry(selectors)
+    addressed = AddressedNics(selectors)
+    selectors_by_entry = {name: each for name, each in by_entry(selectors).items() if name not in addressed.companions}
     by_mac: dict[str, list[LinkInfo]] = {}
     for link in links:
         by_mac.setdefault(_mac(link), []).append(link)
@@ -79,20 +91,33 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
         matches: dict[str, Selected] = {}
         try:
             matches = _matches_by_entry(sys, selectors_by_entry, link)
-            if matches:
-                # If several entries match the link, the first one gets it.
-                entry, selected = next(iter(matches.items()))
-                multiport = selected.device is not None and hardware.link_count(sys, selected.device) > 1
-                twins = [other for other in by_mac[_mac(link)] if other is not link]
-                nic = _Nic(selected=selected, multiport=multiport, twins=twins)
-                if _is_offered(sys, selectors, nic):
-                    device = with_entry(_device(sys, nic, rdma_devices), entry)
-                    of_entry = selectors_by_entry[entry]
-                    with_rdma = giving_rdma(of_entry)
-                    gives_rdma = with_rdma == of_entry or _select(sys, with_rdma, link)
-                    devices.append(device if gives_rdma else rdma.withheld(device))
-            elif problem := _missing_rdma(sys, selectors, link):
-                problems.append(problem)
+            if not matches:
+                problems += filter(None, [_missing_rdma(sys, selectors, link)])
+                continue
+
+            selected = next(iter(matches.values()))
+            multiport = selected.device is not None and hardware.link_count(sys, selected.device) > 1
+            twins = [other for other in by_mac[_mac(link)] if other is not link]
+            nic = _Nic(selected=selected, multiport=multiport, twins=twins)
+            if not _is_offered(sys, selectors, nic):
+                continue
+
+            # Of the entries that match the link and do not skip it, the first one gets it.
+            address = "" if nic.name in held else addresses.get(link.name, "")
+            entry = next((name for name in matches if not (address and addressed.skips(name, matches[name]))), None)
+            if entry is None:
+                problems.append(_addressed_nics.cause(link.name, address, list(matches)))
+                continue
+
+            nic = replace(nic, selected=matches[entry])
+            device = with_entry(_device(sys, nic, rdma_devices), entry)
+            if addressed.is_of_network(entry):
+                shown = "" if nic.selected.by_name else address
+                device = replace(device, attributes={**device.attributes, HOST_ADDRESS: shown})
+            of_entry = selectors_by_entry[entry]
+            with_rdma = giving_rdma(of_entry)
+            gives_rdma = with_rdma == of_entry or _select(sys, with_rdma, link)
+            devices.append(device if gives_rdma else rdma.withheld(device))
         except (OSError, DeviceError) as error:
             headline = f"link {link.name} is not offered"
             problems.append(not_offered("LinkUnusable", headline, str(error), link=link.name, entries=matches))

@@ -10,6 +10,7 @@ A *function* is a PCI function. The module ``functions`` finds those that have n
 rest on vfio and RDMA devices without a link.
 """
 
+import contextlib
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -50,10 +51,12 @@ from dragoman_kit.hardware import rdma, vfio
 from dragoman_kit.hardware.pci_drivers import VFIO_PCI
 from dragoman_kit.hardware.rdma import RdmaMover
 from dragoman_kit.hardware.rdma_only import RdmaOnly
-from dragoman_kit.host import host_links, identity
+from dragoman_kit.host import configured_address, host_links, identity
 from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink, step, watch_links
+from dragoman_kit.networks import HOST_ADDRESS
 from dragoman_netdev import binding, functions, parameters
+from dragoman_netdev._addressed_nics import AddressedNics
 from dragoman_netdev._deleted_links import DeletedLinks
 from dragoman_netdev._health import HealthWatch
 from dragoman_netdev.binding import Nic, Plan, Write
@@ -83,6 +86,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         self._rdma = mover or RdmaMover(context.host.sys)
         self._rdma_only = RdmaOnly(context.host.sys, self._rdma)
         self._deleted = DeletedLinks(context, settings.selectors)
+        self._addressed = AddressedNics(settings.selectors)
         self._health = HealthWatch(self._rdma, self._rdma_only)
         self._held: dict[str, Record] = {}
         """The records of the claimed devices, by device name. Threads share it: read it through ``_records``."""
@@ -101,7 +105,8 @@ class Netdev(NetdevManager[NetdevSettings]):
 
         with step("list the host's links"), Netlink() as netlink:
             links = host_links(netlink)
-            nics, causes = discover(self.context.host.sys, self.settings.selectors, links)
+            addresses = self._addressed.read(netlink, links)
+            nics, causes = discover(self.context.host.sys, self.settings.selectors, links, addresses, set(self._held))
             others, warnings = self._without_link()
 
         # A function that changed its driver between the two scans is in both lists.
@@ -114,7 +119,7 @@ class Netdev(NetdevManager[NetdevSettings]):
     def watch_devices(self, request: WatchDevices) -> None:
         """Ask for a scan when links change, or default routes, because a NIC that has one is withheld.
 
-        RDMA devices and the NICs on vfio send no link events, so they are polled.
+        RDMA devices and the NICs on vfio send no link events, so they are polled. So are the node's addresses.
         """
         if not self.settings.selectors:
             request.stopped.wait()
@@ -124,7 +129,7 @@ class Netdev(NetdevManager[NetdevSettings]):
             request.changed,
             request.stopped,
             default_route=True,
-            poll=lambda: (set(rdma_class.glob("*")), self._without_link()),
+            poll=lambda: (set(rdma_class.glob("*")), self._without_link(), self._addresses()),
         )
 
     @hookimpl
@@ -135,8 +140,9 @@ class Netdev(NetdevManager[NetdevSettings]):
 
     @hookimpl
     def plan_device(self, request: PlanDevice) -> JsonObject:
-        """Record the driver and the link of a NIC that is, or will be, bound to vfio."""
+        """Refuse a NIC that the node uses. Record the driver and link of one that is, or will be, bound to vfio."""
         allocation = request.allocation
+        self._refuse_addressed(allocation)
         if uses_vfio(allocation) or functions.rests_on_vfio(allocation.device):
             return self._nic(allocation.device).plan(use_vfio=uses_vfio(allocation)).to_json()
         return {}
@@ -232,6 +238,27 @@ class Netdev(NetdevManager[NetdevSettings]):
             return vfio.container_edits(self.context, function, claim_functions)
         extra = vfio.vhost_nodes() if ours.need_vhost_net else ()
         return ContainerEdits(device_nodes=(*self._rdma.device_nodes(self._rdma.current(record)), *extra))
+
+    def _addresses(self) -> tuple[dict[str, str], set[str]] | None:
+        """Return what decides which NICs the Networks skip: the node's addresses, and then also the held devices."""
+        if not self._addressed.applies:
+            return None
+        with contextlib.suppress(OSError, DeviceError), Netlink() as netlink:  # A scan reports the error.
+            addresses = self._addressed.read(netlink, host_links(netlink))
+            return addresses, set(self._held) if addresses else set()
+        return None
+
+    def _refuse_addressed(self, allocation: Allocation) -> None:
+        """Raise ``DeviceError`` if a Network's NIC has got an address of the node since the scheduler chose it."""
+        device, common = allocation.device, allocation.parameters
+        if common.dhcp or common.inherit or not device.link or HOST_ADDRESS not in device.attributes:
+            return
+        with step(f"read the addresses of {device.link}"), Netlink() as netlink:
+            link = netlink.link(device.link)
+            is_named = link and self._addressed.names(self.context.host.sys, str(device.attributes["entry"]), link)
+            address = configured_address(netlink, link.index) if link and not is_named else ""
+        if address:
+            raise DeviceError(f"the node has the address {address} on {device.link}; recreate the pod for another NIC")
 
     def _nic(self, device: Device) -> Nic:
         return Nic(self.context, device, self._write)

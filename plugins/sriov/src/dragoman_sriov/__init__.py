@@ -12,7 +12,7 @@ from dragoman_sriov.parameters import SriovParameters, check
 from dragoman_sriov.settings import SriovSettings
 
 _ATTRIBUTES = frozenset({"pfName", "pfPciBusID", "vfID", "kernelIfName", "driver", "vendor", "deviceID"})
-_GROUP_ATTRIBUTES = frozenset({"entry", "defaultMtu"})
+_GROUP_ATTRIBUTES = frozenset({"entry", "defaultMtu", "parentMtu"})
 _RDMA_ATTRIBUTES = frozenset({"rdma", "linkLayer"})
 
 plugin = DeviceManager(

@@ -8,6 +8,7 @@ from typing import Literal
 from dragoman_hookspecs import Allocation, Fault, InvalidConfig, JsonObject
 from dragoman_kit.hardware import pci
 from dragoman_kit.host import Selector
+from dragoman_kit.networks import NETWORK_ENTRY
 from dragoman_kit.schema import NOT_EMPTY
 
 DEFAULTS = "defaults"
@@ -53,6 +54,11 @@ class Group:
     def if_empty(cls, rest: JsonObject) -> JsonObject:
         """Return what a group with an empty list is read as: one that matches no PF."""
         return rest | {"pfs": [Selector.if_empty({})]}
+
+    @property
+    def is_of_network(self) -> bool:
+        """Whether a Network has generated it."""
+        return NETWORK_ENTRY.fullmatch(self.name) is not None
 
     @property
     def defaults(self) -> JsonObject:

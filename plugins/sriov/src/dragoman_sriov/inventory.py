@@ -87,11 +87,12 @@ class Scan:
         self, pf: Pf, vfs: Sequence[Vf], groups: Sequence[Group], *, offers_all: bool
     ) -> Iterator[Device]:
         attributes = _pf_attributes(pf)
-        problem = self._pf_problem(pf)
+        problem, pf_mtu = self._pf_problem(pf), pf.link_number("mtu")
         for vf in self._before_claims(vfs, shared=False):
             group = self._group_of(vf, groups)
             if group or offers_all:
-                yield _in_group(self._dedicated(pf, vf, attributes), group).with_cause(problem or _vf_problem(vf))
+                device = _in_group(self._dedicated(pf, vf, attributes), group, pf_mtu)
+                yield device.with_cause(problem or _vf_problem(vf))
 
     def _shared_devices(self, pf: Pf, vfs: Sequence[Vf], groups: Sequence[Group], total: str) -> Iterator[Device]:
         """Yield the one device of a PF with ``bandwidth``, if it has a VF to offer."""
@@ -193,12 +194,14 @@ class Scan:
         return held.plan.rdma if held else vf.function.address in self._rdma
 
 
-def _in_group(device: Device, group: Group | None) -> Device:
+def _in_group(device: Device, group: Group | None, pf_mtu: int | None) -> Device:
     if group is None:
         return device
     attributes = {**device.attributes, entries.ATTRIBUTE: group.name}
     if group.mtu:
         attributes["defaultMtu"] = group.mtu
+    if pf_mtu and group.is_of_network:  # By this, a Network's class avoids a PF that could not be raised.
+        attributes["parentMtu"] = pf_mtu
     device = replace(device, attributes=attributes, private={**device.private, DEFAULTS: group.defaults})
     return rdma.withheld(device) if group.rdma is False else device
 

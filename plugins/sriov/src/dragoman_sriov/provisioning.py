@@ -10,12 +10,13 @@ are the VFs that claims hold.
 import contextlib
 import time
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
 from dragoman_hookspecs import DeviceError, Problem
-from dragoman_kit.causes import not_offered
+from dragoman_kit.causes import HOST_USES_LINK, not_offered
+from dragoman_kit.host import configured_address
 from dragoman_kit.netlink import Netlink, step
 from dragoman_sriov import sysfs
 from dragoman_sriov._groups import Group
@@ -123,7 +124,11 @@ class Provisioner:
         """
         pf = Pf.at(self._sys, address)
         entries = [entry for entry in entries if isinstance(entry, Iface) or entry.pfs]
-        mtu = max((entry.mtu for entry in entries if entry.mtu is not None), default=None)
+        spared = list(_spare_used_pf(pf, entries))
+        yield from spared
+        refused = {name for problem in spared for name in problem.entries}
+        granted = [entry for entry in entries if isinstance(entry, Iface) or entry.name not in refused]
+        mtu = max((entry.mtu for entry in granted if entry.mtu is not None), default=None)
         count = max((entry.vf_count for entry in entries if entry.vf_count is not None), default=None)
 
         # The MTU comes first, so that no claim gets a VF whose PF is still to be reset for it.
@@ -236,6 +241,45 @@ class Provisioner:
         if actual != count:
             advice = "bring the PF up" if _is_down(pf) else "see the kernel's log"
             raise DeviceError(f"its driver accepted a count of {count} VFs, but it has {actual}; {advice}")
+
+
+def _spare_used_pf(pf: Pf, entries: Sequence[Iface | Group]) -> Iterator[Problem]:
+    """Yield a cause for the Networks' groups that would raise a PF which the node itself uses.
+
+    Raising a PF interrupts its link, and the node would then send frames that its peers may drop. Other entries are
+    written by those who run the node, and do raise it.
+    """
+    of_networks = [entry for entry in entries if isinstance(entry, Group) and entry.is_of_network and entry.mtu]
+    if not of_networks or not pf.name:
+        return
+    mtu = max([pf.link_number("mtu") or 0, *(entry.mtu or 0 for entry in entries if entry not in of_networks)])
+    if not (raising := [group for group in of_networks if (group.mtu or 0) > mtu]):
+        return
+
+    try:
+        with step("find out whether the node uses it"):
+            use = _use_by_host(pf, pf.name)
+    except (DeviceError, ValueError) as error:
+        use = str(error)
+    for wanted in sorted({group.mtu or 0 for group in raising}) if use else ():
+        evidence = f"the MTU of PF {pf.name} is not raised from {mtu} to {wanted}, because the node uses it: {use}"
+        names = [group.name for group in raising if group.mtu == wanted]
+        cause = not_offered(HOST_USES_LINK, "a Network's mtu is too large", evidence, link=pf.name, entries=names)
+        advice = f"set the MTU of {pf.name} in the node's own network configuration, or lower the Network's mtu"
+        yield replace(cause, advice=advice)
+
+
+def _use_by_host(pf: Pf, name: str) -> str:
+    """Return how the node uses a PF, or "". A change of the PF's MTU also interrupts its VFs, so they count too."""
+    uses = sysfs.host_use()
+    with Netlink() as netlink:
+        for link_name in (name, *(vf.link for vf in pf.vfs(warn=lambda _: None) if vf.link)):
+            if link_name in uses:
+                return uses[link_name].reason
+            link = netlink.link(link_name)
+            if link and (address := configured_address(netlink, link.index)):
+                return f"link {link_name} has the address {address}"
+    return ""
 
 
 def _instance(pf: Pf) -> _Instance:

@@ -5,6 +5,7 @@ and ``created_links`` name, create and delete Dragoman's own links.
 ``multipath`` takes a link out of the host's routes, and ``nat_exemptions`` out of its masquerade.
 """
 
+from dragoman_kit.host._own_addresses import configured_address
 from dragoman_kit.host._pod_facing import bring_up_facing_pods
 from dragoman_kit.host._selectors import Selected, Selector, is_representor, select
 from dragoman_kit.host._subnets import SubnetUse, subnet_use
@@ -27,6 +28,7 @@ __all__ = [
     "Selector",
     "SubnetUse",
     "bring_up_facing_pods",
+    "configured_address",
     "default_link",
     "host_addresses",
     "host_links",

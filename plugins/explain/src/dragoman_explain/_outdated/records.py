@@ -57,7 +57,9 @@ class Offer(NamedTuple):
         """Read a device of a slice or of a claim's status. Raises one of ``MALFORMED``."""
         attributes = device.get("attributes") or {}
         numbers = (int(attributes.get(name, {}).get("int", 0)) for name in ("vlan", "parentMtu", "defaultMtu"))
-        return cls(attributes.get("parentIfName", {}).get("string", ""), *numbers)
+        offer = cls(attributes.get("parentIfName", {}).get("string", ""), *numbers)
+        # A VF or a bridge's port neither takes nor follows the MTU of its PF or uplink.
+        return offer._replace(parent_mtu=0) if attributes.keys() & {"pfName", "hasUplink"} else offer
 
 
 class Assignment(NamedTuple):
