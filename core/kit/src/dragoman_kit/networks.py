@@ -27,6 +27,7 @@ __all__ = [
     "NetworkStatus",
     "VfCount",
     "addressed_nics_entry",
+    "is_hardware_entry",
     "network_fragment_name",
     "network_of",
     "numa_token",
@@ -48,6 +49,14 @@ NETWORK_ENTRY: Final = re.compile("network-.+-[0-9a-f]{10}")
 HOST_ADDRESS: Final = "hostAddress"
 """An attribute of a Network's NIC: the node's address on it, or "" if there is none or the Network names the NIC."""
 _NETWORK_FRAGMENT: Final = re.compile(r"network\.([-a-z0-9]+)\.[0-9a-f]{10}")
+
+
+def is_hardware_entry(entry: str, network_type: str) -> bool:
+    """Return whether a Network of the type ``sriov`` or ``netdev`` has generated the entry.
+
+    ``NETWORK_ENTRY`` alone would also match the VFs of an extended resource with a name such as ``network_a``.
+    """
+    return entry.startswith(f"network-{network_type}-") and NETWORK_ENTRY.fullmatch(entry) is not None
 
 
 def addressed_nics_entry(entry: str) -> str:

@@ -13,7 +13,7 @@ from dragoman_hookspecs import Problem
 from dragoman_kit.causes import HOST_USES_LINK, not_offered
 from dragoman_kit.host import Selected, Selector, configured_address, select
 from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.networks import NETWORK_ENTRY, addressed_nics_entry
+from dragoman_kit.networks import addressed_nics_entry, is_hardware_entry
 from dragoman_netdev.settings import by_entry
 
 
@@ -22,7 +22,7 @@ class AddressedNics:
 
     def __init__(self, selectors: Sequence[Selector]) -> None:
         entries = by_entry(selectors)
-        self._of_networks = {name: entries[name] for name in entries if NETWORK_ENTRY.fullmatch(name)}
+        self._of_networks = {name: entries[name] for name in entries if is_hardware_entry(name, "netdev")}
         self._taking = {name for name in self._of_networks if addressed_nics_entry(name) in entries}
         self.applies = bool(self._of_networks)
         self.companions = frozenset(map(addressed_nics_entry, self._taking))

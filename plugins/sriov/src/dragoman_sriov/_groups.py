@@ -8,7 +8,7 @@ from typing import Literal
 from dragoman_hookspecs import Allocation, Fault, InvalidConfig, JsonObject
 from dragoman_kit.hardware import pci
 from dragoman_kit.host import Selector
-from dragoman_kit.networks import NETWORK_ENTRY
+from dragoman_kit.networks import is_hardware_entry
 from dragoman_kit.schema import NOT_EMPTY
 
 DEFAULTS = "defaults"
@@ -58,7 +58,7 @@ class Group:
     @property
     def is_of_network(self) -> bool:
         """Whether a Network has generated it."""
-        return NETWORK_ENTRY.fullmatch(self.name) is not None
+        return is_hardware_entry(self.name, "sriov")
 
     @property
     def defaults(self) -> JsonObject:
