@@ -41,6 +41,7 @@ _TARGETS: Final = (KIND, kinds.DEVICE_CLASSES.kind)
 def register(request: RegisterChecks) -> None:
     """Register the checks and the references."""
     request.add_generator(ObjectGenerator(kind=NETWORKS, annotation=NETWORK_ANNOTATION, generate=_generate))
+    request.add(NETWORKS.api_version, KIND, lambda networks: map(_ignored_namespace, networks))
     request.add("*", "*", lambda workloads: map(_misspelt_limits, workloads))
     request.add("*", "*", lambda workloads: map(_ineffective_limits, workloads))
     request.add_matching(r"deviceclass\.resource\.kubernetes\.io/", lambda bodies: map(_ineffective_quotas, bodies))
@@ -64,6 +65,21 @@ def _generate(body: JsonObject, driver: str) -> list[GeneratedObject]:
         )
         for manifest in network.objects
     ]
+
+
+def _ignored_namespace(network: JsonObject) -> Iterator[Fault]:
+    """Report ``metadata.namespace``, which a cluster drops. It is an error if it leaves the Network open to all."""
+    if not (namespace := text_at(network, "metadata", "namespace")):
+        return
+    spec, ignored = object_at(network, "spec"), "is ignored, because a Network is cluster-scoped"
+    is_patch = "type" not in spec
+    if is_patch or spec.keys() & {"namespaces", "namespaceSelector"}:
+        yield ConfigWarning(
+            "metadata.namespace", f"{ignored}; remove it (spec.namespaces limits who may use a Network)"
+        )
+    else:
+        advice = f"remove it, and to keep other namespaces out, write spec.namespaces: [{namespace}]"
+        yield Fault("metadata.namespace", f"{ignored}, so every namespace may use it; {advice}")
 
 
 def _network_references(body: JsonObject) -> Iterator[Reference]:

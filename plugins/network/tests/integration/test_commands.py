@@ -25,7 +25,8 @@ def named(api_version, kind, name, **fields):
 
 
 def network(name="lan", **spec):
-    return named("dragoman.dev/v1alpha1", "Network", name, spec=LAN | spec)
+    written = {key: value for key, value in (LAN | spec).items() if (key, value) != ("ranges", [])}
+    return named("dragoman.dev/v1alpha1", "Network", name, spec=written)
 
 
 def pod(*limits, namespace="default"):
@@ -83,6 +84,15 @@ def test_a_mistake_is_named_where_it_is_written(expected):
     result = check(*MISTAKES[expected])
     assert (result.exit_code, expected in result.output) == (1, True), result.output
     assert not [word for word in ("ConfigFragment", "AddressPool", "opaque", "network-") if word in result.output]
+
+
+@pytest.mark.parametrize(("spec", "exit_code"), [({}, 1), ({"namespaces": ["red"]}, 0)])
+def test_a_networks_own_namespace_is_reported_and_is_an_error_if_all_may_use_it(spec, exit_code):
+    body = network(**spec) | {"metadata": {"name": "lan", "namespace": "red"}}
+    result = CliRunner().invoke(main, ["config", "check", "-"], yaml.safe_dump(body))
+    assert result.exit_code == exit_code, result.output
+    assert "metadata.namespace" in result.output
+    assert "spec.namespaces" in result.output
 
 
 def test_correct_files_pass_with_any_driver_and_only_they_are_counted():

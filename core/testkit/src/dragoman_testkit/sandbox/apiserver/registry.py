@@ -41,7 +41,7 @@ class Registry:
 
     def get(self, resource: Resource, namespace: str, name: str) -> JsonObject:
         """Return the stored object itself, which the caller must not change."""
-        obj = self._store.get(resource, (namespace, name))
+        obj = self._store.get(resource, (namespace if resource.namespaced else "", name))
         if obj is None:
             raise not_found(resource, name)
         return obj
@@ -152,6 +152,8 @@ class Registry:
             metadata["name"] = metadata["generateName"][:_GENERATED] + secrets.token_hex(3)[:5]
         if resource.namespaced:
             metadata["namespace"] = namespace or metadata.get("namespace") or "default"
+        else:
+            metadata.pop("namespace", None)
         return metadata | {"uid": str(uuid.uuid4()), "creationTimestamp": self.timestamp(), "generation": 1}
 
     def _merged(self, old: JsonObject, obj: JsonObject, resource: Resource, *, status: bool) -> JsonObject:
@@ -171,6 +173,8 @@ class Registry:
                 new["status"] = old["status"]
         if "namespace" in old["metadata"]:
             new["metadata"]["namespace"] = old["metadata"]["namespace"]
+        else:
+            new["metadata"].pop("namespace", None)
         return new
 
     def _replace(self, resource: Resource, old: JsonObject, new: JsonObject, *, dry_run: bool = False) -> JsonObject:
