@@ -165,6 +165,8 @@ def test_another_manager_gets_its_entry_and_parameters_as_written():
         ({"nodeSelector": None}, "nodeSelector", "lift a restriction"),
         ({"vlan": None}, "vlan", "lift a restriction"),
         ({"vlan": 4095}, "vlan", "4094"),
+        ({"vlan": 0}, "vlan", "remove the key"),
+        ({"ranges": []}, "ranges", "no address"),
         ({"type": "vlan"}, "vlan", "is required"),
         ({"type": "netdev", "vlan": 7}, "vlan", "whole NIC"),
         ({"vfCount": 4}, "vfCount", "sriov"),

@@ -26,11 +26,11 @@ ENTRY_LISTS: Final = {
 
 _MAX_EXCLUSIONS: Final = 256
 """For each range."""
-_MAX_ITEMS: Final = {"ranges": 64, "gateways": 64, "exclude": 64 * _MAX_EXCLUSIONS, "routes": 256, "namespaces": 1024}
+MAX_ITEMS: Final = {"ranges": 64, "gateways": 64, "exclude": 64 * _MAX_EXCLUSIONS, "routes": 256, "namespaces": 1024}
 MAX_POOL_ROUTES: Final = 32
 """These limits follow from those of an AddressPool, and from the size of a class's parameters."""
 
-_SHORT_FORMS: Final = {
+SHORT_FORMS: Final = {
     "parameters": {
         **{key: key for key in ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "allowed")},
         "locked": "allowed",
@@ -112,12 +112,22 @@ class NetworkSpec:
     @classmethod
     def of(cls, network: JsonObject) -> NetworkSpec:
         """Read a Network. Raises ``InvalidConfig``, at once for a list that is too long."""
-        counts = {key: len(list_at(network, "spec", key)) for key in _MAX_ITEMS}
-        if too_long := [key for key, count in counts.items() if count > _MAX_ITEMS[key]]:
+        counts = {key: len(list_at(network, "spec", key)) for key in MAX_ITEMS}
+        if too_long := [key for key, count in counts.items() if count > MAX_ITEMS[key]]:
             raise InvalidConfig(
-                Fault(f"spec.{key}", f"can have at most {_MAX_ITEMS[key]} items, not {counts[key]}") for key in too_long
+                Fault(f"spec.{key}", f"can have at most {MAX_ITEMS[key]} items, not {counts[key]}") for key in too_long
             )
-        return schema.decode(cls, network.get("spec") or {}, "spec")
+        spec = schema.decode(cls, network.get("spec") or {}, "spec")
+        if network["spec"].get("ranges") == [] and not spec.has_other_addresses:
+            advice = "list a subnet, or remove the key if none is meant"
+            raise InvalidConfig.at("spec.ranges", f"is empty, so pods would get no address; {advice}")
+        return spec
+
+    @property
+    def has_other_addresses(self) -> bool:
+        """Whether pods can get an address from elsewhere than ``ranges``."""
+        keys = {key.partition(".")[0] for key in (*self.parameters, *self.allowed)}
+        return self.dhcp or bool(keys & {"addressFrom", "addresses", "dhcp", "inherit", "*"})
 
     def __post_init__(self) -> None:
         findings = (*self._type_errors(), *self._value_errors(), *self._address_errors(), *self._passed_through())
@@ -179,8 +189,8 @@ class NetworkSpec:
         if self.parent:
             is_pattern = any(character in self.parent for character in "*?[")
             yield "parent", "takes no wildcards; use selectors" if is_pattern else rules.interface_name(self.parent)
-        if self.vlan is not None:
-            yield "vlan", rules.vlan_id(self.vlan)
+        if self.vlan is not None and not 1 <= self.vlan <= 4094:
+            yield "vlan", f"must be between 1 and 4094, not {self.vlan}; for the untagged network, remove the key"
         if self.vf_count is not None and not 1 <= self.vf_count <= 65535:
             yield "vfCount", f"must be between 1 and 65535, not {self.vf_count}"
         for index, selector in enumerate(self.selectors):
@@ -226,7 +236,7 @@ class NetworkSpec:
 
     def _passed_through(self) -> Iterator[tuple[str, str | None]]:
         written = {"parameters": self.parameters, "entry": self.entry, "addressPool": self.address_pool}
-        for part, short_forms in _SHORT_FORMS.items():
+        for part, short_forms in SHORT_FORMS.items():
             if part == "entry" and self.type not in ENTRY_LISTS:
                 continue  # another manager's keys may mean anything
             for key in sorted(written[part].keys() & short_forms.keys()):
