@@ -56,7 +56,8 @@ def network() -> str:
     selector = spec["properties"]["nodeSelector"]["properties"]
     selector["matchLabels"]["description"] = "The labels that a node must have."
     selector["matchExpressions"]["description"] = "Further conditions on a node's labels, all of which must hold."
-    conditions = _conditions() | {"description": "`Ready` says whether pods can use the Network, or else why not."}
+    meaning = "`Ready` says whether pods can use the Network, or else why not. `Stalled`: its spec is refused."
+    conditions = _conditions() | {"description": meaning}
     counts = {
         "observedGeneration": "The generation of the spec that this status describes.",
         "nodes": "How many nodes offer a healthy device on which the MTU fits.",
@@ -64,6 +65,8 @@ def network() -> str:
     }
     fields = {key: {"type": "integer", "format": "int64", "description": text} for key, text in counts.items()}
     status = {"description": "What the controller has observed."} | _object(fields | {"conditions": conditions})
+    # Helm and Flux take an object without a status for ready, and would not wait for the controller's verdict.
+    status["default"] = {"observedGeneration": 0}
     root = {"description": spec["description"], "required": ["spec"]} | _object({"spec": spec, "status": status})
 
     ready = '.status.conditions[?(@.type=="Ready")]'

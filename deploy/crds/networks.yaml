@@ -276,4 +276,6 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
-                description: '`Ready` says whether pods can use the Network, or else why not.'
+                description: '`Ready` says whether pods can use the Network, or else why not. `Stalled`: its spec is refused.'
+            default:
+              observedGeneration: 0

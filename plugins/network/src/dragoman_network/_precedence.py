@@ -38,7 +38,7 @@ def rank(body: JsonObject, network: Translation, stored: Stored) -> str:
             return found[0]
 
     # Networks that the controller sees for the first time, as after a restore, keep the order of their creation.
-    if body["metadata"].get("generation") == 1 and not body.get("status"):
+    if body["metadata"].get("generation") == 1 and not object_at(body, "status").get("observedGeneration"):
         return f"{body['metadata']['creationTimestamp']} {network.name}"
     seconds, microseconds = divmod(time.time_ns() // 1000, 10**6)
     return f"{format_time(seconds)} ~{microseconds:06} {network.name}"
