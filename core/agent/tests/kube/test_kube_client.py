@@ -1,4 +1,5 @@
 import asyncio
+import gzip
 import socket
 import subprocess
 import sys
@@ -224,3 +225,24 @@ async def test_a_path_whose_name_would_change_what_it_addresses_is_not_sent(clie
     with pytest.raises(ApiRefused, match="was not sent"):
         await client.request("DELETE", f"/api/v1/nodes/{name}")
     assert client.requests == 0
+
+
+async def test_a_list_arrives_compressed_and_a_watch_does_not_ask_for_that() -> None:
+    listed, encodings = b'{"items": [%s{}]}' % (b"{}," * 1000), {}
+
+    async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        head = (await reader.readuntil(b"\r\n\r\n")).lower()
+        is_watch = b"watch=1" in head
+        encodings["watch" if is_watch else "list"] = b"accept-encoding: gzip" in head
+        body, encoding = (b"", b"identity") if is_watch else (gzip.compress(listed), b"gzip")
+        headers = b"Connection: close\r\nContent-Encoding: %s\r\nContent-Length: %d" % (encoding, len(body))
+        writer.write(b"HTTP/1.1 200 OK\r\n%s\r\n\r\n%s" % (headers, body))
+        writer.close()
+
+    async with await asyncio.start_server(serve, "127.0.0.1", 0) as server:
+        url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
+        async with KubeClient(Access(server=url)) as client:
+            assert await client.get(SLICES) == listed
+            async with client.watch(SLICES, {"watch": "1"}, idle_timeout=60) as events:
+                assert [event async for event in events] == []
+    assert encodings == {"list": True, "watch": False}

@@ -17,6 +17,7 @@ from typing import Any, Final, Self
 from urllib.parse import unquote, urlencode
 
 import msgspec
+from urllib3 import make_headers
 from urllib3.exceptions import HTTPError, ProtocolError
 
 from dragoman.aio import retries
@@ -144,6 +145,9 @@ class KubeClient:
         timeout = min(_CONNECT_SECONDS, self._timeout), self._timeout  # to connect, and to read
         what = f"{method} {path}"
         headers = {"Accept": accept} | ({} if body is None else {"Content-Type": content_type})
+        if method == "GET":
+            # The server compresses only long answers. Watches do not ask for it, since a proxy might hold events back.
+            headers |= make_headers(accept_encoding="gzip")
 
         def call() -> bytes:
             content = _encode(body)
