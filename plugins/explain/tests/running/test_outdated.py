@@ -1,7 +1,10 @@
 """Running pods whose network has changed."""
 
+import cProfile
+
 import pytest
 
+from dragoman_allocator.cel import Program
 from dragoman_explain._outdated.findings import problems
 from dragoman_hookspecs import ExplainStatus, Fault, ParameterFindings
 from plugins.explain.tests.cluster_folder import DRIVER, device, device_class, held, slice_
@@ -318,3 +321,37 @@ def test_a_networks_routes_are_compared_whether_its_class_or_its_pool_has_them(
 
     assert kept(*objects) == expected
     assert all(problem.message.startswith("network nic has changed") for problem in reported(*objects))
+
+
+@pytest.mark.parametrize("has_moved", [False, True], ids=["other parameters", "other device"])
+def test_a_selector_runs_only_on_the_devices_of_its_entry_and_once_for_all_nodes(has_moved):
+    networks, nodes = 12, ["p", "q", "r"]
+    published, objects = [], []
+    for name in (f"net{number}" for number in range(networks)):
+        published.append(device(name, attributes=typed({"entry": name})))
+        claim = running({"vlan": 100}, pod=name)
+        claim["spec"]["devices"]["requests"][0]["exactly"]["deviceClassName"] = name
+        for result in (*claim["status"]["devices"], *claim["status"]["allocation"]["devices"]["results"]):
+            result["device"] = "gone" if has_moved else name
+        own_class = nic({"vlan": 200}, f'device.attributes["{DRIVER}"].?entry.orValue("") == "{name}"')
+        own_class["metadata"]["name"] = name
+        objects += claim, own_class
+    for node in nodes:
+        objects.append(slice_(*published, name=node))
+        objects[-1]["spec"]["pool"]["name"] = node
+
+    with cProfile.Profile() as profile:
+        advice = [problem.advice for problem in reported(*objects)]
+
+    assert len(advice) == networks
+    assert all(text.startswith("recreate pod") for text in advice)
+    # Once to compare the link, and once to see whether a new pod could start.
+    (evaluations,) = (entry.callcount for entry in profile.getstats() if entry.code is Program.evaluate.__code__)
+    assert evaluations == 2 * networks
+
+
+def test_a_selector_that_accepts_a_missing_attribute_finds_the_devices_without_it():
+    selector = f'device.attributes["{DRIVER}"].?mode.orValue("bridge") == "bridge"'
+    devices = slice_(device("link", attributes=typed({"entry": "lan"})), device("other"))
+    (problem,) = reported(running({"vlan": 100}), nic({"vlan": 200}, selector), devices)
+    assert problem.advice.startswith("recreate pod")

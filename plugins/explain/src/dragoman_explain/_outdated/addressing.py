@@ -9,6 +9,7 @@ to a part of that subnet (``start`` and ``end``).
 """
 
 import contextlib
+import functools
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_interface, ip_network
@@ -20,6 +21,10 @@ type _Address = IPv4Address | IPv6Address
 type _Subnet = IPv4Network | IPv6Network
 _PREFIX, _GATEWAY = "prefix", "gateway"
 _DEFAULT = {4: "0.0.0.0/0", 6: "::/0"}
+
+# Each link's addresses and its pool's subnets are read many times, and parsing them is slow.
+_interface = functools.lru_cache(maxsize=64)(ip_interface)
+_network = functools.lru_cache(maxsize=8192)(functools.partial(ip_network, strict=False))
 
 
 def pool_name(parameters: JsonObject) -> str:
@@ -52,7 +57,7 @@ def of_routes(link: PodLink, new: JsonObject, spec: JsonObject | None) -> Iterat
 
 def _pool_routes(link: PodLink, spec: JsonObject) -> Iterator[JsonObject]:
     """Yield the pool's routes as a link gets them in the ranges of its addresses."""
-    for address in map(ip_interface, link.assignment.addresses):
+    for address in map(_interface, link.assignment.addresses):
         ranges = [entry for entry in spec["ranges"] if _subnet(entry).version == address.version]
         for own in _own_ranges(ranges, address.ip)[:1]:
             for route in spec.get("routes") or ():
@@ -79,7 +84,7 @@ def of_pool(link: PodLink, spec: JsonObject) -> Iterator[Change]:
 
     Each address is compared with its own range, because a pool may have several subnets and routers.
     """
-    addresses = list(map(ip_interface, link.assignment.addresses))
+    addresses = list(map(_interface, link.assignment.addresses))
     families = {address.version for address in addresses}
     if families and (added := {_subnet(entry).version for entry in spec["ranges"]} - families):
         yield from compare("IP family", _family_names(families), _family_names(families | added))
@@ -109,7 +114,7 @@ def _family_names(versions: Iterable[int]) -> list[str]:
 
 def withdrawn(link: PodLink, specs: Sequence[JsonObject]) -> Iterator[Change]:
     """Yield the link's addresses that none of these pools can assign, and that others may therefore be given."""
-    for address in (ip_interface(text).ip for text in link.assignment.addresses):
+    for address in (_interface(text).ip for text in link.assignment.addresses):
         if not any(_can_assign(spec, address) for spec in specs):
             yield Change("address", str(address), "one that the pool contains")
 
@@ -117,7 +122,7 @@ def withdrawn(link: PodLink, specs: Sequence[JsonObject]) -> Iterator[Change]:
 def needs_other_address(link: PodLink, spec: JsonObject) -> bool:
     """Return whether a new link would need an address of the pool that the old one does not free."""
     families = {_subnet(entry).version for entry in spec["ranges"]}
-    addresses = [ip for ip in (ip_interface(text).ip for text in link.assignment.addresses) if ip.version in families]
+    addresses = [ip for ip in (_interface(text).ip for text in link.assignment.addresses) if ip.version in families]
     return not addresses or not all(_can_assign(spec, address) for address in addresses)
 
 
@@ -133,7 +138,7 @@ def _excludes(exclusion: str, address: _Address) -> bool:
     first, dash, last = exclusion.replace(" ", "").partition("-")
     if dash:
         return int(ip_address(first)) <= int(address) <= int(ip_address(last))
-    return address in ip_network(first, strict=False)
+    return address in _network(first)
 
 
 def not_stable_yet(link: PodLink, name: str, spec: JsonObject) -> list[Change]:
@@ -213,7 +218,7 @@ def _assigned_subnets(link: PodLink) -> set[_Subnet]:
 
 
 def _subnets(addresses: Iterable[str] | None) -> set[_Subnet]:
-    return {ip_interface(address).network for address in addresses or ()}
+    return {_interface(address).network for address in addresses or ()}
 
 
 def _next_hops(routes: Iterable[JsonObject] | None) -> set[_Address]:
@@ -237,12 +242,13 @@ def _is_on_link(hop: _Address, subnet: _Subnet) -> bool:
 
 
 def _subnet(entry: JsonObject) -> _Subnet:
-    return ip_network(entry["cidr"], strict=False)
+    return _network(entry["cidr"])
 
 
 def _assigns(entry: JsonObject, address: _Address) -> bool:
     subnet = _subnet(entry)
-    first, last = ip_address(entry.get("start") or subnet[0]), ip_address(entry.get("end") or subnet[-1])
+    first = ip_address(entry["start"]) if entry.get("start") else subnet.network_address
+    last = ip_address(entry["end"]) if entry.get("end") else subnet.broadcast_address
     return int(first) <= int(address) <= int(last)
 
 

@@ -4,20 +4,21 @@ These settings come from the parameters, or else from the device. An *offer* is 
 has no parameters. ``offers`` finds the devices that the claim could get today, and ``changes`` does the comparison.
 """
 
+import itertools
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from functools import cache, lru_cache
+from functools import lru_cache, partial
 from typing import Final, NamedTuple
 
 import msgspec
 
-from dragoman_allocator.cel import Environment
+from dragoman_allocator.cel import Environment, reads
 from dragoman_allocator.decode import decode, to_json
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.objects import Device
 from dragoman_explain._outdated.records import Change, Offer, PodLink, compare, number
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 
 _CACHED_DEVICES: Final = 10_000
 """Most devices are the same on all nodes, so a selector is evaluated once for them."""
@@ -42,18 +43,61 @@ class Candidate(NamedTuple):
     offer: Offer
 
 
-def candidates(
-    selectors: tuple[str, ...], slices: Sequence[JsonObject], driver: str, *, has_tolerations: bool
-) -> Iterator[Candidate]:
-    """Yield the devices of all nodes that the selectors accept, without those that a taint keeps from the claim."""
-    search = _Search(slices, driver)
-    for node, published in search.devices():
-        device = published | object_at(published, "basic")
-        is_tainted = any(taint.get("effect") != "None" for taint in objects_at(device, "taints"))
-        if (has_tolerations or not is_tainted) and (offer := search.offer(selectors, msgspec.json.encode(device))):
-            links = text_at(device, "capacity", "links", "value") if device.get("allowMultipleAllocations") else "1"
-            manager = text_at(device, "attributes", "deviceManager", "string")
-            yield Candidate(node, device["name"], manager, int(links) if links.isdecimal() else None, offer)
+class Catalog:
+    """One driver's devices, read once and searched for many classes.
+
+    Equal devices of different nodes are stored and evaluated once. A selector that asks for certain strings, as a
+    Network's class does for its ``entry``, is evaluated only on the devices that have them.
+    """
+
+    def __init__(self, devices: Iterable[tuple[str, JsonObject]], driver: str) -> None:
+        self._driver = driver
+        self._environment = Environment()
+        self._nodes: dict[bytes, list[str]] = {}
+        """The nodes that have each device, by its JSON."""
+        self._by_attribute: defaultdict[tuple[str, str], list[bytes]] = defaultdict(list)
+        for node, device in devices:
+            device_json = msgspec.json.encode(device)
+            if device_json not in self._nodes:
+                for name, value in object_at(device, "attributes").items():
+                    for text in (text_at(value, "string"), *map(str, list_at(value, "strings"))):
+                        self._by_attribute[name.removeprefix(f"{driver}/"), text].append(device_json)
+            self._nodes.setdefault(device_json, []).append(node)
+
+    def candidates(self, selectors: tuple[str, ...], *, has_tolerations: bool) -> Iterator[Candidate]:
+        """Yield the devices that the selectors accept, without those that a taint keeps from the claim."""
+        for device_json in self._possible(selectors):
+            device = msgspec.json.decode(device_json)
+            if not has_tolerations and any(taint.get("effect") != "None" for taint in objects_at(device, "taints")):
+                continue
+            if offer := _offer_if_selected(self._environment, self._driver, selectors, device_json):
+                links = text_at(device, "capacity", "links", "value") if device.get("allowMultipleAllocations") else "1"
+                manager = text_at(device, "attributes", "deviceManager", "string")
+                for node in self._nodes[device_json]:
+                    yield Candidate(node, device["name"], manager, int(links) if links.isdecimal() else None, offer)
+
+    def _possible(self, selectors: tuple[str, ...]) -> Collection[bytes]:
+        """Return the devices that the selectors may accept, as few as one attribute can tell."""
+        asked = reads.Selection(selectors, self._driver)
+        fewest: Collection[bytes] = self._nodes
+        for name in filter(asked.needs, asked.attributes):
+            texts = asked.required(name)
+            groups = [self._by_attribute.get((name, text), ()) for text in texts]
+            if texts and texts == asked.wanted(name) and sum(map(len, groups)) < len(fewest):
+                fewest = dict.fromkeys(itertools.chain.from_iterable(groups))
+        return fewest
+
+
+def published(slices: Iterable[JsonObject], driver: str) -> Iterator[tuple[str, JsonObject]]:
+    """Yield each of the driver's devices with its node."""
+    for body in slices:
+        if text_at(body, "spec", "driver") == driver:
+            # An agent names the pool of its slices after its node.
+            node = text_at(body, "spec", "pool", "name")
+            for device in objects_at(body, "spec", "devices"):
+                # API version v1beta1 nests a device's fields under "basic".
+                is_nested = "basic" in device
+                yield node, ({"name": device.get("name"), **object_at(device, "basic")} if is_nested else device)
 
 
 def offers(
@@ -64,53 +108,46 @@ def offers(
     That is the offer of the old device if the selectors still accept it, and otherwise those of the node's other
     devices. The slices are iterated at most twice, and none is kept.
     """
-    search = _Search(slices, driver)
-    by_selection = search.offers(selections, only_own=True)
-    if moved := [selection for selection in selections if selection not in by_selection]:
-        by_selection |= search.offers(moved, only_own=False)
+    by_selection = _offers_of_old_devices(selections, slices, driver)
+
+    moved: defaultdict[tuple[str, ...], defaultdict[str, list[Selection]]] = defaultdict(lambda: defaultdict(list))
+    for selection in selections:
+        if selection not in by_selection:
+            moved[selection.selectors][selection.node].append(selection)
+    if nodes := {node for by_node in moved.values() for node in by_node}:
+        catalog = Catalog(((node, device) for node, device in published(slices, driver) if node in nodes), driver)
+        for selectors, by_node in moved.items():
+            for candidate in catalog.candidates(selectors, has_tolerations=True):
+                for selection in by_node.get(candidate.node, ()):
+                    by_selection.setdefault(selection, []).append(candidate.offer)
     return by_selection
 
 
-class _Search:
-    """Evaluates selectors on one driver's devices, and caches the results."""
+def _offers_of_old_devices(
+    selections: Iterable[Selection], slices: Iterable[JsonObject], driver: str
+) -> dict[Selection, list[Offer]]:
+    by_device = defaultdict(list)
+    for selection in selections:
+        by_device[selection.node, selection.device].append(selection)
 
-    def __init__(self, slices: Sequence[JsonObject], driver: str) -> None:
-        self._slices = slices
-        self._driver = driver
-        self._compile = cache(Environment().compile)
-        self.offer = lru_cache(maxsize=_CACHED_DEVICES)(self._offer_if_selected)
+    offer_of = lru_cache(maxsize=_CACHED_DEVICES)(partial(_offer_if_selected, Environment(), driver))
+    by_selection: dict[Selection, list[Offer]] = {}
+    for node, device in published(slices, driver):
+        for selection in by_device.get((node, device.get("name", "")), ()):
+            if offer := offer_of(selection.selectors, msgspec.json.encode(device)):
+                by_selection.setdefault(selection, []).append(offer)
+    return by_selection
 
-    def offers(self, selections: Iterable[Selection], *, only_own: bool) -> dict[Selection, list[Offer]]:
-        """Return the offer of each selection's old device if ``only_own``, or else those of all its node's devices."""
-        wanted = defaultdict(list)
-        for selection in selections:
-            # The device name "" stands for any device of the node.
-            wanted[selection.node, selection.device if only_own else ""].append(selection)
 
-        by_selection: dict[Selection, list[Offer]] = {}
-        for node, device in self.devices():
-            for selection in wanted.get((node, text_at(device, "name") if only_own else ""), ()):
-                if offer := self.offer(selection.selectors, msgspec.json.encode(device)):
-                    by_selection.setdefault(selection, []).append(offer)
-        return by_selection
-
-    def devices(self) -> Iterator[tuple[str, JsonObject]]:
-        """Yield each device with its node."""
-        for body in self._slices:
-            if text_at(body, "spec", "driver") == self._driver:
-                # An agent names the pool of its slices after its node.
-                node = text_at(body, "spec", "pool", "name")
-                yield from ((node, device) for device in objects_at(body, "spec", "devices"))
-
-    def _offer_if_selected(self, selectors: tuple[str, ...], device_json: bytes) -> Offer | None:
-        body = msgspec.json.decode(device_json)
-        body |= body.pop("basic", None) or {}  # API version v1beta1 nests a device's fields under "basic"
-        try:
-            device = decode(Device, body)
-            is_selected = all(self._compile(selector).evaluate(self._driver, device) for selector in selectors)
-        except AllocatorError:
-            return None  # new pods get nothing, which is reported where they wait
-        return Offer.of(to_json(device)) if is_selected else None
+def _offer_if_selected(
+    environment: Environment, driver: str, selectors: tuple[str, ...], device_json: bytes
+) -> Offer | None:
+    try:
+        device = decode(Device, msgspec.json.decode(device_json))
+        is_selected = all(environment.compile(selector).evaluate(driver, device) for selector in selectors)
+    except AllocatorError:
+        return None  # new pods get nothing, which is reported where they wait
+    return Offer.of(to_json(device)) if is_selected else None
 
 
 def changes(link: PodLink, offered: Sequence[Offer], parameters: JsonObject) -> list[Change]:

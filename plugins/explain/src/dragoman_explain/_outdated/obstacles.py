@@ -40,8 +40,7 @@ class Supply:
         self._devices: set[tuple[str, str]] = set()
         self._nodes: set[str] = set()
         self._has_free = False
-        self._parents: dict[tuple[str, int], set[str]] = {}
-        """The nodes, by the name and MTU of a parent."""
+        parents: dict[tuple[str, int], set[str]] = {}
         for candidate in candidates:
             device, offer = (candidate.node, candidate.name), candidate.offer
             self.managers.add(candidate.manager)
@@ -49,7 +48,9 @@ class Supply:
             self._nodes.add(candidate.node)
             self._has_free |= candidate.links is None or holders[device] < candidate.links
             if offer.parent_mtu:
-                self._parents.setdefault((offer.parent, offer.parent_mtu), set()).add(candidate.node)
+                parents.setdefault((offer.parent, offer.parent_mtu), set()).add(candidate.node)
+        self._parents = {parent: some(sorted(nodes)) for parent, nodes in sorted(parents.items())}
+        """The nodes in words, by the name and MTU of a parent."""
 
     def obstacles(self, link: PodLink, mtu: int, *, is_node_known: bool) -> Iterator[Obstacle]:
         """Yield why a new link with this parameter ``mtu`` may get no device, or a device that refuses it."""
@@ -64,10 +65,10 @@ class Supply:
             yield Obstacle(f"all devices of {link.network} are in use", "offer more devices")
 
         # The scheduler does not compare MTUs, so it may choose any of these.
-        for (parent, parent_mtu), nodes in sorted(self._parents.items()):
+        for (parent, parent_mtu), nodes in self._parents.items():
             if parent_mtu < mtu:
                 yield Obstacle(
-                    f"mtu {mtu} is above the {parent_mtu} of parent {parent} on node {some(sorted(nodes))}",
+                    f"mtu {mtu} is above the {parent_mtu} of parent {parent} on node {nodes}",
                     f"raise the MTU of {parent} to {mtu}, or lower mtu",
                 )
 

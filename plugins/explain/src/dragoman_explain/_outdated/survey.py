@@ -125,9 +125,11 @@ class Survey:
             if result.get("driver") == self._driver and not result.get("adminAccess")
         )
 
+        catalog = devices.Catalog(devices.published(slices, self._driver), self._driver)
+
         @cache
         def supply(selectors: tuple[str, ...], *, has_tolerations: bool) -> Supply:
-            return Supply(devices.candidates(selectors, slices, self._driver, has_tolerations=has_tolerations), holders)
+            return Supply(catalog.candidates(selectors, has_tolerations=has_tolerations), holders)
 
         supplies = {link: supply(self._selectors(link), has_tolerations=link.has_tolerations) for link in links}
         return supplies, {text_at(body, "spec", "pool", "name") for body in slices}

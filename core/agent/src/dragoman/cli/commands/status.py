@@ -2,6 +2,7 @@
 
 import contextlib
 import functools
+import gc
 import sys
 import time
 from collections.abc import Callable, Iterator
@@ -33,6 +34,8 @@ _NODE_INTERVAL = 1.0
 """Seconds between the updates of ``--watch`` on a node."""
 _CLUSTER_INTERVAL = 5.0
 """Seconds between the updates of ``--watch`` for a cluster."""
+_GC_THRESHOLD = 200_000
+"""More containers than a page of claims has. Pages are then freed before the garbage collector has walked them."""
 _OPTIONAL_TIMEOUT = 3.0
 """Seconds to wait for the API server when the status of this node can also be shown without it."""
 
@@ -95,6 +98,7 @@ def _of_agent(plugins: StatusPlugins, scope: Scope) -> Overview:
 
 
 def _of_cluster(plugins: StatusPlugins, driver: str, cluster: Cluster, node: str | None) -> Overview:
+    gc.set_threshold(_GC_THRESHOLD)
     reader = CompactReader(cluster)
     objects = cluster_objects.read(reader, driver, node)
     overview = (
