@@ -6,7 +6,6 @@ import math
 import os
 import ssl
 import statistics
-import sys
 import time
 from collections.abc import Callable, Sequence
 
@@ -59,6 +58,20 @@ def scheduling(site: Site, pods: Sequence[str]) -> Figures:
         costs = [1000 * _schedule(site, pod, _NEVER) for pod in pods]
     except NotReached:
         costs = [math.inf]
+    return _of_scheduler(site, costs)
+
+
+def alternating_scheduling(site: Site, pairs: Sequence[Sequence[str]]) -> tuple[Figures, Figures]:
+    """Measure the first and the second pods of the pairs, which take turns at going first."""
+    costs = {}
+    for number, pair in enumerate(pairs):
+        for pod in reversed(pair) if number % 2 else pair:
+            costs[pod] = 1000 * _schedule(site, pod, _NEVER)
+    firsts, seconds = ([costs[pod] for pod in pods] for pods in zip(*pairs, strict=True))
+    return _of_scheduler(site, firsts), _of_scheduler(site, seconds)
+
+
+def _of_scheduler(site: Site, costs: Sequence[float]) -> Figures:
     peak, (load, _, _) = peak_memory(site.pid(SCHEDULER)), os.getloadavg()
     return {MEDIAN: statistics.median(costs), MEAN: statistics.fmean(costs), PEAK: peak, LOAD: load}
 
@@ -123,7 +136,7 @@ def command(site: Site, *words: str) -> Figures:
     """Measure one run of ``dragoman``."""
     traffic, peak = _watch_traffic(site, "command"), 0.0
     log = site.node.disk / f"logs/{words[0]}.log"
-    arguments = [sys.executable, "-m", "dragoman", *words, f"--kubeconfig={site.kubeconfig}"]
+    arguments = [site.python, "-m", "dragoman", *words, f"--kubeconfig={site.kubeconfig}"]
     with log.open("w") as output, site.node.spaces.start(arguments, stdout=output, stderr=output) as process:
         # The peak in a child's resource usage is at least that of its parent.
         while not (exited := os.wait4(process.pid, os.WNOHANG))[0]:

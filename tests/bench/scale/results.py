@@ -5,7 +5,7 @@ import math
 import statistics
 import sys
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -19,6 +19,9 @@ type Record = Callable[[str, Figures], None]
 CPU, PEAK, RECEIVED = "s of CPU", "MB at the peak", "kB received"
 MEDIAN, MEAN = "ms of CPU (median)", "ms of CPU (mean)"
 LOAD = "load average"
+OTHER_RELEASE = "networks-300-other"
+"""The run of another checkout."""
+_PLAIN, _CLAIM, _LIMIT = "plain pod", "pod with a claim", "pod with a limit"
 
 
 def medians(runs: Sequence[Figures]) -> Figures:
@@ -31,7 +34,7 @@ class Target:
     """``of`` and ``against`` are a run and its step. With ``against``, the goal is for their ratio."""
 
     name: str
-    goal: float
+    goal: float | None
     unit: str
     of: tuple[str, str]
     against: tuple[str, str] | None = None
@@ -41,8 +44,31 @@ def _growth(name: str, step: str, unit: str) -> Target:
     return Target(f"{name}, against a tenth of the size", 1.5, unit, ("vlans", step), ("vlans-tenth", step))
 
 
+def _of_networks(run: str) -> Iterator[Target]:
+    """Yield the ratios of the scheduler's CPU time within one run."""
+    for step, base in ((_CLAIM, _PLAIN), (_LIMIT, _PLAIN), (_LIMIT, _CLAIM)):
+        yield Target(f"{run}: scheduler CPU for a {step}, against a {base}", None, MEDIAN, (run, step), (run, base))
+
+
+def _among(count: int, step: str) -> Target:
+    name = f"scheduler CPU for a {step} among {count:,} Networks, against 3"
+    return Target(name, 1.5, MEDIAN, (f"networks-{count}", step), ("networks-3", step))
+
+
+def _against_other(name: str, goal: float, unit: str, step: str) -> Target:
+    """The goals are for a comparison with 0.1.8 on 500 nodes."""
+    return Target(f"{name}, against the other release", goal, unit, ("networks-300", step), (OTHER_RELEASE, step))
+
+
 TARGETS = [
     # The median, because one garbage collection costs as much as many pods.
+    *(target for run in ("networks-3", "networks-300", "networks-3000", OTHER_RELEASE) for target in _of_networks(run)),
+    *(_among(count, step) for count in (300, 3000) for step in (_CLAIM, _LIMIT)),
+    _against_other(f"scheduler CPU for a {_CLAIM}", 0.06, MEDIAN, _CLAIM),
+    _against_other(f"scheduler CPU for a {_LIMIT}", 0.09, MEDIAN, _LIMIT),
+    _against_other("memory of the scheduler", 0.29, PEAK, _LIMIT),
+    _against_other("memory of the controller", 0.49, PEAK, "controller start"),
+    _against_other("bytes to status --cluster", 0.12, RECEIVED, "status"),
     Target(
         "scheduler CPU for an annotated pod, against 8 networks",
         2,

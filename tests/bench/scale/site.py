@@ -36,9 +36,15 @@ _USERS = {
 
 
 class Site:
-    """The running cluster. Its clients are ``agent``, ``controller`` and ``command``."""
+    """The running cluster. Its clients are ``agent``, ``controller`` and ``command``.
 
-    def __init__(self, node: Node) -> None:
+    They and the chart come from this checkout, or from the checkout ``other``, which has a ``.venv``.
+    """
+
+    def __init__(self, node: Node, other: Path | None = None) -> None:
+        self.is_other_release = other is not None
+        self.python = str(other / ".venv/bin/python") if other else sys.executable
+        self._chart = other / "deploy/chart" if other else helm.CHART
         self.node, self.api = node, node.api
         self.meters = {client: Meter(node.spaces) for client in _USERS}
         self.kubeconfig = self._write_kubeconfig("command", "admin")
@@ -46,7 +52,7 @@ class Site:
     def install(self, values: Mapping[str, Any], sysfs: Path = Path("/sys")) -> None:
         """Apply the chart with Multus support, and define the agent and the controller without starting them."""
         values = {"multus.namespaces": ["*"], "multus.coexist": False, **values}
-        manifests = helm.objects(helm.template(values, "--no-hooks"))
+        manifests = helm.objects(helm.template(values, "--no-hooks", chart=self._chart))
         agents, controllers = manifests.pop("DaemonSet/dragoman-agent"), manifests.pop("Deployment/dragoman-controller")
         self.api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": helm.NAME}})
         for manifest in manifests.values():
@@ -121,7 +127,7 @@ class Site:
             for variable in container["env"]
             if "value" in variable and not variable["name"].startswith("DRAGOMAN_PATHS__")
         }
-        command = [sys.executable, "-m", "dragoman", "--config", file, *container["args"], *options]
+        command = [self.python, "-m", "dragoman", "--config", file, *container["args"], *options]
         self.node.parts[program] = Part(program, command, log=self.node.disk / f"logs/{program}.log", env=env)
 
     def _write_kubeconfig(self, client: str, token: str) -> Path:
@@ -132,7 +138,7 @@ class Site:
 
 
 @contextlib.contextmanager
-def fresh_site(logs: Path) -> Iterator[Site]:
+def fresh_site(logs: Path, other: Path | None = None) -> Iterator[Site]:
     """Yield a cluster without Dragoman. Afterwards, the folder ``logs`` has those of its programs and the audit log."""
     with fresh_disk() as disk, contextlib.ExitStack() as stack:
         node = Node(disk)
@@ -140,7 +146,7 @@ def fresh_site(logs: Path) -> Iterator[Site]:
         stack.callback(shutil.copytree, disk / "logs", logs, dirs_exist_ok=True)
         stack.callback(node.stop)
         node.start(kubelet={"featureGates": {}})
-        site = Site(node)
+        site = Site(node, other)
         for meter in site.meters.values():
             stack.callback(meter.close)
         yield site

@@ -12,7 +12,13 @@ from tests.cluster.harness.machines.spaces import Spaces
 
 ETCD_OPTIONS = ["--max-request-bytes=10000000", "--quota-backend-bytes=8000000000"]
 _BATCH = 50
-_BUILT_IN = {"Node": "minions", "Pod": "pods", "ResourceClaim": "resourceclaims", "ResourceSlice": "resourceslices"}
+_BUILT_IN = {
+    "DeviceClass": "deviceclasses",
+    "Node": "minions",
+    "Pod": "pods",
+    "ResourceClaim": "resourceclaims",
+    "ResourceSlice": "resourceslices",
+}
 
 
 def write(spaces: Spaces, objects: Iterable[Object]) -> None:
