@@ -1,11 +1,13 @@
 """The controller's plugins share their watches."""
 
 import asyncio
+import json
 import threading
+import uuid
 
 import pytest
 
-from dragoman.controller.shared_watches import SharingCluster
+from dragoman.controller.shared_watches import SharingCluster, _Packer
 from dragoman_hookspecs import ApiRefused, api_path
 
 CLASSES = "/apis/resource.k8s.io/v1/deviceclasses"
@@ -108,3 +110,21 @@ async def test_a_failed_read_does_not_cost_a_controller_the_reads_before_it(serv
     assert (await asyncio.to_thread(cluster.get, f"{CLASSES}/a"))["metadata"]["name"] == "a"
     server.faults.fail(500, count=2)
     assert len(await asyncio.to_thread(cluster.list, CLASSES)) == 1
+
+
+def test_objects_stay_whole_and_small_although_the_first_is_unlike_the_others():
+    managed = [{"manager": "kubelet", "fieldsV1": {f"f:{uuid.uuid4()}": {} for _ in range(50)}}]
+    items = [{"metadata": {"name": f"claim-{number}", "managedFields": managed}} for number in range(200)]
+    packer = _Packer()
+    packer.pack(device_class("first"))
+    packed = [packer.pack(item) for item in items]
+
+    assert [each.unpack() for each in packed] == items
+    stored = sum(len(each.data) for each in packed) + sum(map(len, {each.dictionary for each in packed}))
+    assert stored < len(json.dumps(items)) / 10
+
+
+def test_objects_that_are_all_different_do_not_each_keep_a_dictionary():
+    packer = _Packer()
+    packed = [packer.pack(device_class(str(uuid.uuid4()), id=str(uuid.uuid4()))) for _ in range(1000)]
+    assert len({each.dictionary for each in packed}) <= 1 + (1000).bit_length()

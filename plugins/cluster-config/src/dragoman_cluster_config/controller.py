@@ -23,7 +23,6 @@ from dragoman_cluster_config.objects import (
     ClusterConfig,
     NodeConfig,
     labels_of,
-    without_managed_fields,
 )
 from dragoman_cluster_config.planning import ClusterState
 from dragoman_cluster_config.status import STATES, problem_counts, status_of
@@ -74,7 +73,7 @@ class Reconciler:
         self._stopped = request.stopped
         self._logger = logger
         self._state = ClusterState(request.check_settings)
-        self._configs = self._custom_resource(CLUSTER_CONFIGS, without_managed_fields)
+        self._configs = self._custom_resource(CLUSTER_CONFIGS, controllers.compact)
         self._node_configs = self._custom_resource(NODE_CONFIGS, NodeConfig.of)
         self._nodes = Informer(self._cluster, NODES, transform=labels_of, on_change=self._replan)
 

@@ -9,6 +9,7 @@ from typing import Final
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
+from dragoman_kit.controllers import compact
 from dragoman_kit.json_access import text_at
 from dragoman_kit.labels import LabelSelector
 
@@ -81,7 +82,7 @@ class NodeConfig:
     @classmethod
     def of(cls, raw: JsonObject) -> NodeConfig:
         """Extract it from the API's object."""
-        metadata = without_managed_fields(raw)["metadata"]
+        metadata = compact({"metadata": raw["metadata"]})["metadata"]
         status = raw.get("status") or {}
         failing = {
             condition["type"]: condition for condition in status.get("conditions", ()) if condition["status"] == "False"
@@ -106,14 +107,6 @@ def _shared(text: str) -> JsonObject | None:
     """Return one object for equal specs: thousands of nodes have the same."""
     spec: JsonObject | None = json.loads(text)
     return spec
-
-
-def without_managed_fields(raw: JsonObject) -> JsonObject:
-    """Return an object without ``managedFields``, which can be half of its size.
-
-    The result can still be sent as an update: the API server then keeps the stored ``managedFields``.
-    """
-    return {**raw, "metadata": {key: value for key, value in raw["metadata"].items() if key != "managedFields"}}
 
 
 def labels_of(node: JsonObject) -> dict[str, str]:

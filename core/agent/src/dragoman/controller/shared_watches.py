@@ -2,7 +2,7 @@
 
 The first plugin that watches a collection starts its *feed*, and the last one that leaves ends it. Plugins start at
 different times and keep different fields, so a feed keeps every object whole, to replay it to a plugin that comes
-later. It keeps them compressed, with the first object as zlib's dictionary, because objects of one kind differ little.
+later. It keeps them compressed, with a few of them as zlib's dictionary, because objects of one kind differ little.
 Each plugin decodes its own copy in its own thread. So it may modify the object, and a slow plugin delays no other.
 
 Watches with different selectors have different feeds: a plugin that asks for a few pods must not cause a watch of all.
@@ -40,6 +40,9 @@ _READ_COMPLETELY: Final = re.compile(
 """The collections that some controller reads whole: Dragoman's own kinds, and slices, claims and classes."""
 _EQUALITY: Final = re.compile(r"([\w./-]+)==?([\w.-]+)")
 """A selector's term of the form ``key=value`` or ``key==value``."""
+_DICTIONARY_BYTES: Final = 24_000
+_GOOD_RATIO: Final = 10
+"""An object that shrinks less than this is unlike those in the dictionary."""
 
 
 class _Packed(NamedTuple):
@@ -49,12 +52,34 @@ class _Packed(NamedTuple):
     dictionary: bytes
 
     @classmethod
-    def of(cls, item: JsonObject, dictionary: bytes) -> _Packed:
-        compressor = zlib.compressobj(zlib.Z_BEST_SPEED, zdict=dictionary)
-        return cls(compressor.compress(msgspec.json.encode(item)) + compressor.flush(), dictionary)
+    def of(cls, text: bytes, dictionary: bytes) -> _Packed:
+        compressor = zlib.compressobj(zdict=dictionary)
+        return cls(compressor.compress(text) + compressor.flush(), dictionary)
 
     def unpack(self) -> JsonObject:
         return msgspec.json.decode(zlib.decompressobj(zdict=self.dictionary).decompress(self.data), type=dict[str, Any])
+
+
+class _Packer:
+    """Compresses the objects of one feed.
+
+    The first object need not be typical: a claim may be unallocated, or another driver's. So the 1st, 2nd, 4th, 8th...
+    object that compresses badly joins the dictionary. Each version of the dictionary lives as long as one object needs
+    it, and in this way there are only about twenty after a million events.
+    """
+
+    def __init__(self) -> None:
+        self._dictionary = b""
+        self._misfits = 0
+
+    def pack(self, item: JsonObject) -> _Packed:
+        text = msgspec.json.encode(item)
+        packed = _Packed.of(text, self._dictionary)
+        if len(packed.data) * _GOOD_RATIO > len(text):
+            self._misfits += 1
+            if self._misfits.bit_count() == 1:
+                self._dictionary = (self._dictionary + text)[-_DICTIONARY_BYTES:]
+        return packed
 
 
 type _Inbox = queue.SimpleQueue[tuple[str, _Packed] | Future[None]]
@@ -68,7 +93,7 @@ class _Feed:
         self._lock = threading.Lock()
         self._inboxes: list[_Inbox] = []
         self._objects: dict[Key, _Packed] = {}
-        self._dictionary = b""
+        self._packer = _Packer()
         self._synced: _Packed | None = None
         """The event ``SYNCED``, once it has come, to be replayed after the objects."""
         self.watch = start(self._publish)
@@ -94,9 +119,7 @@ class _Feed:
             return not self._inboxes
 
     def _publish(self, type_: str, item: JsonObject) -> None:
-        if item and not self._dictionary:
-            self._dictionary = msgspec.json.encode(item)
-        packed = _Packed.of(item, self._dictionary)
+        packed = self._packer.pack(item)
         with self._lock:
             if type_ == SYNCED:
                 self._synced = packed

@@ -4,6 +4,7 @@ A fragment adds entries, and each device has the name of its entry as an attribu
 settings, its VLANs among them.
 """
 
+import functools
 import sys
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import NamedTuple
@@ -56,7 +57,14 @@ class ClaimedDevice(NamedTuple):
 
 def entries_by_device(resource_slice: JsonObject) -> Mapping[str, str]:
     """Return the entry of each device in a ResourceSlice, which is "" for a device of no entry."""
-    return {
-        sys.intern(device["name"]): sys.intern(text_at(device, "attributes", entries.ATTRIBUTE, "string"))
+    pairs = (
+        (sys.intern(device["name"]), sys.intern(text_at(device, "attributes", entries.ATTRIBUTE, "string")))
         for device in objects_at(resource_slice, "spec", "devices")
-    }
+    )
+    return _shared_mapping(tuple(pairs))
+
+
+@functools.lru_cache(maxsize=256)
+def _shared_mapping(pairs: tuple[tuple[str, str], ...]) -> Mapping[str, str]:
+    """Return one object for equal slices. Most nodes have the same devices."""
+    return dict(pairs)

@@ -1,5 +1,6 @@
 """A cache of one collection of Kubernetes objects, such as all pods, kept current by ``Cluster.watch``."""
 
+import sys
 import threading
 from collections.abc import Callable, Container, Sequence
 from http import HTTPStatus
@@ -119,7 +120,8 @@ class Informer[T]:
             self._replace()
             return
 
-        key = "/".join(filter(None, (body["metadata"].get("namespace"), body["metadata"]["name"])))
+        # Several informers cache the same objects, and so can share their keys.
+        key = sys.intern("/".join(filter(None, (body["metadata"].get("namespace"), body["metadata"]["name"]))))
         items = self._items if self._listing is None else self._listing
         old = items.get(key)
         new = None if type_ == "DELETED" else self._transform(body)

@@ -129,9 +129,10 @@ def _counts_alike(old: Pool, new: Pool | None) -> bool:
 
 def _keys_within(pool: Pool, keys: IpSet) -> set[int]:
     """Return those of the segments' keys whose segments overlap the pool's subnets."""
-    inside = IpSet(map(whole_segments, plain_subnets(pool))) & keys
+    # Subnet by subnet, because the keys of nearly all other pools lie between a pool's IPv6 and IPv4 ranges.
+    inside = (keys.within(whole_segments(subnet)) for subnet in plain_subnets(pool))
     # Keys are 256 apart, so each interval is a single key.
-    return {interval.start for interval in inside.intervals}
+    return {interval.start for of_subnet in inside for interval in of_subnet.intervals}
 
 
 def _occupancy(segment: Segment) -> Occupancy:

@@ -9,18 +9,21 @@ the pool gives in ``spec.network``, so that separate networks can use the same I
 """
 
 import logging
+import sys
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any
 
+import msgspec
+
 from dragoman_addresses.controller import claims
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.pool.blocks import network_of
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, JsonObject, values
-from dragoman_kit.controllers import Informer
+from dragoman_kit.controllers import Informer, compact, shared
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset
@@ -48,7 +51,13 @@ class BlockRecord:
     """The addresses of the block's subnet."""
     node: str
     """The node that has claimed the block. Empty for the block of a stable address."""
-    metadata: JsonObject
+    metadata_json: bytes
+    """Few blocks' metadata is ever read, and as text it takes a third of the memory."""
+
+    @property
+    def metadata(self) -> JsonObject:
+        """The object's metadata, without ``managedFields``."""
+        return msgspec.json.decode(self.metadata_json, type=dict[str, Any])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,11 +100,11 @@ class Watches:
         self._logger = logger
         self._subscribers: defaultdict[Informer[Any], list[Callable[[str, Any, Any], object]]] = defaultdict(list)
         self.informers: list[Informer[Any]] = []
-        self.pools = self.add(POOLS, transform=lambda body: PoolRecord(body, StoredPool.of(body)))
+        self.pools = self.add(POOLS, transform=lambda body: PoolRecord(compact(body), StoredPool.of(body)))
         self.blocks = self.add(BLOCKS, transform=block_record)
         self.claims = self.add(*claims.CLAIMS, transform=self.claim_record)
         self.nodes = self.add(NODES, transform=node_record, optional=True)
-        self.reservations = self.add(RESERVATIONS, transform=Reservation, optional=True)
+        self.reservations = self.add(RESERVATIONS, transform=lambda body: Reservation(compact(body)), optional=True)
 
     def add[T](self, *paths: str, transform: Callable[[JsonObject], T | None], optional: bool = False) -> Informer[T]:
         """Watch one more kind. ``transform`` turns an object into the record that is cached.
@@ -134,7 +143,7 @@ class Watches:
         """Read a ResourceClaim. Returns None for a claim that has neither reported nor unreported addresses."""
         unreported = claims.unreported_nodes(body)
         pools = claims.named_pools(body) if unreported else ()
-        record = ClaimRecord(claims.usages(body, self._network), unreported, pools)
+        record = ClaimRecord(claims.usages(body, self._network), shared(unreported), pools)
         return record if record.usages or record.unreported else None
 
     def _network(self, pool: str) -> str:
@@ -148,7 +157,11 @@ def block_record(body: JsonObject) -> BlockRecord:
     metadata = {key: value for key, value in body["metadata"].items() if key != "managedFields"}
     node = body.get("spec", {}).get("nodeName", "")
     return BlockRecord(
-        name=metadata["name"], uid=metadata["uid"], network=network_of(body), node=node, metadata=metadata
+        name=sys.intern(metadata["name"]),
+        uid=sys.intern(metadata["uid"]),
+        network=network_of(body),
+        node=sys.intern(node),
+        metadata_json=msgspec.json.encode(metadata),
     )
 
 

@@ -13,6 +13,7 @@ A *revision* is a resourceVersion as a number.
 Versions are compared within one kind only, because kinds can be stored in different etcd clusters.
 """
 
+import sys
 from collections import deque
 from collections.abc import Mapping
 from http import HTTPStatus
@@ -38,7 +39,8 @@ class Key(NamedTuple):
     @classmethod
     def of(cls, item: JsonObject) -> Key:
         """Return an object's key."""
-        return cls(str(item["metadata"].get("namespace", "")), str(item["metadata"]["name"]))
+        metadata = item["metadata"]
+        return cls(sys.intern(str(metadata.get("namespace", ""))), sys.intern(str(metadata["name"])))
 
 
 class Version(NamedTuple):
