@@ -57,6 +57,7 @@ from dragoman_hookspecs.allocations import (
     Prepared,
     Record,
     Route,
+    Safeguards,
     Target,
 )
 from dragoman_hookspecs.commands import (
@@ -105,6 +106,7 @@ from dragoman_hookspecs.devices import (
     Version,
 )
 from dragoman_hookspecs.errors import (
+    AddressConflict,
     ApiRefused,
     AttachPending,
     ConfigWarning,
@@ -171,6 +173,7 @@ __all__ = [
     "HOST_ONLY",
     "LINK_PARAMETERS",
     "PROJECT",
+    "AddressConflict",
     "AddressLease",
     "AddressProvider",
     "AdmitDevice",
@@ -301,6 +304,7 @@ __all__ = [
     "Route",
     "Rule",
     "RunController",
+    "Safeguards",
     "SetupDevice",
     "Start",
     "StatusExplainer",

@@ -36,10 +36,12 @@ def assign_addresses(request: AssignAddresses) -> AssignedAddresses:
     """Choose the addresses and routes of one device.
 
     When: during prepare, after the ledger row is durable and before ``setup_device``.
-    How often: once per lease; again after ``release_addresses`` if the attempt failed or was interrupted.
+    How often: once per lease; again after ``release_addresses`` if the attempt failed or was interrupted. With the
+    descriptor's ``replaces_taken``, also during an attach, for addresses that are ``taken``.
     May already be true: the claim had other addresses in an earlier attempt.
     Never: return an address that another lease holds, on any node.
-    Raises: any error fails the claim with its message. Core then calls ``release_addresses``.
+    Raises: any error fails the claim with its message. Core then calls ``release_addresses``, unless the request has
+    ``taken``. That lease must keep its addresses.
     """
 
 
@@ -147,6 +149,11 @@ class AssignAddresses:
     not keep its pod from starting again."""
     class_parameters: Sequence[JsonObject] = ()
     """The parameters in each ``config`` item of the class, as they were written when the claim was allocated."""
+    taken: Mapping[str, str] = field(default_factory=dict)
+    """The addresses in ``lease.assigned`` that other machines use, without a prefix length, each with that machine's
+    MAC. Return other addresses without waiting, or ``lease.assigned`` if the device must keep those."""
+    may_replace: bool = True
+    """False if the device has tried enough addresses. Then only take note of ``taken``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

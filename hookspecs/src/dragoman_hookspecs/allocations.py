@@ -311,6 +311,21 @@ class AssignedAddresses:
     """Whether another link has the same addresses on purpose. This link then neither probes nor announces them."""
     replaces_routes: bool = False
     """Whether the parameter ``routes`` is outdated, so that the link gets only these ``routes``."""
+    skips_probe: bool = False
+    """Whether the source turns off ``Safeguards.probe``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Safeguards:
+    """What the link of a Network does without a parameter. The kit applies them, and a link that cannot goes without.
+
+    They are decided at prepare, so a pod keeps its behaviour in an upgrade.
+    """
+
+    probe: bool = False
+    """Whether to raise ``AddressConflict`` instead of using an address that another machine has."""
+    no_advertised_default: bool = False
+    """Whether the link ignores the default route in IPv6 router advertisements."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -361,6 +376,8 @@ class Record:
     """The address provider's answer, if there is one. ``allocation.parameters`` already includes it."""
     netns: Netns | None = None
     """The network namespace of the device's pod, which may have ended."""
+    safeguards: Safeguards = field(default_factory=Safeguards)
+    """What ``attach_device`` is to apply besides the parameters."""
     siblings: Sequence[Record] = field(default=(), compare=False, repr=False)
     """The claim's other devices, as in ``CheckConfig``. Each has the ``parameters.own`` of its own manager, and has
     ``attached`` set if it is in a pod. The list is filled only for ``attach_device``, ``verify_devices`` and

@@ -211,6 +211,8 @@ class AddressProvider(Descriptor):
     check_source: Callable[[str], str | None] | None = None
     """Gets the name of a source, and returns why no source can have that name, or None. ``dragoman config check`` shows
     the reason as a warning."""
+    replaces_taken: bool = False
+    """Whether ``assign_addresses`` handles ``AssignAddresses.taken``. Otherwise the pod waits for its address."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

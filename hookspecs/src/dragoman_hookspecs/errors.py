@@ -1,6 +1,6 @@
 """Errors that plugins raise and core understands. Any other exception is reported as a bug in the plugin."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 
@@ -64,6 +64,14 @@ class DeviceError(DragomanError):
 
 class AttachPending(DeviceError):
     """An attach continues in the background; the message says what it waits for. The agent calls the hook again."""
+
+
+class AddressConflict(DeviceError):
+    """Other machines use addresses that the link was to get. ``holders`` has the MAC that answered for each."""
+
+    def __init__(self, message: str, holders: Mapping[str, str]) -> None:
+        super().__init__(message)
+        self.holders = holders
 
 
 class LinkMissing(DeviceError):

@@ -47,6 +47,7 @@ pool_provider = AddressProvider(
     create=_create_pool_provider,
     concurrent=256,  # Every pod of a node may wait for an address. Threads start on demand.
     check_source=pool_name_error,
+    replaces_taken=True,
 )
 cni_provider = AddressProvider(
     type="cni",

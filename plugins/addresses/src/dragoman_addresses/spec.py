@@ -52,6 +52,8 @@ class Pool:
     """Set if the pool shares its ranges with the IPAM plugin whereabouts."""
     empty_values: tuple[Fault, ...] = ()
     """The errors of keys that restrict something and have no value. The pool then serves only prepared claims."""
+    skips_probe: bool = False
+    """Whether it has ``detectConflicts: false``, which also turns off the probe that a Network has by default."""
     low: bool = False
     """Whether the controller reports that few addresses are outside the nodes' blocks."""
     reserved: tuple[int, ...] = ()
@@ -122,6 +124,7 @@ class Pool:
             routes=tuple(routes),
             gateways=tuple(gateways),
             detect_conflicts=self.detect_conflicts,
+            skips_probe=self.skips_probe,
             state=state,
         )
 
@@ -256,6 +259,7 @@ def _pool(name: str, spec_json: str) -> Pool:
         namespaces=spec.namespaces,
         gateways=gateways,
         detect_conflicts=spec.detect_conflicts,
+        skips_probe=written.get("detectConflicts") is not None and not spec.detect_conflicts,
         allow_overlap=spec.allow_overlap,
         stable=spec.stable,
         whereabouts=spec.whereabouts,

@@ -176,8 +176,7 @@ class InPodManager[S]:
             if configured:
                 attached = _links.describe(pod.netlink, pod.require(link))
             else:
-                gateways = record.addresses.gateways if record.addresses else ()
-                attached = pod.configure(link, parameters, self.context.host, self.__leases, gateways, request.pod_name)
+                attached = pod.configure(link, record, self.context.host, self.__leases, request.pod_name)
             self.__configured[link.identity] = target
 
             ready = pod.require(link)

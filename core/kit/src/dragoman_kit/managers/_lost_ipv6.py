@@ -59,7 +59,8 @@ class LostIpv6:
     def verified(self, record: Record, result: Verified, dip: float) -> Verified:
         """Add to a verification that the link lacks its IPv6: as a problem during the dip, and as drift after it."""
         attached, tag = result.attached or record.attached, self._tag(record.allocation)
-        has_settings = uses_ipv6(record) or record.allocation.parameters.forwarding is not None
+        has_sysctls = record.allocation.parameters.forwarding is not None or record.safeguards.no_advertised_default
+        has_settings = has_sysctls or uses_ipv6(record)
         if attached is None or result.lost or not has_settings:
             return result
         mtu = attached.mtu or _mtu.recorded(record)
@@ -115,9 +116,8 @@ class LostIpv6:
             if pod is None or link is None or (link.master and not parameters.vrf):
                 yield None
             else:
-                yield PodLink(
-                    pod.netlink, link, snapshot, parameters, pod.target, pod.handle, self._proc, None, gateways
-                )
+                pod_link = PodLink(pod.netlink, link, snapshot, parameters, pod.target, pod.handle, self._proc, None)
+                yield replace(pod_link, gateways=gateways, safeguards=record.safeguards)
 
 
 def _was_reset(pod_link: PodLink, present: tuple[str, ...]) -> bool:

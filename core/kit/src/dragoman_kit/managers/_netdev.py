@@ -176,6 +176,7 @@ class NetdevManager[S]:
             leases=self.__leases,
             gateways=gateways,
             pod_name=request.pod_name,
+            safeguards=record.safeguards,
         )
         return replace(attached, state=prepared.state | companions.move_in(record, request.netns))
 

@@ -4,10 +4,10 @@ The link is recognized by the *tag* in its alias, which names its manager and it
 """
 
 import contextlib
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
-from dragoman_hookspecs import Attached, DeviceError, HostPaths, Link, Netns, Parameters
+from dragoman_hookspecs import Attached, DeviceError, HostPaths, Link, Netns, Parameters, Record
 from dragoman_kit import netns
 from dragoman_kit.host import created_links
 from dragoman_kit.host._snapshot import partial_snapshot
@@ -39,28 +39,21 @@ class OpenPod:
             raise DeviceError(f"link {link.name} vanished from the pod while it was configured")
         return created
 
-    def configure(
-        self,
-        link: Link,
-        parameters: Parameters,
-        host: HostPaths,
-        leases: Leases,
-        gateways: Sequence[str],
-        pod_name: str,
-    ) -> Attached:
+    def configure(self, link: Link, record: Record, host: HostPaths, leases: Leases, pod_name: str) -> Attached:
         """Apply the parameters. After ``AttachPending``, the next call continues with the DHCP lease."""
         created = self.require(link)
         pod_link = PodLink(
             netlink=self.netlink,
             link=created,
             snapshot=partial_snapshot(link, created),  # The link has never been on the host.
-            parameters=parameters,
+            parameters=record.allocation.parameters,
             target=self.target,
             handle=self.handle,
             proc=host.proc,
             probe_on=None,
-            gateways=gateways,
+            gateways=record.addresses.gateways if record.addresses else (),
             pod_name=pod_name,
+            safeguards=record.safeguards,
         )
         waiting = leases.pending(link.identity, self.target)
         configured = pod_link.finish(leases, waiting.table) if waiting else pod_link.configure(leases)

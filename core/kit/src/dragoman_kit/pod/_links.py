@@ -24,6 +24,7 @@ from dragoman_hookspecs import (
     Netns,
     Parameters,
     Record,
+    Safeguards,
     rules,
 )
 from dragoman_kit import netns
@@ -58,12 +59,13 @@ def move_in(
     leases: Leases | None = None,
     gateways: Sequence[str] = (),
     pod_name: str = "",
+    safeguards: Safeguards | None = None,
 ) -> Attached:
     """Move a link into a namespace under its final name and apply the parameters.
 
     ``former`` is the result of ``snapshot``. The parameter ``dhcp`` needs ``leases``. Only that parameter and
-    ``detect_conflicts`` wait for the network. ``gateways`` are those of ``AssignedAddresses``. The parameter
-    ``dhcp_send_hostname`` needs ``pod_name``, which is that of ``AttachDevice``.
+    probes for conflicts wait for the network. ``gateways`` are those of ``AssignedAddresses``, and ``safeguards`` those
+    of the ``Record``. The parameter ``dhcp_send_hostname`` needs ``pod_name``, which is that of ``AttachDevice``.
 
     Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` with the step that failed. After a failure the link is
     restored on the host; if that fails too, the error has a note.
@@ -85,8 +87,8 @@ def move_in(
 
         def in_pod(probe_on: int | None) -> PodLink:
             """Return the configurer of the moved link. ``probe_on`` is a host link that sends its conflict probes."""
-            link = _in_pod(inside, name)
-            return PodLink(inside, link, snapshot, parameters, target, handle, host.proc, probe_on, gateways, pod_name)
+            pod_link = PodLink(inside, _in_pod(inside, name), snapshot, parameters, target, handle, host.proc, probe_on)
+            return replace(pod_link, gateways=gateways, pod_name=pod_name, safeguards=safeguards or Safeguards())
 
         # After AttachPending, the link is in the pod already.
         waiting = leases.pending(snapshot["identity"], target) if parameters.dhcp and leases else None

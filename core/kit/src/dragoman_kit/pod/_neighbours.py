@@ -11,15 +11,15 @@ import threading
 import time
 from collections.abc import Iterator, Mapping, Sequence
 
-from dragoman_hookspecs import DeviceError, Netns
+from dragoman_hookspecs import AddressConflict, DeviceError, Netns
 from dragoman_kit import netns
 from dragoman_kit.netlink import LinkInfo, Netlink, gateway_of
 from dragoman_kit.pod._packets import ARP, BROADCAST, IPV6, PacketSocket, checksum, receive
 
 # RFC 5227 takes up to nine seconds. Hosts in a data centre answer within milliseconds, and a pod is waiting.
-_PROBES, _PROBE_SECONDS = 3, 0.1
+_PROBES, ROUND_SECONDS = 3, 0.1
 """How many rounds of requests are sent, and how long each waits for answers."""
-_CARRIER_SECONDS, _POLL_SECONDS = 8.0, 0.1
+CARRIER_SECONDS, _POLL_SECONDS = 8.0, 0.1
 """How long to wait for a link's carrier, and how often to look."""
 
 _ARP_REQUEST = struct.pack("!HHBBH", 1, 0x0800, 6, 4, 1)
@@ -35,10 +35,6 @@ _SOLICITED_NODES = ipaddress.ip_address("ff02::1:ff00:0").packed[:13]
 """The prefix of the multicast group to which a solicitation goes. The last three bytes of the address follow."""
 
 
-class AddressConflict(DeviceError):
-    """Another host on the link's network uses the address."""
-
-
 def is_ethernet(link: LinkInfo) -> bool:
     """Return whether the link has a six-byte MAC."""
     return (link.mac or "").count(":") == 5
@@ -52,12 +48,13 @@ def probe(target: Netns, index: int, addresses: Sequence[str], *, host_link: int
     """
     if host_link:
         target, index = netns.own(), host_link
-    link = _ethernet_link(target, index)
+    link = ethernet_link(target, index)
     # Any answer is a conflict. The first is reported.
-    for address, mac in _answers(target, link, addresses, sources={}):
+    for address, mac in ask(target, link, addresses):
         raise AddressConflict(
             f"address {address} is already used by {mac} on the network of "
-            f"link {link.name}; choose another address, or exclude this one from its pool"
+            f"link {link.name}; choose another address, or exclude this one from its pool",
+            {address: mac},
         )
 
 
@@ -74,7 +71,7 @@ def address_holders(
         if (named := netlink.link(name)) is None:
             raise DeviceError(f"the pod has no link {name}")
         routers = {*gateways, *filter(None, map(gateway_of, netlink.routes(named.index)))}
-    link = _ethernet_link(target, named.index)
+    link = ethernet_link(target, named.index)
 
     # The link's own addresses are probed without a source. A router is asked from one of them, so only routers of a
     # family in which the link has an address are asked. The length of a packed address stands for its family.
@@ -89,10 +86,10 @@ def address_holders(
     if link.kind == "ipvlan" and link.lower_elsewhere:
         _, parent_index = link.lower_elsewhere
         probe_netns = netns.own()
-        probe_link = _ethernet_link(probe_netns, parent_index)
+        probe_link = ethernet_link(probe_netns, parent_index)
 
-    answers = _answers(probe_netns, probe_link, own, sources={})
-    answers += _answers(target, link, asked_routers, sources)
+    answers = ask(probe_netns, probe_link, own)
+    answers += ask(target, link, asked_routers, sources)
     holders: dict[str, list[str]] = {address: [] for address in (*own, *asked_routers)}
     for address, mac in answers:
         if mac != link.mac:
@@ -100,8 +97,9 @@ def address_holders(
     return holders
 
 
-def _ethernet_link(target: Netns, index: int) -> LinkInfo:
-    link = _wait_for_carrier(target, index)
+def ethernet_link(target: Netns, index: int) -> LinkInfo:
+    """Return a link once it has carrier. Raises ``DeviceError`` if it is not Ethernet, or ``OSError``."""
+    link = wait_for_carrier(target, index)
     if link is None:
         raise OSError(errno.ENOLINK, "it has no carrier; check the cable")
     if not is_ethernet(link):
@@ -109,19 +107,25 @@ def _ethernet_link(target: Netns, index: int) -> LinkInfo:
     return link
 
 
-def _answers(
-    target: Netns, link: LinkInfo, addresses: Sequence[str], sources: Mapping[int, bytes]
+def ask(
+    target: Netns,
+    link: LinkInfo,
+    addresses: Sequence[str],
+    sources: Mapping[int, bytes] | None = None,
+    *,
+    rounds: int = _PROBES,
+    seconds: float = ROUND_SECONDS,
 ) -> list[tuple[str, str]]:
     """Ask for the addresses by ARP or neighbour solicitation. Return a pair of address and MAC for each who answers.
 
     ``sources`` has the sender's packed address for each family, by its length in bytes. Without one, the request is a
-    probe, which has only zeros as its source.
+    probe, which has only zeros as its source. Each of the ``rounds`` waits ``seconds``.
     """
     answers: set[tuple[str, str]] = set()
     with _sockets(target, link, addresses) as sockets:
-        for _ in range(_PROBES):
+        for _ in range(rounds):
             for ip, socket in sockets.items():
-                source = sources.get(len(ip), bytes(len(ip)))
+                source = (sources or {}).get(len(ip), bytes(len(ip)))
                 if socket.protocol == ARP:
                     socket.send(_ARP_REQUEST + socket.mac + source + bytes(6) + ip, BROADCAST)
                 else:
@@ -129,7 +133,7 @@ def _answers(
                     option = _SOURCE_MAC_OPTION + socket.mac if any(source) else b""
                     _send_icmp(socket, source, _SOLICITED_NODES + ip[13:], _SOLICITATION, bytes(4) + ip + option)
 
-            for protocol, payload, sender in receive(list(sockets.values()), _PROBE_SECONDS):
+            for protocol, payload, sender in receive(list(sockets.values()), seconds):
                 # The MAC is read from the message and not from the frame, because redundant routers all name one
                 # virtual MAC in frames that come from their own MACs.
                 if protocol == ARP:
@@ -158,15 +162,16 @@ def announce_on_carrier(target: Netns, index: int, addresses: Sequence[str], *, 
 
     def run() -> None:
         with contextlib.suppress(OSError):  # The pod may end meanwhile.
-            if link := _wait_for_carrier(target, index):
+            if link := wait_for_carrier(target, index):
                 time.sleep(_POLL_SECONDS)  # The kernel starts the link's queues just after it reports carrier.
                 announce(target, link, addresses, router=router)
 
     threading.Thread(target=run, name="announce", daemon=True).start()
 
 
-def _wait_for_carrier(target: Netns, index: int) -> LinkInfo | None:
-    deadline = time.monotonic() + _CARRIER_SECONDS
+def wait_for_carrier(target: Netns, index: int, timeout: float = CARRIER_SECONDS) -> LinkInfo | None:
+    """Return a link once it has carrier, or None if it is gone or has none after ``timeout`` seconds."""
+    deadline = time.monotonic() + timeout
     while time.monotonic() < deadline:
         # Opened for each check, because a socket would keep the namespace of a deleted pod alive.
         with netns.opened(target) as handle, Netlink.inside(handle) as netlink:
@@ -181,15 +186,18 @@ def _wait_for_carrier(target: Netns, index: int) -> LinkInfo | None:
 def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterator[dict[bytes, PacketSocket]]:
     """Yield the socket for each packed address; those of one family share it."""
     ips = [ipaddress.ip_interface(address).ip for address in addresses]
-    with netns.opened(target) as handle, netns.entered(handle), contextlib.ExitStack() as stack:
-        sockets = {}
-        if any(ip.version == 4 for ip in ips):
-            sockets[4] = stack.enter_context(PacketSocket(link.name, ARP, {}))
-        if any(ip.version == 6 for ip in ips):
-            # Byte 6 of an IPv6 packet is its next header, and byte 40 is the ICMPv6 type.
-            sockets[6] = stack.enter_context(PacketSocket(link.name, IPV6, {6: _ICMPV6, 40: _ADVERTISEMENT}))
-            sockets[6].join(link.index, _group_mac(_ALL_NODES))
-        yield {ip.packed: sockets[ip.version] for ip in ips}
+    with contextlib.ExitStack() as stack:
+        with netns.opened(target) as handle, netns.entered(handle):
+            sockets = {}
+            if any(ip.version == 4 for ip in ips):
+                sockets[4] = stack.enter_context(PacketSocket(link.name, ARP, {}))
+            if any(ip.version == 6 for ip in ips):
+                # Byte 6 of an IPv6 packet is its next header, and byte 40 is the ICMPv6 type.
+                sockets[6] = stack.enter_context(PacketSocket(link.name, IPV6, {6: _ICMPV6, 40: _ADVERTISEMENT}))
+                sockets[6].join(link.index, _group_mac(_ALL_NODES))
+            yield {ip.packed: sockets[ip.version] for ip in ips}
+        # The kernel takes some 15 ms to close each packet socket, and a pod's start need not wait for that.
+        threading.Thread(target=stack.pop_all().close, name="close packet sockets", daemon=True).start()
 
 
 def _send_icmp(socket: PacketSocket, source: bytes, group: bytes, type_: int, body: bytes) -> None:

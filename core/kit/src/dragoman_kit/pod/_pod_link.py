@@ -10,21 +10,22 @@ the link's addresses. A route whose ``dst_len`` (prefix length) is 0 is a defaul
 
 import contextlib
 import errno
+import os
 import re
 import socket
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from ipaddress import ip_network
 from pathlib import Path
 
-from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, json_key
+from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, Safeguards, json_key
 from dragoman_kit import netns
 from dragoman_kit.hardware import _ethtool
 from dragoman_kit.host import _lifetimes, tags
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
-from dragoman_kit.pod import _inherited, _neighbours, _shaping
+from dragoman_kit.pod import _conflicts, _inherited, _neighbours, _shaping
 from dragoman_kit.pod._dhcp.lease_file import LeasedLink
 from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._routing import changes, cluster, confinement, link_tables, numbers, owners, subnets
@@ -57,6 +58,7 @@ class PodLink:
     gateways: Sequence[str] = ()
     """The gateways from the address provider."""
     pod_name: str = ""
+    safeguards: Safeguards = field(default_factory=Safeguards)
 
     def configure(self, leases: Leases | None) -> LinkInfo:
         """Apply all parameters and return the link as it is then. Raises ``DeviceError`` with the failed step."""
@@ -77,14 +79,13 @@ class PodLink:
 
         # The kernel announces the addresses that a link has when it comes up. Addresses that must first be probed for
         # conflicts are therefore added after the link is up and the probe has passed.
-        probing = bool(addresses) and self.parameters.detect_conflicts
+        probing = self._probes()
         if not probing:
             self._add_addresses(addresses)
         self._separate_arp()
         self._bring_up()
         if probing:
-            with step(f"detect address conflicts on link {self.link.name}"):
-                _neighbours.probe(self.target, self.link.index, self.parameters.addresses, host_link=self.probe_on)
+            self._probe()
             self._add_addresses(addresses)
         self._add_addresses(inherited)
         return self.finish(leases, table)
@@ -101,8 +102,7 @@ class PodLink:
         self._add_routing(routes)
         self._route_by_source()
         addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
-        was_probed = bool(addresses) and self.parameters.detect_conflicts
-        self._announce([*addresses, *self._inherited_addresses()], now=was_probed)
+        self._announce([*addresses, *self._inherited_addresses()], was_probed=self._probes())
         return self.link
 
     def has_ipv6(self) -> bool:
@@ -123,8 +123,11 @@ class PodLink:
             # Runtimes turn IPv6 off in pods that have no IPv6 address of the cluster. ndisc_notify makes the kernel
             # announce the link's addresses when the link comes up.
             sysctls = {"disable_ipv6": "0", "ndisc_notify": "1", "keep_addr_on_down": "1"}
+        folder = self.proc / "sys/net/ipv6/conf" / self.link.name
+        # The link may have no IPv6, and plain IPv4 also works with a read-only /proc/sys.
+        if self.safeguards.no_advertised_default and os.access(folder / "accept_ra_defrtr", os.W_OK):
+            sysctls["accept_ra_defrtr"] = "0"
         if parameters.forwarding is not None:
-            folder = self.proc / "sys/net/ipv6/conf" / self.link.name
             leaves = (leaf for leaf in ("forwarding", "force_forwarding") if (folder / leaf).exists())
             sysctls |= dict.fromkeys(leaves, "1" if parameters.forwarding else "0")
         return sysctls | dict(parameters.interface_sysctl_ipv6)
@@ -242,6 +245,18 @@ class PodLink:
             with netns.entered(self.handle):
                 sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
 
+    def _probes(self) -> bool:
+        by_default = self.safeguards.probe and _conflicts.can_probe(self.link)
+        return bool(self.parameters.addresses) and (self.parameters.detect_conflicts or by_default)
+
+    def _probe(self) -> None:
+        addresses, required = self.parameters.addresses, self.parameters.detect_conflicts
+        with step(f"detect address conflicts on link {self.link.name}"):
+            if self.safeguards.probe:
+                _conflicts.probe(self.target, self.link, addresses, host_link=self.probe_on, required=required)
+            else:
+                _neighbours.probe(self.target, self.link.index, addresses, host_link=self.probe_on)
+
     def _inherited(self, what: _lifetimes.Inheritable) -> Sequence[Entry]:
         return _lifetimes.inherited(self.snapshot, self.parameters, what)
 
@@ -316,6 +331,7 @@ class PodLink:
             table=table,
             routes=[entry for entry in routes if entry["family"] == socket.AF_INET],
             detect_conflicts=self.parameters.detect_conflicts,
+            probes=self.safeguards.probe,
             probe_on=self.probe_on,
             host_ip=_lifetimes.leased_ip(self.snapshot),
             default_route=None if self.parameters.vrf else self.parameters.dhcp_default_route,
@@ -381,15 +397,15 @@ class PodLink:
             first, last = (self.proc / "sys/net/ipv4/ip_local_port_range").read_text().split()
         return range(int(first), int(last) + 1)
 
-    def _announce(self, addresses: Sequence[Entry], *, now: bool) -> None:
+    def _announce(self, addresses: Sequence[Entry], *, was_probed: bool) -> None:
         """Announce the addresses to the neighbours in the two cases in which the kernel has not done so.
 
-        The kernel announces only at the moment when the link comes up. First case (``now``): the addresses were added
-        later, after a conflict probe, and are announced at once. Second case: hardware (a link without a ``kind``) has
-        no carrier yet at that moment, so its addresses are announced once it has carrier.
+        The kernel announces only at the moment when the link comes up. First case: the addresses were added later,
+        after a conflict probe, and are announced at once. Second case: hardware (a link without a ``kind``) has no
+        carrier yet at that moment, so its addresses are announced once it has carrier.
         """
         is_hardware = self.link.kind is None
-        if not (now or is_hardware) or not _neighbours.is_ethernet(self.link):
+        if not (was_probed or is_hardware) or not _neighbours.is_ethernet(self.link):
             return
 
         # The claim's sysctls can turn the announcements off for a family.
@@ -397,8 +413,9 @@ class PodLink:
         notify = {socket.AF_INET: ipv4.get("arp_notify"), socket.AF_INET6: ipv6.get("ndisc_notify")}
         ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]
         router = self.parameters.forwarding or ipv6.get("forwarding", "0") != "0"
-        if now:
-            _neighbours.announce(self.target, self.link, ips, router=router)
+        if was_probed and (self.netlink.link_at(self.link.index) or self.link).carrier:
+            with contextlib.suppress(PermissionError):  # An agent without CAP_NET_RAW has logged that it cannot probe.
+                _neighbours.announce(self.target, self.link, ips, router=router)
         elif ips:
             _neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router)
 

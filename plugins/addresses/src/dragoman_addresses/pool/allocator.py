@@ -7,9 +7,10 @@ Addresses are integers, see ``ipset``. ``block.network`` is a block's range of t
 name of the pool's layer 2 network. A block is *wanted* if another node has asked for its free addresses.
 """
 
+import contextlib
 import functools
 import math
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted
@@ -58,6 +59,17 @@ class NodeAllocator:
         addresses = tuple(named.get(family) or self._address(pool, family) for family in pool.usable)
         self.leases[lease] = addresses
         return addresses
+
+    @contextlib.contextmanager
+    def undone_on_error(self, lease: str) -> Iterator[None]:
+        """Give a lease its present addresses back if the block fails to replace them."""
+        former = self.leases.get(lease)
+        try:
+            yield
+        except BaseException:
+            if former:
+                self.leases[lease] = former
+            raise
 
     def release(self, lease: str) -> None:
         """Make a lease's addresses available on this node. Needs no API server."""

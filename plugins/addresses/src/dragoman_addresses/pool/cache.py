@@ -72,6 +72,10 @@ class PoolCache:
         """The node's pools that share their ranges with whereabouts."""
         return [pool for pool in self._pools.copy().values() if pool.whereabouts]
 
+    def cached(self, name: str) -> Pool | None:
+        """Return a valid pool as it was last read."""
+        return self._pools.get(name)
+
     def refresh(self) -> None:
         """Start the informer if necessary, and apply its changes."""
         if self._informer is None or self._informer.error:

@@ -27,6 +27,7 @@ from dragoman_addresses.pool._requested import requested
 from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, STATE_KEY, read_reservation
 from dragoman_addresses.pool._stable import Choices, CrdOutdated, StableAddresses, setup_advice
 from dragoman_addresses.pool._static_check import StaticCheck
+from dragoman_addresses.pool._taken import TakenAddresses
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
 from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_addresses.pool._whereabouts import Whereabouts
@@ -79,13 +80,14 @@ class PoolProvider:
         self._settings = settings
         self._session: _Session | None = None
         self._static_check = StaticCheck()
+        self._taken = TakenAddresses()
 
     @hookimpl
     def recover_addresses(self, request: RecoverAddresses) -> None:
         """Start over from the ledger's leases, without waiting for the API server."""
         self.stop()
         if request.cluster is not None:
-            self._session = _Session(self._context, request.cluster, request, self._settings.idle_seconds)
+            self._session = _Session(self._context, request.cluster, request, self._settings.idle_seconds, self._taken)
 
     @hookimpl
     def apply_settings(self, request: ApplySettings) -> None:
@@ -106,6 +108,8 @@ class PoolProvider:
         """Assign from a block of this node, and take another block if they are full."""
         if self._session is None:
             raise DeviceError(f"AddressPool {request.lease.source} cannot be read without an API server")
+        if request.taken:
+            return self._session.replace(request)
         return self._session.assign(request, self._settings.wait_seconds)
 
     @hookimpl
@@ -133,13 +137,16 @@ class PoolProvider:
 class _Session:
     """The provider's state between recovery and stop. A node that uses no pool opens no watch."""
 
-    def __init__(self, context: Context, cluster: Cluster, known: RecoverAddresses, idle: float) -> None:
+    def __init__(
+        self, context: Context, cluster: Cluster, known: RecoverAddresses, idle: float, taken: TakenAddresses
+    ) -> None:
         answers = {lease.id: lease.assigned for lease in known.leases if lease.assigned}
         # Leave out stable addresses, whose state names a reservation. They are not in the node's blocks.
         leases = {lease: addresses_of(answer) for lease, answer in answers.items() if STATE_KEY not in answer.state}
 
         self.idle = idle
         """For how many seconds the node keeps an unused block."""
+        self._taken = taken
         self._context = context
         self._logger = context.logger
         self._cluster = cluster
@@ -185,11 +192,23 @@ class _Session:
         try:
             assigned = self._wait_for_addresses(request, guest, timeout)
         except Exhausted as error:
-            raise AddressUnavailable(self._full_pools.message(error)) from error
+            raise AddressUnavailable(self._full_pools.message(error) + self._taken.note(error.pool)) from error
         self._assigned[request.lease.id] = assigned
         if guest:
             self._warning_checks.add(request, functools.partial(guest.warn_unless_kept, assigned))
         return assigned
+
+    def replace(self, request: AssignAddresses) -> AssignedAddresses:
+        """Avoid the addresses that other machines have, and assign others unless they are those of a reservation."""
+        lease = request.lease
+        assert lease.assigned is not None
+        if STATE_KEY in lease.assigned.state:
+            return lease.assigned
+
+        self._taken.add(self._cache.pool(lease.source, request.allocation.claim_namespace), request.taken)
+        self._wakeup.set()
+        # Do not wait for an address: the runtime starts no other pod meanwhile, and the agent retries anyway.
+        return self.assign(request, timeout=0) if request.may_replace else lease.assigned
 
     def _wait_for_addresses(
         self, request: AssignAddresses, guest: GuestLink | None, timeout: float
@@ -258,10 +277,10 @@ class _Session:
         orphans: IpSet,
     ) -> AssignedAddresses:
         """Assign from the device's reservation if it has a lasting identity, and otherwise from the node's blocks."""
-        # ``held`` are the addresses that nodes and devices have from elsewhere. ``routers`` are gateways, which are
-        # assigned only to a claim that asks for them.
+        # ``held`` are the addresses that nodes and devices have from elsewhere. ``routers`` are gateways and
+        # the machines that have answered a probe. Theirs are assigned only to a claim that asks for them.
         held = _known.held(request, pool)
-        routers = _known.routers(request, pool)
+        routers = IpSet((*_known.routers(request, pool).intervals, *self._taken.addresses().intervals))
         wanted = requested(request, pool, held)  # the claim's ``requestedAddresses``, by IP family
         routers -= IpSet.of(wanted.values())
 
@@ -277,7 +296,7 @@ class _Session:
                 if lasting.blank.owner.kind != MACHINE_INSTANCE:
                     raise
 
-        with self._locked():
+        with self._locked(), self._allocator.undone_on_error(request.lease.id):
             self._sources[request.lease.id] = pool.name
             allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted)
             # This calls ``allocate`` with what is left of the pool. It also skips the addresses of whereabouts, if any.
@@ -406,7 +425,9 @@ class _Session:
             blocks = list(self._blocks.blocks.values())
 
         # Reread the pools in use, to learn which are running low. Their free addresses are returned at once.
-        self._cache.keep(in_use=self._sources.copy().values(), unrecorded=tuple(self._unrecorded()))
+        for name in (with_taken := self._taken.pools()):
+            self._cache.outdate(name)  # The problem ends as soon as the pool excludes the addresses.
+        self._cache.keep(in_use=[*self._sources.copy().values(), *with_taken], unrecorded=tuple(self._unrecorded()))
         scarce = self._cache.scarce
         for block in blocks:
             with self._lock:  # per block, so that a claim waits for one at most
@@ -422,6 +443,7 @@ class _Session:
         problems = self._whereabouts.update(self._cache.shared, self._allocator.used)
         if addresses := self._not_returned():
             problems = [_contested(addresses), *problems]
+        problems = [*problems, *self._taken.problems(self._cache.cached)]
         self._report_problems(problems)
         for problem in problems:
             if problem not in self._problems:

@@ -15,7 +15,7 @@ from dataclasses import replace
 from typing import Any
 
 from dragoman.model.packages import package_note
-from dragoman.plugins.hooks.calls import PluginCalls, PluginError, PluginMissing, about
+from dragoman.plugins.hooks.calls import PluginCalls, PluginError, PluginMissing, PluginTimeout, about
 from dragoman_hookspecs import (
     AddressLease,
     AddressProvider,
@@ -115,8 +115,15 @@ class AddressHooks:
             if other.provider != lease.provider and other.assigned:
                 taken += other.assigned.addresses
 
-        request = AssignAddresses(lease=lease, allocation=allocation, in_use=tuple(taken), **more)
-        assigned: AssignedAddresses = await calls.call("assign_addresses", request, about=about(allocation))
+        is_replacement = bool(more.get("taken"))
+        known = self._leases[lease.id] if is_replacement else lease
+        request = AssignAddresses(lease=known, allocation=allocation, in_use=tuple(taken), **more)
+        try:
+            assigned: AssignedAddresses = await calls.call("assign_addresses", request, about=about(allocation))
+        except PluginTimeout:
+            if is_replacement:  # No release follows, and the call may yet give the lease other addresses.
+                self._recovered.pop(lease.provider, None)
+            raise
         self._leases[lease.id] = replace(lease, assigned=assigned)
 
         # A provider may not support the parameter ``requestedAddresses``.
@@ -124,6 +131,12 @@ class AddressHooks:
         if missing := ", ".join(host for host in allocation.parameters.requested_addresses if host not in hosts):
             raise DeviceError(f"address provider {lease.provider} did not assign {missing}; remove requestedAddresses")
         return assigned
+
+    def replaces_taken(self, record: Record) -> bool:
+        """Return whether the device's provider can replace addresses that other machines use."""
+        calls = self._providers().get(_lease(record).provider)
+        descriptor = calls.plugin.descriptor if calls else None
+        return isinstance(descriptor, AddressProvider) and descriptor.replaces_taken
 
     async def check(self, allocation: Allocation, request: CheckAddresses) -> None:
         """Let each provider refuse a device's static addresses. Raises ``DragomanError``."""

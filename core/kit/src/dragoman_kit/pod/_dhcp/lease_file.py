@@ -12,8 +12,8 @@ from dragoman_kit.netlink import Entry
 from dragoman_kit.pod._dhcp.client import Lease
 from dragoman_kit.pod._routing.withholding import Precedence
 
-_TOP_LEVEL_KEYS = ("host_ip", "default_route", "host_name")
-"""Fields of ``LeasedLink`` that releases up to 0.1.8 stored at the file's top level."""
+_TOP_LEVEL_KEYS = ("host_ip", "default_route", "host_name", "probes")
+"""Fields of ``LeasedLink`` that may be at the file's top level, where releases up to 0.1.8 stored or ignore them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,6 +43,8 @@ class LeasedLink:
     """The parameter ``dhcpDefaultRoute``."""
     host_name: str = ""
     """Sent to the server unless it is empty."""
+    probes: bool = False
+    """``Safeguards.probe``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,6 +65,7 @@ class StoredLease:
 def write(path: Path, stored: StoredLease) -> None:
     """Replace the file. Raises ``OSError``."""
     content = dataclasses.asdict(stored)
+    content["probes"] = content["link"].pop("probes")  # After a rollback, an unknown key in the link would be an error.
     files.write_atomic(path, json.dumps(content).encode(), durable=False)  # No pod survives a power loss.
 
 

@@ -20,10 +20,10 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from dragoman_hookspecs import DeviceError, Netns, Route
+from dragoman_hookspecs import AddressConflict, DeviceError, Netns, Route
 from dragoman_kit import files, netns
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure
-from dragoman_kit.pod import _neighbours
+from dragoman_kit.pod import _conflicts, _neighbours
 from dragoman_kit.pod._attached import guest_mac
 from dragoman_kit.pod._dhcp import lease_file
 from dragoman_kit.pod._dhcp.client import Acquisition, Client, Lease, LeaseRefused, open_socket
@@ -155,7 +155,7 @@ class Renewal(threading.Thread):
         # With a lease, wait a quarter of the distance to its end, so that retries are most frequent around that moment.
         # Without one, wait a thirtieth of the time for which the client has tried, so that retries become rarer.
         delay = abs(self.lease.expires_at - now) / 4 if self.lease else (now - self._began) / 30
-        least = _DECLINE_DELAY if isinstance(error, _neighbours.AddressConflict) else _MIN_DELAY
+        least = _DECLINE_DELAY if isinstance(error, AddressConflict) else _MIN_DELAY
         return min(max(delay, least), _MAX_DELAY)
 
     def _warn(self, error: Exception) -> None:
@@ -252,12 +252,15 @@ class Renewal(threading.Thread):
         """Put an address on the link that it does not have now."""
         if old := self.lease:
             self._end(inside, old)
-        if self.link.detect_conflicts:
-            try:
-                _neighbours.probe(self.link.target, link.index, [new.ip], host_link=self.link.probe_on)
-            except _neighbours.AddressConflict:
-                client.decline(new)
-                raise
+        target, probe_on, required = self.link.target, self.link.probe_on, self.link.detect_conflicts
+        try:
+            if self.link.probes:
+                _conflicts.probe(target, link, [new.address], host_link=probe_on, required=required)
+            elif required:
+                _neighbours.probe(target, link.index, [new.ip], host_link=probe_on)
+        except AddressConflict:
+            client.decline(new)
+            raise
 
         if old and old.address != new.address:
             self._logger.warning("DHCP changed the address of a pod's link from %s to %s", old.address, new.address)
