@@ -79,8 +79,8 @@ spec:
               mtu:
                 pattern: ^(-?(0|[1-9][0-9]{0,17}))$
                 x-kubernetes-int-or-string: true
-                description: The MTU in the pod. Pods avoid nodes whose parent has a smaller one. The MTU of a PF is raised
-                  to it.
+                description: The MTU in the pod. Pods avoid nodes whose parent or uplink has a smaller one. A PF is raised
+                  to it, unless the node itself uses that PF.
                 nullable: true
               vfCount:
                 pattern: ^(-?(0|[1-9][0-9]{0,17}))$

@@ -114,7 +114,7 @@ class _Cluster:
             lacking = "no node that nodeSelector matches" if selector else "no node"
             yield "; ".join(filter(None, (f"{stuck}: {lacking} has {spec.parent}", link_hint(spec.parent, reports))))
 
-        # The MTU of a PF is raised to the Network's.
+        # A PF is raised to the Network's MTU, unless its node uses it. Only that node knows.
         if spec.mtu and spec.type != "sriov":
             for mtu, owners in sorted(self._parent_mtus[spec.parent].items()):
                 if mtu < spec.mtu and (short := sorted(owners & nodes)):

@@ -76,7 +76,8 @@ class NetworkSpec:
     vlan: int | None = field(default=None, metadata=schema.NOT_NULL)
     """The VLAN, from 1 to 4094; by default the untagged network."""
     mtu: int | None = None
-    """The MTU in the pod. Pods avoid nodes whose parent has a smaller one. The MTU of a PF is raised to it."""
+    """The MTU in the pod. Pods avoid nodes whose parent or uplink has a smaller one. A PF is raised to it, unless the
+    node itself uses that PF."""
     vf_count: int | None = None
     """For `sriov`: how many VFs to create on a PF that has none."""
     ranges: tuple[Annotated[str, _formats.RANGE], ...] = ()

@@ -103,4 +103,5 @@ class MtuCheck:
 
 def _parent(shape: str) -> tuple[str, int]:
     device = json.loads(shape)
-    return attribute(device, "parentIfName"), int(object_at(device, "attributes", "parentMtu").get("int", 0))
+    parent = attribute(device, "parentIfName") or attribute(device, "pfName")
+    return parent, int(object_at(device, "attributes", "parentMtu").get("int", 0))
