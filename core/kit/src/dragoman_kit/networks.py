@@ -21,6 +21,7 @@ __all__ = [
     "NETWORK_ANNOTATION",
     "NETWORK_ENTRY",
     "NUMA_TOKEN_PREFIX",
+    "RIVALS_ANNOTATION",
     "STATUS_ANNOTATION",
     "DefinitionEntry",
     "NetworkState",
@@ -30,7 +31,9 @@ __all__ = [
     "is_hardware_entry",
     "network_fragment_name",
     "network_of",
+    "network_of_fragment",
     "numa_token",
+    "withheld_key",
 ]
 
 STATUS_ANNOTATION: Final = "multus.dragoman.dev/status"
@@ -44,6 +47,8 @@ NAMESPACES_ANNOTATION: Final = "network.dragoman.dev/namespaces"
 """On a Network's fragment: the only namespaces that may still use it, separated by commas. A lone comma means none.
 
 The controller sets it if it can remove a namespace neither from the class nor from the pool."""
+RIVALS_ANNOTATION: Final = "network.dragoman.dev/rivals"
+"""On a Network's fragment: the Networks that assign the same addresses in its VLAN, separated by commas."""
 NETWORK_ENTRY: Final = re.compile("network-.+-[0-9a-f]{10}")
 """Matches the whole attribute ``entry`` of Networks' devices. The chart's classes avoid them by the same pattern."""
 HOST_ADDRESS: Final = "hostAddress"
@@ -70,6 +75,17 @@ def addressed_nics_entry(entry: str) -> str:
 def network_fragment_name(network: str, revision: str) -> str:
     """Return the name of a Network's ConfigFragment. ``revision`` has ten hexadecimal digits."""
     return f"network.{network}.{revision}"
+
+
+def network_of_fragment(name: str) -> str:
+    """Return the Network in a name that ``network_fragment_name`` has returned, or ""."""
+    named = _NETWORK_FRAGMENT.fullmatch(name)
+    return named[1] if named else ""
+
+
+def withheld_key(network: str) -> str:
+    """Return the key among a node's withheld entries that means: it refuses this Network, even if it has the device."""
+    return f"network.{network}"
 
 
 def network_of(device_class: str, status_data: JsonObject) -> str:
@@ -143,8 +159,8 @@ class DefinitionEntry:
         """
         definitions, networks = set(), set()
         for name, annotation in fragments:
-            if of_network := _NETWORK_FRAGMENT.fullmatch(name):
-                networks.add(of_network[1])
+            if of_network := network_of_fragment(name):
+                networks.add(of_network)
             elif name.startswith(_GENERATED):
                 # A converted fragment has no annotation, and is named multus.NAMESPACE.NAME.
                 definitions.add(annotation or name.removeprefix(_GENERATED).replace(".", "/", 1))

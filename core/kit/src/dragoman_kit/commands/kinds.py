@@ -20,6 +20,7 @@ __all__ = [
     "PODS",
     "RESOURCE_CLAIMS",
     "RESOURCE_SLICES",
+    "SERVICE_CIDRS",
     "TAINT_RULES",
     "collection_paths",
 ]
@@ -34,6 +35,7 @@ PODS: Final = ObjectKind("v1", "Pod", "pods", namespaced=True)
 NODES: Final = ObjectKind("v1", "Node", "nodes")
 EVENTS: Final = ObjectKind("v1", "Event", "events", namespaced=True)
 DAEMON_SETS: Final = ObjectKind("apps/v1", "DaemonSet", "daemonsets", namespaced=True)
+SERVICE_CIDRS: Final = ObjectKind("networking.k8s.io/v1", "ServiceCIDR", "servicecidrs")
 
 RESOURCE_CLAIMS: Final = ObjectKind(_DRA, "ResourceClaim", "resourceclaims", namespaced=True)
 CLAIM_TEMPLATES: Final = ObjectKind(_DRA, "ResourceClaimTemplate", "resourceclaimtemplates", namespaced=True)

@@ -30,6 +30,7 @@ _KINDS: Final = (
     NODE_CONFIGS,
     kinds.CONFIG_FRAGMENTS,
     kinds.NODE_REPORTS,
+    kinds.SERVICE_CIDRS,
     kinds.ADDRESS_POOLS,
     kinds.NETWORK_DEFINITIONS,
     kinds.NETWORK_POLICIES,

@@ -21,7 +21,7 @@ from dragoman.settings.loading import empty_values
 from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.labels import LabelSelector
-from dragoman_kit.networks import NAMESPACES_ANNOTATION, DefinitionEntry
+from dragoman_kit.networks import NAMESPACES_ANNOTATION, RIVALS_ANNOTATION, DefinitionEntry, network_of_fragment
 
 KIND: Final = CONFIG_FRAGMENT
 PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
@@ -111,6 +111,16 @@ class Fragment:
         """The Multus definition that the controller has generated it from, or ""."""
         return str(self.source.get("definition", ""))
 
+    @property
+    def network(self) -> str:
+        """The Network that the controller has generated it from, or ""."""
+        return network_of_fragment(self.object_name)
+
+    @property
+    def rivals(self) -> list[str]:
+        """The Networks that assign the same addresses as its own, in the same VLAN."""
+        return str(self.source["rivals"]).split(",") if "rivals" in self.source else []
+
     def admits(self, namespace: str) -> bool:
         """Return False if the fragment is limited to other namespaces."""
         return "namespaces" not in self.source or namespace in self.source["namespaces"].split(",")
@@ -151,7 +161,12 @@ def essentials(body: JsonObject) -> JsonObject:
     metadata = _mapping_or_empty(body.get("metadata"))
     annotations = _mapping_or_empty(metadata.get("annotations"))
     created = f"{annotations.get(PRECEDENCE_ANNOTATION) or ''} {metadata.get('creationTimestamp') or ''}".strip()
-    keys = {"origin": ORIGIN_ANNOTATION, "definition": DefinitionEntry.ANNOTATION, "namespaces": NAMESPACES_ANNOTATION}
+    keys = {
+        "origin": ORIGIN_ANNOTATION,
+        "definition": DefinitionEntry.ANNOTATION,
+        "namespaces": NAMESPACES_ANNOTATION,
+        "rivals": RIVALS_ANNOTATION,
+    }
     origin = {key: annotations[annotation] for key, annotation in keys.items() if annotations.get(annotation)}
     return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}, **origin}
 

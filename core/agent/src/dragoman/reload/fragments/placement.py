@@ -8,7 +8,7 @@ which is how the devices of fragments are told from the node's own. The *composi
 fragments' entries to the settings. A *cause* is a problem by which a manager says why it does not offer a device.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -18,6 +18,7 @@ from dragoman.model.devices.host_links import LinkUsage, Topology, host_conflict
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, PoolIndex, assign, matches
 from dragoman.reload.fragments.composition import Composition, EntryKey, own_entries
 from dragoman.reload.fragments.fragment import entry_classes
+from dragoman.reload.fragments.rivals import Rivalry
 from dragoman.settings import Settings
 from dragoman.settings.installed import Installed
 from dragoman.settings.kinds import FRAGMENTS_POOL
@@ -49,6 +50,7 @@ class Placement:
         )
         self._own = {manager.type: own_entries(settings, manager).keys() for manager in managers}
         """The names of the node's own entries, by manager."""
+        self._rivalry = Rivalry({}, {})
         self._last_inputs: object = None
         self._last_result: Lists = {}
         """The result of the last ``adjust``, which is valid while its inputs are unchanged."""
@@ -71,6 +73,8 @@ class Placement:
         of_class = [fragment for fragment in fragments if fragment.origin == f"network {allocation.device_class}"]
         if of_class and not any(fragment.admits(allocation.claim_namespace) for fragment in of_class):
             return f"network {allocation.device_class} no longer allows namespace {allocation.claim_namespace}"
+        if refusal := self._rivalry.refusal(allocation.device_class, manager, allocation.device):
+            return refusal
 
         entry = DefinitionEntry.of((fragment.object_name, fragment.definition) for fragment in fragments)
         report_as = allocation.parameters.report_as
@@ -90,7 +94,7 @@ class Placement:
         held = {row.key.device: row for row in rows if not row.admin_access}
         inputs = lists, set(held), topology
         if inputs != self._last_inputs:
-            self._last_result = self._adjust(lists, held.values(), topology)
+            self._last_result = self._adjust(lists, held, topology)
             self._last_inputs = inputs
         return self._last_result
 
@@ -105,12 +109,12 @@ class Placement:
             return None  # the device comes from no entry, or its manager takes no entries from fragments
         return None if name in self._own[manager] else (manager, name)
 
-    def _adjust(self, lists: Lists, held: Iterable[AllocationRow], topology: Topology | None) -> Lists:
+    def _adjust(self, lists: Lists, held: Mapping[str, AllocationRow], topology: Topology | None) -> Lists:
         kept, by_entry = self._split(lists)
 
         # Devices in use and the node's own devices come first.
         earlier = _Earlier(topology or Topology(), self._origins(by_entry))
-        for row in held:
+        for row in held.values():
             earlier.occupancy.add(row.manager, row.device)
         for manager, devices in kept.items():
             for device in devices:
@@ -121,10 +125,15 @@ class Placement:
         causes: dict[str, list[Problem]] = {manager: [] for manager in lists}
         for key, devices in by_entry.items():
             manager, _ = key
-            admitted, conflicts = earlier.admit(manager, devices)
-            kept[manager] += admitted
+            by_entry[key], conflicts = earlier.admit(manager, devices)
             if key in self._added:
                 causes[manager] += (self._conflict(key, why) for why in conflicts)
+
+        self._rivalry = Rivalry({key: self._added[key] for key in by_entry if key in self._added}, by_entry)
+        for key, devices in by_entry.items():
+            kept[key[0]] += self._rivalry.offered(key, devices, held)
+        for manager, cause in self._rivalry.causes():
+            causes[manager].append(cause)
         return {
             manager: self._listing(manager, listing, kept[manager], causes[manager])
             for manager, listing in lists.items()
