@@ -10,6 +10,8 @@ pytestmark = pytest.mark.skipif(build.minor() < 36, reason="DRAExtendedResource 
 
 RESOURCE = "example.com/nic"
 LAN, SAN, ABSENT = (f"deviceclass.resource.kubernetes.io/{name}" for name in ("front", "rear", "absent"))
+CHART = "deviceclass.resource.kubernetes.io/chart"
+"""A Network whose interface has a fixed name."""
 
 
 @pytest.fixture
@@ -68,6 +70,7 @@ def table(node_name):
         "two-classes": {"containers": [asking("metrics"), asking("app", {LAN: 1, SAN: 1})]},
         "sidecar": {"initContainers": [asking("mesh", {LAN: 1}, restartPolicy="Always")], "containers": [app]},
         "init": {"initContainers": [asking("setup", {LAN: 2}, command=["true"])], "containers": [app]},
+        "chart": {"containers": [asking("app", {CHART: 1}), asking("reloader", {CHART: 1})]},
         "request-only": {"containers": [asking("app", requests={LAN: 1})]},
         "request-zero": {"containers": [asking("app", {LAN: 1}, {LAN: 0})]},
         "thousandths": {"containers": [asking("app", {LAN: "1000m"})]},
@@ -96,14 +99,16 @@ def outcomes(pods):
     return by_name
 
 
+def network(name, **spec):
+    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
+
+
 def sandbox_outcomes():
     with terminal("Ctrl-C") as sandbox:
         for name in ("front", "rear"):
-            spec = {"type": "macvlan", "parent": "eth2", "podIfName": name + "{n}"}
-            sandbox.apply(
-                {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
-            )
-        sandbox.until(lambda: sandbox.run("get", "networks").count("True") == 2)
+            sandbox.apply(network(name, type="macvlan", parent="eth2", podIfName=name + "{n}"))
+        sandbox.apply(network("chart", type="macvlan", parent="eth2"))
+        sandbox.until(lambda: sandbox.run("get", "networks").count("True") == 3)
         sandbox.apply(*table("sandbox"))
         sandbox.until(lambda: outcomes(sandbox.items("pods")))
         return outcomes(sandbox.items("pods"))
@@ -111,7 +116,12 @@ def sandbox_outcomes():
 
 def test_the_sandbox_does_with_each_pod_what_a_cluster_does(case):
     expected = sandbox_outcomes()
+    # This node has no controller. The agent knows a Network's devices by the name of their entry.
+    case.agent.settings["deviceManagerConfigs"]["macvlan"]["ifaces"][1]["name"] = entry = "network-chart-0123456789"
+    case.agent.restart()
+    case.until(lambda: entry in str(case.api.list("ResourceSlice")), "the entry is published")
     try:
+        case.api.apply(device_class("shared", {"podIfName": "chart"}, name="chart"))
         for name in ("front", "rear"):
             case.api.apply(device_class("shared", {"podIfName": name + "{n}"}, name=name))
         case.create(*table(case.node.name))
@@ -121,7 +131,8 @@ def test_the_sandbox_does_with_each_pod_what_a_cluster_does(case):
             case.phase(name, "Failed")
 
         assert case.until(lambda: outcomes(case.api.list("Pod")), "no pod is starting") == expected
+        assert expected["chart"][0] == "Running"
         assert {phase for phase, *_ in expected.values()} == {"Running", "Pending", "Failed"}
     finally:
-        for name in ("front", "rear"):
+        for name in ("front", "rear", "chart"):
             case.api.delete("DeviceClass", name)

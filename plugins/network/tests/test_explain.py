@@ -96,13 +96,14 @@ def test_a_misspelt_limit_gets_a_suggestion():
 @pytest.mark.parametrize(
     ("spec", "containers", "init", "collides"),
     [
-        ({}, 2, [], True),
-        ({}, 1, [container(restartPolicy="Always")], True),
-        ({}, 1, [container()], False),
-        ({"podIfName": "lan{n}"}, 2, [], False),
+        ({}, 2, [], False),
+        ({"type": "sriov"}, 2, [], True),
+        ({"type": "sriov"}, 1, [container(restartPolicy="Always")], True),
+        ({"type": "sriov"}, 1, [container()], False),
+        ({"type": "sriov", "podIfName": "lan{n}"}, 2, [], False),
         ({"type": "sriov", "parameters": {"driver": "vfio-pci"}}, 2, [], False),
     ],
-    ids=["two containers", "a sidecar", "an init container", "numbered names", "vfio"],
+    ids=["a shared parent", "two containers", "a sidecar", "an init container", "numbered names", "vfio"],
 )
 def test_limits_on_several_containers_collide_if_their_links_get_one_name(spec, containers, init, collides):
     texts = causes(explained(network(**spec), *[container()] * containers, init=init))

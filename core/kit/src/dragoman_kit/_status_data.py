@@ -93,6 +93,8 @@ class StatusData(_Part, frozen=True, kw_only=True):
     """The link plugins whose work has changed in the pod (*drift*) and is not repaired, if there are any."""
     warnings: tuple[_Warning, ...] = ()
     """What the manager finds wrong now, each with ``reason``, ``message`` and ``advice``."""
+    joined_requests: tuple[str, ...] = ()
+    """The claim's other requests that share this link, and have no entry of their own."""
     truncated: tuple[str, ...] = ()
     """The keys that the agent cut because the entry was too large."""
 

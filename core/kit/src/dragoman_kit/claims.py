@@ -7,9 +7,9 @@ from ipaddress import ip_interface
 
 from dragoman_hookspecs import JsonObject, Route, merge_parameters, select_parameters, values
 from dragoman_kit._status_data import StatusData
-from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 
-__all__ = ["ReportedDevice", "StatusData", "claim_names", "device_classes", "reported_devices"]
+__all__ = ["ReportedDevice", "StatusData", "claim_names", "device_classes", "joined_requests", "reported_devices"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -119,6 +119,15 @@ def device_classes(claim: JsonObject) -> set[str]:
         # In the API version v1beta1, the request itself names the class.
         choices += [request, object_at(request, "exactly"), *objects_at(request, "firstAvailable")]
     return {name for choice in choices if (name := text_at(choice, "deviceClassName"))}
+
+
+def joined_requests(claim: JsonObject) -> set[str]:
+    """Return the requests that get the link of another, as when two containers have the limit of one Network.
+
+    Their devices are allocated, but never get a status entry.
+    """
+    listed = (list_at(entry, "data", "joinedRequests") for entry in objects_at(claim, "status", "devices"))
+    return {str(request) for requests in listed for request in requests}
 
 
 def reported_devices(claim: JsonObject, driver: str) -> list[ReportedDevice]:

@@ -9,10 +9,12 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
-__all__ = ["NUMBER", "may_become", "resolve", "series", "split_vlan_link"]
+__all__ = ["NUMBER", "ONE_LINK_ANNOTATION", "may_become", "resolve", "series", "split_vlan_link"]
 
 NUMBER = "{n}"
 """In a name: the lowest number from 1 that gives a name which the pod does not have yet."""
+ONE_LINK_ANNOTATION = "network.dragoman.dev/one-link-per-pod"
+"""On a Network's class, for commands: the containers of a pod that have its limit share one link."""
 
 
 def split_vlan_link(link: str) -> tuple[str, int]:

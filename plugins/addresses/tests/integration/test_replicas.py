@@ -4,6 +4,7 @@ A pod is written as the names of its links, ``CLAIM/REQUEST/POSITION``, each wit
 """
 
 from collections import defaultdict
+from uuid import UUID
 
 import pytest
 
@@ -20,7 +21,7 @@ AFTER_CPU = "/container-0-request-1/0"
 SOURCE = {"addressFrom": {"pool": "stable"}}
 
 
-def schedule(world, links, node="a"):
+def schedule(world, links, node="a", *, is_shared=False):
     """Replace the pod db-0, and return the request for each link."""
     world.api.delete(f"{PODS}/db-0")
     by_claim = defaultdict(list)
@@ -32,7 +33,7 @@ def schedule(world, links, node="a"):
     requests, status = {}, defaultdict(list)
     for in_pod, listed in by_claim.items():
         names = listed if in_pod else sorted(listed)  # as the scheduler does
-        claim = allocate(world, in_pod, {name: links[name] for name in names}, node)["metadata"]
+        claim = allocate(world, in_pod, {name: links[name] for name in names}, node, is_shared)["metadata"]
         if in_pod:
             status["resourceClaimStatuses"].append({"name": in_pod, "resourceClaimName": claim["name"]})
         else:
@@ -45,6 +46,7 @@ def schedule(world, links, node="a"):
                 request=name.split("/")[1],
                 pool=node,
                 device=Device(name=f"mv{index}", identity=f"tag:mv{index}"),
+                share_id=str(UUID(int=index)) if is_shared else None,
                 parameters=Parameters(address_from=SOURCE["addressFrom"]),
             )
             lease = AddressLease.of(allocation)
@@ -55,7 +57,7 @@ def schedule(world, links, node="a"):
     return {name: requests[name] for name in links}
 
 
-def allocate(world, in_pod, links, node):
+def allocate(world, in_pod, links, node, is_shared):
     classes = {name.split("/")[1]: device_class for name, device_class in links.items()}
     requests = [{"name": name, "exactly": {"deviceClassName": each, "count": 2}} for name, each in classes.items()]
     annotations = {"resource.kubernetes.io/pod-claim-name": in_pod} if in_pod else {}
@@ -64,9 +66,10 @@ def allocate(world, in_pod, links, node):
 
     results = [
         {"request": name.split("/")[1], "driver": DRIVER, "pool": node, "device": f"mv{index}"}
+        | ({"shareID": str(UUID(int=index))} if is_shared else {})
         for index, name in enumerate(links)
     ]
-    config = [{"source": "FromClass", "opaque": {"driver": DRIVER, "parameters": SOURCE}}]
+    config = [{"source": "FromClass", "opaque": {"driver": DRIVER, "parameters": SOURCE | {"podIfName": "lan"}}}]
     status = {"allocation": {"devices": {"results": results, "config": config}}}
     return world.api.update(f"{CLAIMS}/{claim['metadata']['name']}/status", claim | {"status": status})
 
@@ -178,6 +181,16 @@ def test_the_controller_records_the_network_of_an_older_agents_pod_and_frees_its
 
 
 @pytest.mark.variation
+@pytest.mark.variation
+def test_a_link_keeps_its_address_when_an_earlier_container_comes_to_share_it(world):
+    agent = world.agent("a")
+    (old,) = run_once(world, agent, lan(SECOND))
+
+    requests = schedule(world, lan(FIRST, SECOND), is_shared=True)
+
+    assert identity(agent.assign(requests[FIRST])) == old
+
+
 def test_an_edited_pod_starts_in_a_full_pool(world):
     world.edit(f"{POOLS}/stable", ranges=[{"cidr": "192.0.2.0/28", "end": "192.0.2.1"}])
     agent = world.agent("a")

@@ -101,9 +101,10 @@ def _of_subject(subject: JsonObject, network: Translation) -> Iterator[Cause]:
             advice=f"use another network, or add {namespace} to its namespaces and recreate the pod",
         )
 
-    # A device for vfio has no interface whose name could collide.
+    # On a shared parent, the containers get one link. A device for vfio has no interface whose name could collide.
     is_vfio = "vfio-pci" in (spec.parameters.get("driver"), spec.entry.get("driver"))
-    if not is_vfio and "{n}" not in spec.pod_if_name and (containers := _limits(subject)[name]) > 1:
+    has_names_apart = is_vfio or "{n}" in spec.pod_if_name
+    if not (network.is_shared or has_names_apart) and (containers := _limits(subject)[name]) > 1:
         interface = spec.pod_if_name or name
         yield Cause(
             text=f"{containers} containers have the limit of network {name}, so {containers} links would be "

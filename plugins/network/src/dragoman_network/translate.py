@@ -13,7 +13,7 @@ from typing import Final
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules, values
 from dragoman_kit import entries, generated, parameter_rules, schema
 from dragoman_kit.json_access import text_at
-from dragoman_kit.link_names import split_vlan_link
+from dragoman_kit.link_names import NUMBER, ONE_LINK_ANNOTATION, split_vlan_link
 from dragoman_kit.networks import NETWORK_ANNOTATION, network_fragment_name
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import PoolSpec, read_spec
@@ -74,6 +74,8 @@ def translate(body: JsonObject, driver: str) -> Translation:
     }
     pool = generated.with_link(generated.address_pool(name, _addresses.pool_spec(spec)), *_link(spec))
     fragment, device_class = _fragment(body["metadata"], spec, entry), generated.device_class(name, class_spec)
+    if entry.is_shared and NUMBER not in spec.pod_if_name:
+        device_class = generated.annotated(device_class, ONE_LINK_ANNOTATION, "true")
     for manifest in (pool, fragment, device_class):
         metadata = manifest["metadata"]
         metadata["labels"] = {DRIVER_LABEL: driver}

@@ -53,7 +53,14 @@ def asking(**resources):
     return body
 
 
+def chart():
+    body = pod(LIMIT + "lan")
+    body["spec"]["containers"].append(body["spec"]["containers"][0] | {"name": "reloader"})
+    return body
+
+
 MISTAKES = {
+    "requests app and reloader would both be lan": [network(type="sriov"), chart()],
     "Network lan: spec.rangs: is not a known key": [network(rangs=[])],
     "Network lan: sepc: is not a known key": [network() | {"sepc": {}}],
     "Netwrok lan: kind: must be Network": [network() | {"kind": "Netwrok"}],
@@ -96,7 +103,7 @@ def test_a_networks_own_namespace_is_reported_and_is_an_error_if_all_may_use_it(
 
 
 def test_correct_files_pass_with_any_driver_and_only_they_are_counted():
-    users = [pod(LIMIT + "lan"), policy("lan"), quota(f"requests.{LIMIT}lan")]
+    users = [chart(), policy("lan"), quota(f"requests.{LIMIT}lan")]
     result = check(network(), *users, options=["--driver", "example.com"])
     assert (result.exit_code, result.output) == (0, "4 checked, 0 faults\n")
 

@@ -86,7 +86,7 @@ def allocations(
     """Yield each allocated device with its node."""
     for claim in claims:
         entries = {(entry.pool, entry.device, entry.share_id): entry for entry in claim.entries_of(driver)}
-        for result in claim.results_of(driver):
+        for result in claim.links_of(driver):
             entry = entries.get((result.pool, result.device, result.share_id))
             yield result.pool, _allocation(claim, result, entry, published.get(DeviceId(result.pool, result.device)))
 

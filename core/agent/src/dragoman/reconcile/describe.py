@@ -133,7 +133,7 @@ def answer(context: EngineContext, rows: Sequence[AllocationRow], files: Files) 
     """Return the answer to prepare. A device's own CDI id comes first, because the kubelet shows health under it."""
     return tuple(
         PreparedDevice(
-            requests=(base_request(row.key.request),),
+            requests=(base_request(row.key.request), *row.joined_requests),
             pool=row.key.pool,
             device=row.key.device,
             cdi_device_ids=_cdi_ids(context, row, files),

@@ -35,6 +35,7 @@ from dragoman_hookspecs import (
     merge_parameters,
     select_parameters,
 )
+from dragoman_kit import link_names
 from dragoman_kit.claims import claim_names
 from dragoman_kit.json_access import object_at, objects_at, text_at
 
@@ -123,14 +124,23 @@ def _devices(claim: JsonObject, name_in_pod: str) -> Iterator[_Device]:
     if not name_in_pod:  # The scheduler sorts its requests as text, and not in the order of the containers.
         results = sorted(results, key=lambda result: _matching.natural(result["request"]))
 
-    for request, of_request in itertools.groupby(results, lambda result: result["request"].partition("/")[0]):
+    shared_links = set()
+    for request, grouped in itertools.groupby(results, lambda result: result["request"].partition("/")[0]):
+        of_request = list(grouped)
         for position, result in enumerate(of_request):
             of_class, of_claim = select_parameters(allocated.get("config") or (), result["driver"], result["request"])
             parameters = merge_parameters([*of_class, *of_claim])
             source = text_at(parameters, "addressFrom", "pool"), text_at(parameters, "ipamClaim", "name")
+            device_class, interface = _class_of(claim, result["request"]), text_at(parameters, "podIfName")
+
+            # Containers that have the same limit on a shared parent get the link of the first one.
+            if not name_in_pod and result.get("shareID") and interface and link_names.NUMBER not in interface:
+                link = device_class, len(of_request), position
+                if link in shared_links:
+                    continue
+                shared_links.add(link)
             if not result.get("adminAccess"):
-                name = f"{name_in_pod}/{request}/{position}"
-                yield _Device(name, result["driver"], _class_of(claim, result["request"]), source)
+                yield _Device(f"{name_in_pod}/{request}/{position}", result["driver"], device_class, source)
 
 
 def _class_of(claim: JsonObject, request: str) -> str:

@@ -20,7 +20,7 @@ from dragoman_explain._model.store import Key
 from dragoman_explain._running.outages import outages_of
 from dragoman_explain._waiting.start_failures import is_failure
 from dragoman_hookspecs import JsonObject, values
-from dragoman_kit.claims import ReportedDevice, reported_devices
+from dragoman_kit.claims import ReportedDevice, joined_requests, reported_devices
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.networks import network_of
 
@@ -42,8 +42,11 @@ def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driv
     }
     configs = to_json(claim.status.allocation.devices).get("config") or ()
     reported = reported_devices(stored.body, driver)
+    joined = joined_requests(stored.body)
 
     for result in claim.status.allocation.devices.results or ():
+        if result.request in joined:
+            continue
         link = Link(
             claim=claim.metadata.name,
             request=result.request,

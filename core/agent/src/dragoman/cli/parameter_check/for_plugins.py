@@ -126,9 +126,10 @@ def _requests(
         spec = device_class.spec
         classes[device_class.metadata.name] = requests.Class(spec.selectors or (), _of_class(spec.config, driver))
 
+    devices = requests.without_joined(claim.spec.devices, device_classes)
     allocation = claim.status.allocation
     if allocation is None:
-        yield from requests.resolve(claim.spec.devices, own, classes, driver, plugins)
+        yield from requests.resolve(devices, own, classes, driver, plugins)
         return
 
     copies = [config for config in allocation.devices.config or () if config.source == "FromClass"]
@@ -137,14 +138,14 @@ def _requests(
     # Each chosen request is resolved with a class of its own, which has the copied entries for that request. The added
     # selector makes ``resolve`` count the request as the driver's, as the allocation shows it to be.
     driver_selector = decode(DeviceSelector, {"cel": {"expression": f'device.driver == "{driver}"'}})
-    for _, name, part in requests.parts(claim.spec.devices):
+    for _, name, part in requests.parts(devices):
         if name not in chosen:
             continue
         class_name = part.device_class_name
         selectors = classes[class_name].selectors if class_name in classes else ()
         class_entries = [entry for entry in copied if covers(entry, name)]
         as_allocated = requests.Class([*selectors, driver_selector], class_entries)
-        resolved = requests.resolve(claim.spec.devices, own, {class_name: as_allocated}, driver, plugins)
+        resolved = requests.resolve(devices, own, {class_name: as_allocated}, driver, plugins)
         yield from (request for request in resolved if request.name == name)
 
 

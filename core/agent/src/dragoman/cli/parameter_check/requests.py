@@ -12,14 +12,17 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from msgspec import structs
+
 from dragoman.cli.parameter_check.candidates import Candidates, Plugins, selection_of
 from dragoman.cli.parameter_check.parameters import best_kinds, request_errors
+from dragoman.model.allocations import shared_links
 from dragoman.model.claims import binding, unenforced
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman.model.claims.parameters import Kind, covers, key_of, merge
 from dragoman.model.spelling import letters
 from dragoman_allocator.cel.reads import Selection
-from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
+from dragoman_allocator.objects import ClaimDevices, DeviceClass, DeviceSelector, DeviceSubRequest, ExactRequest
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
 from dragoman_kit import link_names
@@ -115,6 +118,19 @@ def resolve(
             new_interface=new_interface or "",
             others=[other for _, other, _ in all_parts if base_request(other) != base_request(name)],
         )
+
+
+def without_joined(devices: ClaimDevices, classes: Iterable[DeviceClass]) -> ClaimDevices:
+    """Return the claim of a pod's limits with one request for each link that several containers share."""
+    metadata = (device_class.metadata for device_class in classes)
+    sharing = {each.name for each in metadata if link_names.ONE_LINK_ANNOTATION in (each.annotations or ())}
+    links = {
+        name: (part.device_class_name, part.count)
+        for _, name, part in parts(devices)
+        if part.device_class_name in sharing
+    }
+    joined = {name for names in shared_links.group(links).values() for name in names}
+    return structs.replace(devices, requests=[each for each in devices.requests or () if each.name not in joined])
 
 
 def errors_by_key(

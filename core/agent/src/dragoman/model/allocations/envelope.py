@@ -4,7 +4,7 @@ The copy for one device is its *entry*: the JSON object in ``status.devices[].da
 ``encode`` builds an entry from the rows. ``decode`` returns the rows again, in an ``Envelope``. A shortened entry, with
 the source of each part::
 
-    manager: host-device                        # the row's fields: _ROW, _ROW_IF_SET, _DIGEST
+    manager: host-device                        # the row's fields: _ROW, _ROW_IF_SET, _ROW_IF_ANY
     config: {podIfName: net1}
     identity: "mac:02:00:00:00:00:01"           # row.device: _DEVICE, _UNPUBLISHED
     hostLink: eth1
@@ -62,8 +62,8 @@ _ROW = {
 """Fields of the row that ``encode`` always writes, at the entry's top level."""
 _ROW_IF_SET = {"addresses": "addresses", "logical_pool": "pool", "single_spec": "singleCdiSpec"}
 """Fields of the row that are at the top level unless they are None or False."""
-_DIGEST = {"allocation_digest": "allocationDigest"}
-"""A field of the row that is at the top level, unless an earlier release has prepared the device."""
+_ROW_IF_ANY = {"allocation_digest": "allocationDigest", "joined_requests": "joinedRequests"}
+"""Fields of the row that are at the top level unless they are empty."""
 _DEVICE = {"identity": "identity", "link": "hostLink"}
 """Fields of ``row.device`` that are always at the top level."""
 _UNPUBLISHED = {
@@ -129,7 +129,7 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
     attributes = {name: attribute_json(value) for name, value in row.device.attributes.items()}
     entry = {"apiVersion": VERSION, **_to_entry(row_document, _ROW), **_to_entry(device_document, _DEVICE)}
     entry |= {key: value for key, value in _to_entry(row_document, _ROW_IF_SET).items() if value not in (None, False)}
-    entry |= _if_set(_to_entry(row_document, _DIGEST) | _to_entry(device_document, _UNPUBLISHED))
+    entry |= _if_set(_to_entry(row_document, _ROW_IF_ANY) | _to_entry(device_document, _UNPUBLISHED))
     advertised = _without_empty(_to_entry(device_document, _ADVERTISED))
     entry["advertised"] = _if_set({"attributes": attributes, **advertised})
 
@@ -178,7 +178,7 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
 
     prepared = {"state": data["device"], "target": _nested_target(_checked(data["target"], JsonObject | None))}
     required = "manager", "distribution", "pluginVersion", "plan"
-    row_document = _from_entry(data, _ROW | _ROW_IF_SET | _DIGEST, required=required)
+    row_document = _from_entry(data, _ROW | _ROW_IF_SET | _ROW_IF_ANY, required=required)
     key = _key(data, claim, result)
     # If the claim has changed since, its present pods are not those that the device was prepared for.
     is_reallocated = data.get("allocationDigest") not in (None, reallocation.digest(claim, result.driver))

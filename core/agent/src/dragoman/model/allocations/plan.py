@@ -9,6 +9,7 @@ A *result* is one entry of the claim's allocation: a device for one of its reque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 
+from dragoman.model.allocations import shared_links
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims import binding, unenforced
@@ -70,6 +71,8 @@ class PlannedDevice:
     """The allocation as hooks get it, with the decoded parameters."""
     parameters_json: JsonObject
     """The effective parameters as the ledger stores them."""
+    joined_requests: tuple[str, ...] = ()
+    """As in ``AllocationRow``."""
 
     def row(self, claim: Claim, plan: JsonObject) -> AllocationRow:
         """Return the device's first ledger row, in the state PREPARING. ``plan`` is from its manager."""
@@ -90,6 +93,7 @@ class PlannedDevice:
             pod_claim_name=claim.pod_claim_name,
             plan=plan,
             device_class=self.allocation.device_class,
+            joined_requests=self.joined_requests,
         )
 
 
@@ -149,7 +153,18 @@ def plan_claim(
         _check_classes(claim, planned)
         locked_plugins = [plugin.type for plugin in installed if isinstance(plugin, LinkPlugin) and plugin.locked]
         _check_enforced(claim, driver, list(zip(results, devices, strict=True)), locked_plugins)
-    return planned
+    return _without_joined(planned)
+
+
+def _without_joined(planned: Sequence[PlannedDevice]) -> list[PlannedDevice]:
+    """Return one device for each link that several requests share."""
+    by_request = shared_links.joined_requests([entry.allocation for entry in planned])
+    joined = {request for requests in by_request.values() for request in requests}
+    return [
+        replace(entry, joined_requests=by_request.get(entry.key.request, ()))
+        for entry in planned
+        if entry.key.request not in joined
+    ]
 
 
 def _check_classes(claim: Claim, planned: Sequence[PlannedDevice]) -> None:

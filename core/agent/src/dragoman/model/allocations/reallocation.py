@@ -16,7 +16,7 @@ from dataclasses import replace
 
 import msgspec
 
-from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.allocations.records import AllocationRow, joined_requests
 from dragoman.model.claims.claim import AllocationResult, Claim, base_request
 
 
@@ -73,7 +73,8 @@ def difference(claim: Claim, rows: Sequence[AllocationRow]) -> str:
         return ""
 
     driver = rows[0].key.driver
-    results = claim.results_of(driver)
+    joined = joined_requests(rows)
+    results = [result for result in claim.results_of(driver) if result.request not in joined]
     if len(results) != len(rows) or not all(results_of(claim, rows)):
         now, before = _devices(result.device for result in results), _devices(row.key.device for row in rows)
         return f"it has {now} now, but was prepared with {before}" + (" for other requests" if now == before else "")

@@ -69,9 +69,9 @@ def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
     A device without an entry is left out: either it was never prepared, or the agent died before it wrote the status.
     """
     devices, problems = [], []
-    results = claim.results_of(node.driver)
-    for position, result in enumerate(results):
-        if result.pool != node.pool:
+    links = claim.links_of(node.driver)
+    for position, result in enumerate(claim.results_of(node.driver)):
+        if result.pool != node.pool or result not in links:
             continue
         entry = _entry(claim, result)
         if entry is None:

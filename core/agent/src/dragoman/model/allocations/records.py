@@ -105,6 +105,8 @@ class AllocationRow:
     """The share's ID if the claim was allocated anew. The key keeps the first, from which tags and CDI names come."""
     lost_from: FormerAttachment | None = None
     """The last sandbox that the device has left while that sandbox was running. See ``reconcile.returning``."""
+    joined_requests: tuple[str, ...] = ()
+    """The claim's other requests that get this link, and have no row. See ``shared_links``."""
 
     @property
     def share_id(self) -> str:
@@ -246,6 +248,11 @@ class AttachmentRow:
 def are_prepared(rows: Sequence[AllocationRow]) -> bool:
     """Return whether a claim, of which these are all rows, is prepared as a whole."""
     return bool(rows) and all(row.state is AllocationState.PREPARED for row in rows)
+
+
+def joined_requests(rows: Sequence[AllocationRow]) -> set[str]:
+    """Return the requests of a claim that have no row, because they get the link of one of these."""
+    return {request for row in rows for request in row.joined_requests}
 
 
 def unleased_addresses(row: AllocationRow, attachment: AttachmentRow | None) -> set[str]:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from dragoman.model.spelling import near_miss
+from dragoman_kit.claims import StatusData
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -138,6 +139,12 @@ class Claim:
     def entries_of(self, driver: str) -> list[StatusEntry]:
         """Return what one driver reports."""
         return [entry for entry in self.entries if entry.driver == driver]
+
+    def links_of(self, driver: str) -> list[AllocationResult]:
+        """Return its devices of one driver, without those whose request has joined the link of another."""
+        reported = filter(None, (StatusData.decode(entry.data) for entry in self.entries_of(driver)))
+        joined = {request for data in reported for request in data.joined_requests}
+        return [result for result in self.results_of(driver) if result.request not in joined]
 
     def was_prepared(self, driver: str) -> bool:
         """Return whether the status shows that the driver has prepared the claim, perhaps in another release.

@@ -24,7 +24,7 @@ from dragoman.aio.clock import wait_for
 from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import LogOnce
 from dragoman.model.allocations.rebuild import own_entries
-from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.allocations.records import AllocationRow, joined_requests
 from dragoman.model.claims.claim import Claim, NodeClaimsRead
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
@@ -206,11 +206,11 @@ class LedgerCheck:
     def _report_unrecorded(self, claim: Claim) -> None:
         """Warn a claim's running pods about those of its devices on this node that still have no row."""
         context = self._context
-        on_node = [
-            result for result in claim.results or () if (result.driver, result.pool) == (context.driver, context.pool)
-        ]
-        devices = {result.device for result in on_node if not result.admin_access}
-        recorded = {row.key.device for row in context.ledger.of_claim(claim.uid)}
+        rows = context.ledger.of_claim(claim.uid)
+        joined = joined_requests(rows)
+        on_node = [result for result in claim.results_of(context.driver) if result.pool == context.pool]
+        devices = {result.device for result in on_node if not (result.admin_access or result.request in joined)}
+        recorded = {row.key.device for row in rows}
         if missing := ", ".join(sorted(devices - recorded)):
             for sandbox in self._rows.sandboxes_of(claim):
                 self._unrecorded[sandbox.id] = sandbox
