@@ -4,6 +4,7 @@ import shutil
 
 import pytest
 
+from dragoman_addresses.controller.claims import unreported_nodes
 from dragoman_kit.claims import reported_devices
 from dragoman_network.translate import translate
 from dragoman_testkit.objects import DRIVER
@@ -41,6 +42,8 @@ async def assert_one_link(trial, address):
     assert list(trial.pod_links("chart")) == ["lan"]
     assert reported(trial) == [(address,)]
     assert [row["interface"] for row in await trial.show("allocations")] == ["lan"]
+    assert len(await trial.show("allocations", "--cluster")) == 1
+    assert not unreported_nodes(*trial.api.list("resourceclaims"))
     assert (await trial.agent.ask("status"))["problems"] == []
 
     containers = trial.node.pods.sandbox("chart").containers
