@@ -71,7 +71,7 @@ class Edits:
         self._objects = objects
         self._translations = translations
         self._class_delay = controllers.ClassDelay[str](watches.offers, grace_seconds)
-        self._ranges = Ranges(watches.pools.snapshot, self._wish)
+        self._ranges = Ranges(watches.pools, self._wish)
         self._edits: dict[str, _Edit] = {}
 
     def apply(self, body: JsonObject, network: Translation, stored: Stored) -> Objects:

@@ -13,12 +13,14 @@ from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
+from dragoman_kit.controllers import Index
 from dragoman_kit.generated import RETIRED_ANNOTATION, annotation
 from dragoman_kit.json_access import objects_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import overlap
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import ValidSpec, read_spec
+from dragoman_network._spans import SpanIndex
 
 type Wishes = Mapping[str, Footprint | None]
 """The addresses that Networks ask for, by their names. None for one that has no ranges any more."""
@@ -59,22 +61,22 @@ class Overlap(Exception):
 class Ranges:
     """The addresses that are in force. Thread-safe.
 
-    ``pools`` returns all stored pools by name. ``wish(name)`` returns what the Network of that name asks for, and
-    raises ``LookupError`` if its written version cannot apply.
+    ``pools`` has all stored pools by name, and is still empty. ``wish(name)`` returns what the Network of that name
+    asks for, and raises ``LookupError`` if its written version cannot apply.
     """
 
-    def __init__(self, pools: Callable[[], Mapping[str, PoolInUse]], wish: Callable[[str], Footprint | None]) -> None:
+    def __init__(self, pools: Index[str, PoolInUse], wish: Callable[[str], Footprint | None]) -> None:
         self._pools = pools
         self._wish = wish
         self._lock = threading.Lock()
-        self._held: dict[str, Footprint] = {}
+        self._stored = SpanIndex()
+        self._held = SpanIndex()
         """What this controller has granted. The cache of pools lags behind, and lacks a pool that somebody deleted."""
+        pools.listeners.append(self._pool_changed)
 
     def group(self, name: str, wanted: Footprint | None) -> Wishes:
         """Return a Network, and those that must give up addresses for it. Raises ``Overlap``."""
-        pools = self._pools()
-        in_force = {key: pool.footprint for key, pool in pools.items()} | self._held.copy()
-        if wanted is None or in_force.get(name) == wanted:
+        if wanted is None or self._in_force(name) == wanted:
             return {name: wanted}
 
         members: dict[str, Footprint | None] = {name: wanted}
@@ -82,12 +84,13 @@ class Ranges:
         unchecked = [wanted]
         while unchecked:
             footprint = unchecked.pop()
-            for other in in_force.values():
+            nearby = sorted(self._stored.near(footprint) | self._held.near(footprint))
+            for other in filter(None, map(self._in_force, nearby)):
                 if other.name in members or not (refusal := overlap.refusal(footprint, other)):
                     continue
                 # A refused pool counts too, since it serves once its rival is gone. But not for that rival itself.
-                own = in_force.get(footprint.name)
-                if own and other.name in pools and pools[other.name].is_refused and overlap.refusal(own, other):
+                own, pool = self._in_force(footprint.name), self._pools.first(other.name)
+                if own and pool and pool.is_refused and overlap.refusal(own, other):
                     continue
                 refusals.append(refusal)
                 try:
@@ -114,7 +117,11 @@ class Ranges:
     def hold(self, footprints: Wishes) -> None:
         """Record what Networks have in force."""
         for name, footprint in footprints.items():
-            if footprint:
-                self._held[name] = footprint
-            else:
-                self._held.pop(name, None)
+            self._held.set(name, footprint)
+
+    def _in_force(self, name: str) -> Footprint | None:
+        return self._held.get(name) or self._stored.get(name)
+
+    def _pool_changed(self, name: str) -> None:
+        pool = self._pools.first(name)
+        self._stored.set(name, pool.footprint if pool else None)

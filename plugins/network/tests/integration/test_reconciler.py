@@ -17,7 +17,7 @@ async def test_a_hand_written_object_of_its_name_is_left_alone_and_nothing_is_ge
     written = world.api.create(body)
     world.define(LAN)
     async with world.controller():
-        await world.until(lambda: world.ready().get("reason") == "NameTaken")
+        await world.until(lambda: world.ready().get("reason") == "NameTaken" and world.problems)
         assert (sum(world.counts()), world.api.get(plural, "lan")) == (1, written)
         assert f"network lan: {body['kind']} lan exists" in world.problems[0]
 

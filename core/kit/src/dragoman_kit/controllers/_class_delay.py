@@ -1,5 +1,6 @@
 """Decides when the DeviceClass of a new or edited network is written, so that waiting pods are placed well."""
 
+import math
 import time
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass
@@ -52,9 +53,10 @@ class ClassDelay[K: Hashable]:
 
         waited = now - self._waits[key].began
         # No node offers the devices yet, or another node has only just begun to.
-        is_spreading = any(now - self._last_offer.get(entry, now) < self._grace_seconds / 2 for entry in entries)
-        if is_spreading and waited < 2 * self._grace_seconds:
-            return _POLL_SECONDS
+        last_offer = max((self._last_offer.get(entry, now) for entry in entries), default=-math.inf)
+        # Not polled, because thousands of new networks may wait at once, and nothing can end the wait sooner.
+        if (left := min(last_offer + self._grace_seconds / 2 - now, 2 * self._grace_seconds - waited)) > 0:
+            return left
         if is_edit and waited < _CLAIMS_TIMEOUT and self.has_stale_claims(key):
             return _POLL_SECONDS
         return 0
