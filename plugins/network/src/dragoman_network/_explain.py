@@ -12,6 +12,7 @@ from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import similar_names, some
+from dragoman_network import _host_use
 from dragoman_network._status import PROGRESSING, READY
 from dragoman_network.translate import DRIVER_LABEL, Translation, translate
 
@@ -81,6 +82,7 @@ def _of_network(
     if any(name in device_classes(claim) and _has_parameters(claim, request.driver) for claim in request.claims):
         settable = f"only {some(sorted(network.spec.allowed), 6)}" if network.spec.allowed else "no parameter"
         yield Fact(text=f"network {name} lets a claim change {settable}; its field allowed decides that")
+    yield from _host_use.explain(request, network, is_waiting=is_waiting)
     if nodes := request.unmatched.get(name):
         yield from _not_offered(request, network, nodes)
 
@@ -126,6 +128,8 @@ def _not_offered(request: ExplainSubject, network: Translation, nodes: Sequence[
         report = by_node.get(node)
         if spec.node_selector and node in labels and not spec.node_selector.matches(labels[node]):
             nodes_by_cause["its nodeSelector does not match"].append(node)
+        elif report and network.entry in report.left_to_host:
+            continue  # ``_host_use`` explains it.
         elif report and (cause := report.withheld.get(network.entry)):
             nodes_by_cause[cause.evidence or cause.message].append(node)
         elif report and spec.parent and report.links is not None and spec.parent not in report.links:

@@ -14,7 +14,7 @@ from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rul
 from dragoman_kit import entries, generated, parameter_rules, schema
 from dragoman_kit.json_access import text_at
 from dragoman_kit.link_names import NUMBER, ONE_LINK_ANNOTATION, split_vlan_link
-from dragoman_kit.networks import NETWORK_ANNOTATION, network_fragment_name
+from dragoman_kit.networks import HOST_ADDRESS, NETWORK_ANNOTATION, network_fragment_name
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import PoolSpec, read_spec
 from dragoman_network import _addresses, _entries, _paths
@@ -68,8 +68,10 @@ def translate(body: JsonObject, driver: str) -> Translation:
 
     entry = _entries.build(name, spec)
     least_mtu = [("parentMtu", spec.mtu)] if spec.mtu else []
+    # A Network that shares the entry may ask for NICs that this one skips.
+    unaddressed = {HOST_ADDRESS: ""} if _entries.skips_addressed_nics(spec) else {}
     class_spec = {
-        "selectors": generated.selectors({entries.ATTRIBUTE: entry.name}, {}, driver, at_least=least_mtu),
+        "selectors": generated.selectors({entries.ATTRIBUTE: entry.name}, unaddressed, driver, at_least=least_mtu),
         "config": [{"opaque": {"driver": driver, "parameters": parameters}}],
     }
     pool = generated.with_link(generated.address_pool(name, _addresses.pool_spec(spec)), *_link(spec))
