@@ -135,8 +135,9 @@ spec:
                       nullable: true
                     gateway:
                       type: string
-                      description: The next hop; by default the one in `gateways`. Without either, the destination is on the
-                        link.
+                      description: The next hop; by default the one in `gateways`, or for a default route the DHCP server's
+                        router. With `0.0.0.0` or `::`, the destination is on the link. So it is without any router, except
+                        that a default route is refused.
                       nullable: true
                     metric:
                       pattern: ^(-?(0|[1-9][0-9]{0,17}))$

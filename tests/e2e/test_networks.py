@@ -97,6 +97,34 @@ def test_two_limits_give_two_networks_and_services_stay_on_eth0(node):
 
 
 @pytest.mark.variation
+def test_of_two_networks_with_the_same_addresses_on_one_parent_the_node_refuses_the_later(node):
+    def messages():
+        conditions = (
+            (each["metadata"]["name"], each.get("status", {}).get("conditions")) for each in node.items("networks")
+        )
+        return {name: ready[0]["message"] or ready[0]["reason"] for name, ready in conditions if ready}
+
+    node.apply(network("lan", **LAN), pod("first", "lan"))
+    node.until(lambda: node.phases() == ["Running"])
+    node.apply(network("blue", **LAN, addressPool={"network": "blue"}), pod("second", "blue"))
+    node.until(lambda: "network lan assigns the same addresses on eth2" in messages().get("blue", ""))
+    assert (messages()["lan"], sorted(node.phases())) == ("Ready", ["Pending", "Running"])
+
+    shared = {"allowOverlap": True}
+    node.apply(
+        network("lan", **LAN, addressPool=shared), network("blue", **LAN, addressPool=shared | {"network": "blue"})
+    )
+    node.until(lambda: node.phases() == ["Running"] * 2)
+
+    # A running pod keeps the device, so the node must refuse the next one itself.
+    node.apply(network("blue", **LAN, addressPool={"network": "blue"}))
+    node.until(lambda: "assigns the same addresses" in messages()["blue"])
+    node.apply(pod("third", "blue"))
+    node.until(lambda: "assigns the same addresses" in node.run("get", "pods"))
+    assert addresses(node, "second", "blue")
+
+
+@pytest.mark.variation
 def test_a_claim_can_use_the_class_but_not_change_it_or_take_its_device_through_another(node):
     node.apply(network("lan", **LAN, namespaces=["default"]))
     node.until(lambda: "True" in row(node))

@@ -137,7 +137,15 @@ def test_the_pool_has_the_routes_if_the_gateway_depends_on_the_address():
         ({"type": "macvlan", "parent": "eth1"}, None),
         (LAN | {"parameters": {"keepClusterRoutes": False}}, False),
         (LAN | {"parameters": {"vrf": {"name": "red"}}}, None),
-        (LAN | {"parameters": {"sourceRouting": True}, "routes": [{"destination": "default"}]}, None),
+        (
+            LAN
+            | {
+                "parameters": {"sourceRouting": True},
+                "gateways": ["192.0.2.1"],
+                "routes": [{"destination": "default"}],
+            },
+            None,
+        ),
         (LAN | VFS | {"parameters": {"driver": "vfio-pci"}}, None),
     ],
 )

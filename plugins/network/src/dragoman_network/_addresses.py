@@ -9,6 +9,7 @@ from ipaddress import ip_address, ip_network
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
+from dragoman_network import _default_routes
 from dragoman_network._formats import Range
 from dragoman_network.spec import NetworkRoute, NetworkSpec
 
@@ -19,7 +20,7 @@ def pool_spec(spec: NetworkSpec) -> JsonObject:
     """Return the ``spec`` of the AddressPool of a Network with ranges."""
     pool: JsonObject = {
         "ranges": list(_ranges(spec)),
-        "routes": [_written(route) for route in spec.routes] if pool_has_routes(spec) else [],
+        "routes": list(_pool_routes(spec)) if pool_has_routes(spec) else [],
         "namespaces": list(spec.namespaces),
         "stable": spec.stable,
     }
@@ -28,9 +29,11 @@ def pool_spec(spec: NetworkSpec) -> JsonObject:
 
 def class_routes(spec: NetworkSpec) -> list[tuple[int, JsonObject]]:
     """Return the items of the class's parameter ``routes``, each with its index in the Network's ``routes``."""
-    if pool_has_routes(spec):
-        return []
-    return [(index, resolved) for index, route in enumerate(spec.routes) for resolved in _with_gateways(spec, route)]
+    in_pool = pool_has_routes(spec)
+    own = [
+        (index, route) for index, route in enumerate(spec.routes) if not in_pool or _default_routes.is_on_link(route)
+    ]
+    return [(index, resolved) for index, route in own for resolved in _with_gateways(spec, route)]
 
 
 def pool_has_routes(spec: NetworkSpec) -> bool:
@@ -56,11 +59,20 @@ def _ranges(spec: NetworkSpec) -> Iterator[JsonObject]:
         yield {key: value for key, value in fields.items() if value}
 
 
+def _pool_routes(spec: NetworkSpec) -> Iterator[JsonObject]:
+    """Yield the routes that depend on the pod's subnet. In a pool, ``default`` covers all of its IP families."""
+    for route in spec.routes:
+        versions = _default_routes.versions(spec, route)
+        if route.version is None and versions != _versions(spec):
+            yield from (_written(route) | {"destination": _DEFAULT[version]} for version in versions)
+        elif versions and not _default_routes.is_on_link(route):
+            yield _written(route)
+
+
 def _with_gateways(spec: NetworkSpec, route: NetworkRoute) -> Iterator[JsonObject]:
     """Yield the route with the gateway of its IP family. ``default`` yields one for each family that has a gateway."""
     gateways: dict[int, str] = {ip_address(gateway).version: gateway for gateway in spec.gateways}
-    versions = [route.version] if route.version else sorted(gateways) or _versions(spec) or [4]
-    for version in versions:
+    for version in _default_routes.versions(spec, route):
         resolved = _written(route)
         if route.destination == "default":
             resolved["destination"] = _DEFAULT[version]

@@ -27,7 +27,7 @@ from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
-from dragoman_network import _paths, _upgrade_check
+from dragoman_network import _paths, _surroundings, _upgrade_check
 from dragoman_network.spec import KIND
 from dragoman_network.translate import translate
 
@@ -42,6 +42,7 @@ def register(request: RegisterChecks) -> None:
     """Register the checks and the references."""
     request.add_generator(ObjectGenerator(kind=NETWORKS, annotation=NETWORK_ANNOTATION, generate=_generate))
     request.add(NETWORKS.api_version, KIND, lambda networks: map(_ignored_namespace, networks))
+    _surroundings.register(request)
     request.add("*", "*", lambda workloads: map(_misspelt_limits, workloads))
     request.add("*", "*", lambda workloads: map(_ineffective_limits, workloads))
     request.add_matching(r"deviceclass\.resource\.kubernetes\.io/", lambda bodies: map(_ineffective_quotas, bodies))

@@ -13,8 +13,9 @@ from typing import Any, Final, NamedTuple
 
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit import controllers
+from dragoman_kit.causes import NodeCauses
 from dragoman_kit.json_access import object_at, objects_at
-from dragoman_network import _status
+from dragoman_network import _host_use, _status
 from dragoman_network._status import READY, Verdict
 from dragoman_network._watches import Watches
 from dragoman_network.translate import Translation
@@ -22,6 +23,7 @@ from dragoman_network.translate import Translation
 WRITES_PER_SECOND: Final = 4
 """For all Networks together."""
 _BATCH_SECONDS: Final = 1.0
+_SERVICES_UNKNOWN: Final = "not compared with the range of Services, because the controller cannot list servicecidrs"
 
 
 class Availability(NamedTuple):
@@ -71,6 +73,8 @@ class Counts:
     def of(self, network: Translation) -> Availability:
         """Return what the nodes and the pool show of a Network now."""
         verdict, counts = self._of_devices(network)
+        if verdict.reason == READY and (network.pool or network.spec.routes) and not self._watches.services.synced:
+            verdict = Verdict(READY, "; ".join(filter(None, (verdict.message, _SERVICES_UNKNOWN))))
         pool_status = object_at(self._watches.stored(network.name).pool, "status") if network.pool else {}
         free = {"freeAddresses": pool_status["free"]} if "free" in pool_status else {}
         return Availability(verdict, {**counts, **free})
@@ -84,23 +88,32 @@ class Counts:
         return True
 
     def _of_devices(self, network: Translation) -> Availability:
+        # For most Networks, the reports only say why they are not ready.
+        if _host_use.may_spare_links(network) or self._watches.stored(network.name).rivals:
+            return self._count(network, self._reports())
+
         # Taken before the slices are read, so that a change meanwhile discards the result.
         known = self._ready.setdefault(network.entry, {})
         needs = network.spec.mtu, network.is_shared
         if availability := known.get(needs):
             return availability
 
-        slices = self._watches.offers.get(network.entry)
-        offers = [offer for published in slices for offer in published.offers if offer.entry == network.entry]
-        # The reports only say why a Network is not ready.
-        verdict = _status.of_devices(network, offers, {})
-        counts = {"nodes": _status.usable_nodes(network, offers)}
-        if verdict.reason == READY:
-            return known.setdefault(needs, Availability(verdict, counts))
+        availability = self._count(network, {})
+        if availability.verdict.reason == READY:
+            return known.setdefault(needs, availability)
         if not known:
             self._ready.pop(network.entry, None)
-        reports = {report.name: report for report in self._watches.reports.get(None)}
+        return self._count(network, self._reports())
+
+    def _count(self, network: Translation, reports: Mapping[str, NodeCauses]) -> Availability:
+        slices = self._watches.offers.get(network.entry)
+        offers = [offer for published in slices for offer in published.offers if offer.entry == network.entry]
+        offers = _status.without_refused(network, offers, reports)
+        counts = {"nodes": _status.usable_nodes(network, offers)}
         return Availability(_status.of_devices(network, offers, reports), counts)
+
+    def _reports(self) -> dict[str, NodeCauses]:
+        return {report.name: report for report in self._watches.reports.get(None)}
 
     def _offers_changed(self, entry: str) -> None:
         self._ready.pop(entry, None)

@@ -19,7 +19,7 @@ from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, InvalidConfig
 from dragoman_kit import controllers
 from dragoman_kit.generated import COLLECTIONS, PRECEDENCE_ANNOTATION, annotated
 from dragoman_kit.json_access import object_at
-from dragoman_kit.networks import NAMESPACES_ANNOTATION
+from dragoman_kit.networks import NAMESPACES_ANNOTATION, RIVALS_ANNOTATION
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.wording import some
 from dragoman_network import _precedence, _versions
@@ -80,7 +80,7 @@ class Edits:
         Raises ``Waiting``, ``Overlap``, ``NameTaken`` and ``DragomanError``. The version in force then stays.
         """
         stored = self._with_uncached_pool(network, stored)
-        name, wanted = network.name, _wanted(body, network, stored)
+        name, wanted = network.name, self._wanted(body, network, stored)
         if not self._objects.changes(wanted, stored.objects):
             self._ranges.hold({name: network.footprint})
             self._finish(name)
@@ -109,6 +109,15 @@ class Edits:
         """Drop a deleted Network."""
         self._ranges.hold({name: None})
         self._finish(name)
+
+    def _wanted(self, body: JsonObject, network: Translation, stored: Stored) -> Objects:
+        rivals = self._watches.rivals(network.assignment)
+        # A rival that has come by itself changes no rank. One that this edit brings is listed once the edit is staged.
+        new_rivals = rivals - stored.rivals
+        if new_rivals:
+            new_rivals -= self._watches.rivals(self._watches.assignment(network.name))
+        rank = _precedence.rank(body, network, stored, has_new_rival=bool(new_rivals and stored.device_class))
+        return _annotated(body, network, stored, rank, rivals)
 
     def _with_uncached_pool(self, network: Translation, stored: Stored) -> Stored:
         """Add a pool whose label has only just returned. It would be overwritten as a first one, ahead of its class."""
@@ -165,7 +174,7 @@ class Edits:
         for member, other in others.items():
             assert other is not None
             of_member = self._watches.stored(member)
-            changes.append((of_member, _wanted(other.body, other.network, of_member)))
+            changes.append((of_member, self._wanted(other.body, other.network, of_member)))
         self._commit(name, group if has_new_ranges else None, changes)
 
     def _is_current(self, edit: _Edit) -> bool:
@@ -210,10 +219,10 @@ def is_conflict(error: DragomanError) -> bool:
     return isinstance(error, ApiRefused) and error.status == HTTPStatus.CONFLICT
 
 
-def _wanted(body: JsonObject, network: Translation, stored: Stored) -> Objects:
-    """Return a Network's objects, with the annotations that depend on its earlier versions."""
-    rank = _precedence.rank(body, network, stored)
+def _annotated(body: JsonObject, network: Translation, stored: Stored, rank: str, rivals: set[str]) -> Objects:
+    """Return a Network's objects, with the annotations that depend on its earlier versions and on other Networks."""
     fragment = _precedence.ranked(body, network, rank)
+    fragment["metadata"]["annotations"][RIVALS_ANNOTATION] = ",".join(sorted(rivals))
     # A fragment may stand in for a class that cannot be written. It does so until the class has lost the namespace.
     if stored.device_class and not loses_namespace(stored, body):
         fragment["metadata"]["annotations"][NAMESPACES_ANNOTATION] = ""

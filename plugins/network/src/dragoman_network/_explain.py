@@ -13,7 +13,7 @@ from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import similar_names, some
 from dragoman_network import _host_use
-from dragoman_network._status import PROGRESSING, READY
+from dragoman_network._status import PROGRESSING, READY, why_withheld
 from dragoman_network.translate import DRIVER_LABEL, Translation, translate
 
 _LIMIT_PREFIX: Final = "deviceclass.resource.kubernetes.io/"
@@ -130,7 +130,7 @@ def _not_offered(request: ExplainSubject, network: Translation, nodes: Sequence[
             nodes_by_cause["its nodeSelector does not match"].append(node)
         elif report and network.entry in report.left_to_host:
             continue  # ``_host_use`` explains it.
-        elif report and (cause := report.withheld.get(network.entry)):
+        elif report and (cause := why_withheld(network, report)):
             nodes_by_cause[cause.evidence or cause.message].append(node)
         elif report and spec.parent and report.links is not None and spec.parent not in report.links:
             nodes_by_cause[f"there is no link {spec.parent}"].append(node)

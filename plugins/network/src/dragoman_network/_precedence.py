@@ -1,7 +1,8 @@
 """Ranks a Network's fragment, so that of two Networks that exclude each other on a node, the one that asked last loses.
 
 Nodes sort fragments by the text of an annotation. Its *rank* begins with the time at which the Network asked for its
-link. An edit keeps that rank, unless it asks for another link, another use of it, or further nodes.
+link. An edit keeps that rank, unless it asks for another link, another use of it, further nodes, or the addresses
+of a rival.
 """
 
 import re
@@ -25,15 +26,15 @@ _TAKE_NOTHING: Final = frozenset(
 """The keys of an entry that cannot take a link or a VF from another Network."""
 
 
-def rank(body: JsonObject, network: Translation, stored: Stored) -> str:
-    """Return the rank of the fragment of the Network ``body``."""
+def rank(body: JsonObject, network: Translation, stored: Stored, *, has_new_rival: bool = False) -> str:
+    """Return the rank of the fragment of the Network ``body``. ``has_new_rival``: its edit brings a rival."""
     # A fragment keeps its rank for as long as all of its nodes have it.
     same = stored.objects.get(("ConfigFragment", network.fragment["metadata"]["name"]))
     earlier = [same] if same and not annotation(same, KEPT_ANNOTATION) else []
     earlier += [fragment for fragment in stored.in_force().fragments if _covers(fragment, network.fragment)]
     if stored.device_class and stored.entry == network.entry:
         earlier.append(stored.device_class)  # in case somebody has deleted the fragment
-    for holder in earlier:
+    for holder in () if has_new_rival else earlier:
         if found := _RANK.match(annotation(holder, PRECEDENCE_ANNOTATION)):
             return found[0]
 

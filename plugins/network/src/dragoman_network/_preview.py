@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator
 from functools import cached_property
 
-from dragoman_hookspecs import Consequence, JsonObject, ObjectKind, ObjectReader, PreviewChange
+from dragoman_hookspecs import Consequence, InvalidConfig, JsonObject, ObjectKind, ObjectReader, PreviewChange
 from dragoman_kit import entries
 from dragoman_kit.causes import NodeCauses, link_hint
 from dragoman_kit.commands import kinds
@@ -15,7 +15,10 @@ from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
+from dragoman_network import _services
 from dragoman_network._in_force import entries_in_force
+from dragoman_network._ranges import PoolInUse
+from dragoman_network._rivals import Assignment
 from dragoman_network.spec import NetworkSpec
 from dragoman_network.translate import Translation, translate
 
@@ -44,6 +47,10 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
         else:
             # The command has refused an invalid Network.
             network = translate(after[name], request.driver)
+            if faults := list(_services.faults(network.spec, cluster.service_ranges)):
+                yield Consequence(text=f"network {name} would be refused: {InvalidConfig(faults)}")
+                continue
+            yield from (Consequence(text=text) for text in cluster.rivals(network))
             if name in before:
                 yield from _edit(name, before[name], network.spec)
             texts = (*cluster.withdrawals(name), *cluster.offers(network), *cluster.obstacles(name, network.spec))
@@ -76,6 +83,12 @@ class _Cluster:
             if other and text_at(other, "metadata", "annotations", NETWORK_ANNOTATION) != name:
                 return kind.kind
         return ""
+
+    def rivals(self, network: Translation) -> Iterator[str]:
+        """Yield the Networks that would assign the same addresses, unless their nodes or parents differ."""
+        if network.assignment and (rivals := network.assignment.rivals(self._assignments)):
+            clash = f"network {network.name} has addresses of network {some(sorted(rivals))}"
+            yield f"{clash}, so a node that has them on one parent would refuse the one that asked last"
 
     def withdrawals(self, name: str) -> Iterator[str]:
         """Yield the devices that a Network has now, and would lose."""
@@ -124,6 +137,18 @@ class _Cluster:
     def _selected(self, spec: NetworkSpec) -> set[str]:
         selector = spec.node_selector
         return {node for node, labels in self._labels.items() if not selector or selector.matches(labels)}
+
+    @cached_property
+    def service_ranges(self) -> list[_services.Subnet]:
+        """The ranges of the cluster's Services."""
+        return [
+            subnet for body in self._objects.list(kinds.SERVICE_CIDRS) or () for subnet in _services.ranges_in(body)
+        ]
+
+    @cached_property
+    def _assignments(self) -> list[Assignment]:
+        pools = filter(None, map(PoolInUse.of, self._objects.list(kinds.ADDRESS_POOLS) or ()))
+        return [pool.assignment for pool in pools if pool.assignment]
 
     @cached_property
     def _labels(self) -> dict[str, JsonObject]:

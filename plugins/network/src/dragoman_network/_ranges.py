@@ -14,12 +14,13 @@ from typing import NamedTuple
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
 from dragoman_kit.controllers import Index
-from dragoman_kit.generated import RETIRED_ANNOTATION, annotation
+from dragoman_kit.generated import RETIRED_ANNOTATION, annotation, link_of
 from dragoman_kit.json_access import objects_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import overlap
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import ValidSpec, read_spec
+from dragoman_network._rivals import Assignment
 from dragoman_network._spans import SpanIndex
 
 type Wishes = Mapping[str, Footprint | None]
@@ -32,6 +33,8 @@ class PoolInUse(NamedTuple):
     footprint: Footprint
     is_refused: bool
     """Whether the address controller has refused it for an overlap with an older one."""
+    assignment: Assignment | None = None
+    """Set for the pool of a Network."""
 
     @classmethod
     def of(cls, body: JsonObject) -> PoolInUse | None:
@@ -42,7 +45,8 @@ class PoolInUse(NamedTuple):
         footprint = valid.footprint(body["metadata"]["name"], of_network=bool(of_network), retired=retired == "true")
         is_judged = (body.get("status") or {}).get("observedGeneration") == body["metadata"].get("generation")
         reasons = [condition.get("reason") for condition in objects_at(body, "status", "conditions")]
-        return cls(footprint, is_refused=is_judged and "Overlap" in reasons)
+        assignment = Assignment.of(footprint, link_of(body))
+        return cls(footprint, is_refused=is_judged and "Overlap" in reasons, assignment=assignment)
 
 
 @functools.lru_cache(maxsize=1024)

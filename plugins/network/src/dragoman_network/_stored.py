@@ -12,7 +12,7 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.generated import annotation, fragment_entries
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.networks import NETWORK_ANNOTATION, NETWORK_ENTRY
+from dragoman_kit.networks import NETWORK_ANNOTATION, NETWORK_ENTRY, RIVALS_ANNOTATION
 from dragoman_network.translate import DRIVER_LABEL, KEPT_ANNOTATION
 
 UID_ANNOTATION: Final = "network.dragoman.dev/uid"
@@ -56,6 +56,12 @@ class Stored:
         selector = next(iter(objects_at(self.device_class, "spec", "selectors")), None)
         quoted = text_at(selector, "cel", "expression").split('"')
         return next(filter(NETWORK_ENTRY.fullmatch, quoted), "")
+
+    @property
+    def rivals(self) -> set[str]:
+        """The Networks that its fragments list as rivals, except for those fragments that are kept for running pods."""
+        current = (fragment for fragment in self.fragments if not annotation(fragment, KEPT_ANNOTATION))
+        return {name for fragment in current for name in annotation(fragment, RIVALS_ANNOTATION).split(",") if name}
 
     def in_force(self) -> Stored:
         """Return the objects that new pods get."""

@@ -1,10 +1,11 @@
 """Translates each version of a Network once, and checks it by the rules of its manager, which need no node."""
 
+from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, RunController
 from dragoman_kit import schema
-from dragoman_network import _paths
+from dragoman_network import _paths, _services
 from dragoman_network.translate import Translation, translate
 
 
@@ -14,15 +15,21 @@ class _Version(NamedTuple):
 
 
 class Translations:
-    """The translation of each Network's latest version. Thread-safe."""
+    """The translation of each Network's latest version. Thread-safe.
 
-    def __init__(self, request: RunController, driver: str) -> None:
+    ``service_ranges`` returns the ranges of each ServiceCIDR, which may change while a Network stays the same.
+    """
+
+    def __init__(
+        self, request: RunController, driver: str, service_ranges: Callable[[], Iterable[Iterable[_services.Subnet]]]
+    ) -> None:
+        self._service_ranges = service_ranges
         self._request = request
         self._driver = driver
         self._versions: dict[str, _Version] = {}
 
     def of(self, body: JsonObject) -> Translation | InvalidConfig:
-        """Return a Network's translation or its errors; the same object for as long as its spec is the same."""
+        """Return a Network's translation or its errors; the same translation for as long as its spec is the same."""
         name, spec = body["metadata"]["name"], body.get("spec")
         known = self._versions.get(name)
         if known is None or known.spec != spec:
@@ -31,7 +38,11 @@ class Translations:
             except Exception as error:  # noqa: BLE001 - a bug in a plugin's check must not stop the other Networks
                 result = InvalidConfig.at("spec", f"could not be checked, because a check failed with {error!r}")
             known = self._versions[name] = _Version(spec, result)
-        return known.result
+        if isinstance(known.result, InvalidConfig):
+            return known.result
+        subnets = (subnet for ranges in self._service_ranges() for subnet in ranges)
+        faults = list(_services.faults(known.result.spec, subnets))
+        return InvalidConfig(faults) if faults else known.result
 
     def forget(self, name: str) -> None:
         """Drop a deleted Network."""

@@ -89,6 +89,7 @@ def _has_link_of(version: _Served, current: _Served, network: Translation) -> bo
     if version.link != current.link:
         return False
     # Routes that have moved to the pool replace those of the class, which must not drop those of a claim.
-    if _addresses.pool_has_routes(network.spec) and not any(key.startswith("routes") for key in network.spec.allowed):
+    has_moved_all = _addresses.pool_has_routes(network.spec) and "routes" not in network.parameters
+    if has_moved_all and not any(key.startswith("routes") for key in network.spec.allowed):
         return True
     return version.routes == current.routes

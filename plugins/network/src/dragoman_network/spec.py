@@ -48,7 +48,8 @@ class NetworkRoute:
     destination: values.RouteDestination
     """A network, one address, or `default`."""
     gateway: values.IpAddress | None = None
-    """The next hop; by default the one in `gateways`. Without either, the destination is on the link."""
+    """The next hop; by default the one in `gateways`, or for a default route the DHCP server's router. With `0.0.0.0`
+    or `::`, the destination is on the link. So it is without any router, except that a default route is refused."""
     metric: int | None = None
     """Of several routes to one destination, the one with the lowest number wins."""
     table: int | None = None

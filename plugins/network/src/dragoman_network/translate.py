@@ -10,14 +10,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final
 
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules, values
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules
 from dragoman_kit import entries, generated, parameter_rules, schema
 from dragoman_kit.json_access import text_at
 from dragoman_kit.link_names import NUMBER, ONE_LINK_ANNOTATION, split_vlan_link
 from dragoman_kit.networks import HOST_ADDRESS, NETWORK_ANNOTATION, network_fragment_name
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import PoolSpec, read_spec
-from dragoman_network import _addresses, _entries, _paths
+from dragoman_network import _addresses, _default_routes, _entries, _entry_conflicts, _paths
+from dragoman_network._rivals import Assignment
 from dragoman_network.spec import MAX_POOL_ROUTES, NetworkSpec
 
 DRIVER_LABEL: Final = "network.dragoman.dev/driver"
@@ -51,6 +52,11 @@ class Translation:
     device_class: JsonObject
 
     @property
+    def assignment(self) -> Assignment | None:
+        """Its addresses and their wire."""
+        return Assignment.of(self.footprint, generated.link_of(self.pool)) if self.pool else None
+
+    @property
     def objects(self) -> list[JsonObject]:
         """In the order of creation. The class is last, since it allocates only once its devices and addresses exist."""
         return [body for body in (self.pool, self.fragment, self.device_class) if body]
@@ -64,6 +70,8 @@ def translate(body: JsonObject, driver: str) -> Translation:
     spec = NetworkSpec.of(body)
     parameters = _parameters(name, spec)
     if faults := [*_name_faults(name, spec), *_size_faults(parameters, spec)] or _parameter_faults(parameters, spec):
+        raise InvalidConfig(faults)
+    if faults := [*_entry_conflicts.faults(spec), *_default_routes.faults(spec)]:
         raise InvalidConfig(faults)
 
     entry = _entries.build(name, spec)
@@ -153,7 +161,7 @@ def _parameters(name: str, spec: NetworkSpec) -> JsonObject:
     parameters: JsonObject = {key: value for key, value in short_forms.items() if value}
     if spec.mtu is not None:
         parameters["mtu"] = spec.mtu
-    parameters |= spec.parameters
+    parameters |= _default_routes.dhcp_parameters(spec) | dict(spec.parameters)
     if _needs_cluster_routes(parameters, spec):
         parameters.setdefault("keepClusterRoutes", True)
     return parameters
@@ -161,12 +169,10 @@ def _parameters(name: str, spec: NetworkSpec) -> JsonObject:
 
 def _needs_cluster_routes(parameters: JsonObject, spec: NetworkSpec) -> bool:
     """Return whether the link could take traffic to Services and DNS, which a subnet alone does if nodes are in it."""
-    is_vfio = "vfio-pci" in (parameters.get("driver"), spec.entry.get("driver"))
-    if is_vfio or parameters.get("vrf"):
+    if _default_routes.is_vfio(spec) or parameters.get("vrf"):
         return False
     # With sourceRouting, a default route is only in the link's own table. The parameter would make it the pod's.
-    has_default = any(route.destination in ("default", "0.0.0.0/0", "::/0") for route in spec.routes)
-    if has_default and values.BOOLEAN.normalise(parameters.get("sourceRouting")) is True:
+    if any(map(_default_routes.is_default, spec.routes)) and _default_routes.is_set(spec, "sourceRouting"):
         return False
     settable = {key.partition(".")[0] for key in spec.allowed}
     return any(parameters.get(key) or key in settable for key in _ADDRESS_SOURCES)

@@ -167,6 +167,17 @@ async def test_in_a_cluster_a_network_stands_for_its_stored_objects(cluster):
     assert "cluster: Network vf: spec.parameters.trust" in output
 
 
+async def test_a_stored_network_that_takes_the_traffic_to_dns_is_found(cluster):
+    services = named("networking.k8s.io/v1", "ServiceCIDR", "kubernetes", spec={"cidrs": ["192.0.2.0/23"]})
+    run = cluster(*served(network()), services)
+    code, output = await run("config check --cluster")
+    assert (code, "Network lan: spec.ranges[0]: 192.0.2.0/24 is in the range of Services" in output) == (1, True), (
+        output
+    )
+    _, output = await run("config diff -", network(ranges=["192.0.2.0/25"]))
+    assert "network lan would be refused: spec.ranges[0]: 192.0.2.0/25 is in the range of Services" in output
+
+
 CHANGES = {
     "Network two: created": network("two", ranges=["198.51.100.0/24"]),
     "new pods of network two could not start: it overlaps network lan": network("two"),

@@ -1,11 +1,16 @@
 """Gives a pod the addresses of its Network only if its link is of the same version. See ``pools.versions``."""
 
 from dataclasses import replace
+from typing import Final
 
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AssignAddresses, AssignedAddresses, DeviceError, JsonObject
 from dragoman_kit import entries
+from dragoman_kit.json_access import objects_at
 from dragoman_kit.pools.versions import class_digest
+
+_ON_LINK: Final = {"0.0.0.0", "::"}  # noqa: S104 - a route's gateway, and no socket's address
+"""The gateways of routes that stay in the class, because they need no router."""
 
 
 def check(request: AssignAddresses, pool: Pool) -> None:
@@ -23,7 +28,8 @@ def with_routes_of(assigned: AssignedAddresses, request: AssignAddresses, pool: 
 
     That edit moves the routes from the class to the pool, where each range has its own gateway.
     """
-    has_moved = bool(pool.routes and _own_class(request, pool).get("routes"))
+    gateways = {route.get("gateway") for route in objects_at(_own_class(request, pool), "routes")}
+    has_moved = bool(pool.routes and gateways - _ON_LINK)
     return replace(assigned, replaces_routes=True) if has_moved else assigned
 
 

@@ -1,0 +1,97 @@
+"""Decides where a Network's default routes lead: to a gateway, to the DHCP server's router, or onto the link.
+
+A default route without a router seeks every destination on the link itself. That is right only where the kind of link
+needs no router, or where the user has asked for it with ``gateway: 0.0.0.0``.
+"""
+
+from collections.abc import Iterator
+from ipaddress import ip_address, ip_network
+from typing import Final
+
+from dragoman_hookspecs import Fault, JsonObject, values
+from dragoman_network.spec import ENTRY_LISTS, NetworkRoute, NetworkSpec
+
+_NO_ROUTER: Final = {4: "0.0.0.0", 6: '"::"'}  # noqa: S104 - a route's gateway, and no socket's address
+
+
+def is_default(route: NetworkRoute) -> bool:
+    """Return whether it is a default route, in any spelling."""
+    return route.destination == "default" or ip_network(route.destination, strict=False).prefixlen == 0
+
+
+def is_on_link(route: NetworkRoute) -> bool:
+    """Return whether its gateway is ``0.0.0.0`` or ``::``, which means none."""
+    return route.gateway is not None and ip_address(route.gateway).is_unspecified
+
+
+def is_leased(spec: NetworkSpec, route: NetworkRoute) -> bool:
+    """Return whether the route's IPv4 part leads through the router that the DHCP server names."""
+    return spec.dhcp and is_default(route) and not route.gateway and route.version != 6
+
+
+def versions(spec: NetworkSpec, route: NetworkRoute) -> list[int]:
+    """Return the IP versions that a route covers without DHCP. ``default`` covers each one that has a router."""
+    if route.version:
+        return [] if is_leased(spec, route) else [route.version]
+    routed = sorted({ip_address(gateway).version for gateway in spec.gateways})
+    if spec.dhcp:
+        return routed
+    return routed or sorted({ip_network(cidr).version for cidr in spec.subnets}) or [4]
+
+
+def dhcp_parameters(spec: NetworkSpec) -> JsonObject:
+    """Return the parameter that makes the server's router the pod's, if a route asks for that."""
+    # Without it, the lease's route ranks behind that of eth0, and is the only default route in the link's own table.
+    stays_apart = spec.parameters.get("vrf") or (
+        is_set(spec, "sourceRouting") and not is_set(spec, "keepClusterRoutes")
+    )
+    is_asked = any(is_leased(spec, route) for route in spec.routes)
+    return {"dhcpDefaultRoute": "preferred"} if is_asked and not stays_apart else {}
+
+
+def is_set(spec: NetworkSpec, parameter: str) -> bool:
+    """Return whether a boolean among the Network's ``parameters`` is true."""
+    return values.BOOLEAN.normalise(spec.parameters.get(parameter)) is True
+
+
+def is_vfio(spec: NetworkSpec) -> bool:
+    """Return whether pods get a device without a link, whose addresses and routes are up to their program."""
+    return "vfio-pci" in (spec.parameters.get("driver"), spec.entry.get("driver"))
+
+
+def faults(spec: NetworkSpec) -> Iterator[Fault]:
+    """Yield an error for each default route that would lead nowhere."""
+    for index, route in enumerate(spec.routes):
+        if not is_default(route) or route.gateway:
+            continue
+        path = f"spec.routes[{index}]"
+        if is_leased(spec, route):
+            for key in (key for key in ("metric", "table") if getattr(route, key)):
+                advice = "remove it, or write the router as the route's gateway"
+                yield Fault(f"{path}.{key}", f"cannot be set for the router of a DHCP server; {advice}")
+        if _needs_router(spec):
+            for version in versions(spec, route):
+                yield from (Fault(path, message) for message in _without_router(spec, version))
+
+
+def _needs_router(spec: NetworkSpec) -> bool:
+    is_routed_by_node = spec.type == "ipvlan" and str(spec.entry.get("mode")).lower() in ("l3", "l3s")
+    # The link of another manager may be a tunnel.
+    return spec.type in ENTRY_LISTS and not is_routed_by_node and not is_vfio(spec)
+
+
+def _without_router(spec: NetworkSpec, version: int) -> Iterator[str]:
+    """Yield a message if some pod would have no router of this IP version."""
+    on_link = f"if the wire answers for every address, write gateway: {_NO_ROUTER[version]} in the route"
+    subnets = [cidr for cidr in spec.subnets if ip_network(cidr).version == version]
+    if not subnets:
+        yield f"this default route has no IPv{version} router; write it as the route's gateway; {on_link}"
+
+    # A further default route may name the router of one subnet.
+    named = [ip_address(route.gateway) for route in spec.routes if route.gateway and is_default(route)]
+    routed = set(spec.ranges_of_gateways())
+    lacking = [cidr for cidr in subnets if cidr not in routed]
+    if lacking != subnets:
+        lacking = [cidr for cidr in lacking if not any(router in ip_network(cidr) for router in named)]
+    if lacking:
+        yield f"this default route has no router in {lacking[0]}; add that router to gateways; {on_link}"

@@ -1,0 +1,50 @@
+"""Finds a Network's *rivals*: the Networks that may assign the same addresses on the same wire.
+
+Networks may have the same ranges if they differ in ``addressPool.network``, which claims that their wires are separate.
+Only a node can see that they are not. So each fragment lists its Network's rivals, and a node that has two of them on
+one parent refuses the one that asked last.
+"""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
+from dragoman_kit.pools.overlap import Footprint
+
+
+class Assignment(NamedTuple):
+    """The addresses that a Network assigns, and where."""
+
+    footprint: Footprint
+    parent: str
+    """Empty if only the nodes know it."""
+    vlan: int
+    network: str
+    """Its ``addressPool.network``."""
+
+    @classmethod
+    def of(cls, footprint: Footprint | None, link: tuple[str, int] | None) -> Assignment | None:
+        """Return that of a Network's pool. None for any other pool, and for one without addresses."""
+        if not (footprint and footprint.of_network and footprint.ranges and link):
+            return None
+        return cls(footprint, *link, ipset.network_name(footprint.ranges[0].span.start))
+
+    def common_address(self, other: Assignment) -> str:
+        """Return the first address that both could assign on one wire, or ""."""
+        is_elsewhere = self.vlan != other.vlan or (self.parent and other.parent and self.parent != other.parent)
+        # Pools of one network share their blocks, and so never assign an address twice.
+        if self.network == other.network or is_elsewhere or (self.footprint.shared and other.footprint.shared):
+            return ""
+        common = self._addresses() & other._addresses()
+        return str(ipset.ip(common.nth(0))) if common else ""
+
+    def rivals(self, others: Iterable[Assignment]) -> set[str]:
+        """Return the names of its rivals among these."""
+        own = self.footprint.name
+        return {each.footprint.name for each in others if each.footprint.name != own and self.common_address(each)}
+
+    def _addresses(self) -> IpSet:
+        offset = ipset.on_network(0, self.network)
+        intervals = (interval for usable in self.footprint.ranges for interval in usable.intervals)
+        return IpSet(range(interval.start - offset, interval.stop - offset) for interval in intervals)

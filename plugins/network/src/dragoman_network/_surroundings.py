@@ -1,0 +1,89 @@
+"""Compares Networks with each other and with the ranges of Services, for ``dragoman config check``."""
+
+import itertools
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
+from dragoman_kit.commands import kinds
+from dragoman_kit.json_access import text_at
+from dragoman_kit.labels import LabelRequirement, LabelSelector
+from dragoman_network import _services
+from dragoman_network._rivals import Assignment
+from dragoman_network.translate import Translation, translate
+
+
+class _Given(NamedTuple):
+    position: int
+    network: Translation
+    assignment: Assignment
+
+
+def register(request: RegisterChecks) -> None:
+    """Register the check. It knows the ranges of Services from ``--cluster``, or from ServiceCIDRs in the files."""
+    service_ranges: list[_services.Subnet] = []
+
+    def collect(bodies: Sequence[JsonObject]) -> list[list[Fault]]:
+        service_ranges[:] = dict.fromkeys(subnet for body in bodies for subnet in _services.ranges_in(body))
+        return [[] for _ in bodies]
+
+    request.add(kinds.SERVICE_CIDRS.api_version, kinds.SERVICE_CIDRS.kind, collect)
+    request.add(kinds.NETWORKS.api_version, kinds.NETWORKS.kind, lambda bodies: _check(bodies, service_ranges))
+
+
+def _check(bodies: Sequence[JsonObject], service_ranges: Sequence[_services.Subnet]) -> list[list[Fault]]:
+    faults: list[list[Fault]] = [[] for _ in bodies]
+    by_vlan: defaultdict[int, dict[str, _Given]] = defaultdict(dict)
+    # The oldest first. One that is not in the cluster yet is the newest.
+    ages = [text_at(body, "metadata", "creationTimestamp") or "~" for body in bodies]
+    for position in sorted(range(len(bodies)), key=ages.__getitem__):
+        try:
+            network = translate(bodies[position], driver="")
+        except InvalidConfig:
+            continue  # The generator reports that.
+        faults[position] += _services.faults(network.spec, service_ranges)
+        if assignment := network.assignment:
+            by_vlan[assignment.vlan][network.name] = _Given(position, network, assignment)
+
+    for on_vlan in by_vlan.values():
+        if len({given.assignment.network for given in on_vlan.values()}) > 1:
+            for earlier, later in itertools.combinations(on_vlan.values(), 2):
+                faults[later.position] += _rivalry(earlier, later)
+    return faults
+
+
+def _rivalry(earlier: _Given, later: _Given) -> Iterator[Fault]:
+    """Yield an error if some node refuses the later Network, or a warning if only the nodes can tell."""
+    if not (address := later.assignment.common_address(earlier.assignment)):
+        return
+    first, second = (given.network.spec.node_selector or LabelSelector() for given in (earlier, later))
+    if _exclude_each_other(first, second):
+        return
+
+    clash = f"network {earlier.network.name} assigns {address} too"
+    advice = "change a range, the parent or the VLAN, or set addressPool.allowOverlap in both"
+    selectors = earlier.network.spec.selectors, later.network.spec.selectors
+    has_same_link = (earlier.assignment.parent and later.assignment.parent) or (selectors[0] == selectors[1] != ())
+    if has_same_link and (first == second or LabelSelector() in (first, second)):
+        yield Fault("spec.ranges", f"{clash}, on the same parent and VLAN; {advice}")
+    else:
+        yield ConfigWarning("spec.ranges", f"{clash}, so a node that has both on one parent refuses one; {advice}")
+
+
+def _exclude_each_other(*selectors: LabelSelector) -> bool:
+    """Return whether no node can match all selectors, because no value of some label meets all of their conditions."""
+    by_label = defaultdict(list)
+    for selector in selectors:
+        equal = (
+            LabelRequirement(key=key, operator="In", values=(text,)) for key, text in selector.match_labels.items()
+        )
+        for condition in (*equal, *selector.match_expressions):
+            by_label[condition.key].append(condition)
+
+    for label, conditions in by_label.items():
+        mentioned = (value for condition in conditions for value in condition.values)
+        samples = [{}, *({label: value} for value in ("?", *mentioned))]  # "?" stands for any other value
+        if not any(all(condition.matches(labels) for condition in conditions) for labels in samples):
+            return True
+    return False
