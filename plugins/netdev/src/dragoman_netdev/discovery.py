@@ -79,7 +79,8 @@ def discover(
 
     ``addresses`` is the result of ``AddressedNics.read``, and ``held`` has the names of the devices that claims hold.
     """
-    devices, problems = [], []
+    devices: list[Device] = []
+    problems: list[Problem] = []
     rdma_devices = rdma.devices(sys)
     addressed = AddressedNics(selectors)
     selectors_by_entry = {name: each for name, each in by_entry(selectors).items() if name not in addressed.companions}

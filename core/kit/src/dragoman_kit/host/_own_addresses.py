@@ -16,7 +16,7 @@ def configured_address(netlink: Netlink, index: int) -> str:
     A DHCP lease counts, because somebody has chosen to run a client on the link. Raises ``OSError``.
     """
     for entry in netlink.addresses(index, where=_prefilters.is_routable_address):
-        address = ip_interface((entry.get("local", entry["address"]), entry["prefixlen"]))
+        address = ip_interface((entry.get("local") or entry["address"], entry["prefixlen"]))
         if not _is_autoconfigured(address, expires=_lifetimes.expires(entry), flags=entry.get("flags", 0)):
             return str(address)
     return ""
