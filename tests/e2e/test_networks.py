@@ -114,7 +114,7 @@ def test_of_two_networks_with_the_same_addresses_on_one_parent_the_node_refuses_
     node.apply(
         network("lan", **LAN, addressPool=shared), network("blue", **LAN, addressPool=shared | {"network": "blue"})
     )
-    node.until(lambda: node.phases() == ["Running"] * 2)
+    node.until(lambda: node.phases() == ["Running"] * 2 and messages()["blue"] == "Ready")
 
     # A running pod keeps the device, so the node must refuse the next one itself.
     node.apply(network("blue", **LAN, addressPool={"network": "blue"}))
