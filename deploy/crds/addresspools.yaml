@@ -133,9 +133,45 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                   enum: *booleans
                 stable:
-                  description: A StatefulSet's pod or a named claim keeps its address when it is recreated.
+                  description: A StatefulSet's or DaemonSet's pod, or a named claim, keeps its address when it is recreated.
                   x-kubernetes-preserve-unknown-fields: true
                   enum: *booleans
+                fixed:
+                  description: Addresses that only certain pods get. The first item that matches a pod counts.
+                  type: array
+                  maxItems: 256
+                  items:
+                    type: object
+                    required: [namespace, addresses]
+                    properties:
+                      namespace:
+                        description: The namespace of the pods. Whoever can create pods in it can take the addresses.
+                        type: string
+                        maxLength: 63
+                      podLabels:
+                        description: Only the pods that have all these labels. Each gets one of the addresses, or waits.
+                        nullable: true
+                        type: object
+                        maxProperties: 16
+                        additionalProperties: {type: string, maxLength: 63}
+                      statefulSet:
+                        description: Only the pods of this StatefulSet, by their ordinals. Further ones use the ranges.
+                        nullable: true
+                        type: string
+                        maxLength: 253
+                      addresses:
+                        description: Addresses and ranges (FIRST-LAST) anywhere in the subnets.
+                        type: array
+                        minItems: 1
+                        maxItems: 1024
+                        items:
+                          type: string
+                          maxLength: 93
+                          pattern: ^[0-9a-fA-F:.]+( ?- ?[0-9a-fA-F:.]+)?$
+                      mac:
+                        description: The MAC of the pod's link, if the addresses are for one pod.
+                        type: string
+                        maxLength: 17
                 whereabouts:
                   description: Share the ranges with whereabouts, if that is installed, through its IPPool objects.
                   nullable: true

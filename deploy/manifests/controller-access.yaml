@@ -97,7 +97,7 @@ rules:
     resources: [nodes]
     verbs: [get]
   - apiGroups: [apps]
-    resources: [statefulsets]
+    resources: [statefulsets, daemonsets]
     verbs: [get]
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims]

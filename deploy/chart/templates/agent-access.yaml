@@ -93,6 +93,10 @@ rules:
   - apiGroups: [k8s.cni.cncf.io]
     resources: [ipamclaims]
     verbs: [get]
+  # Read maxSurge, with which a DaemonSet's pods cannot have stable addresses.
+  - apiGroups: [apps]
+    resources: [daemonsets]
+    verbs: [get]
   # For pools that share their ranges with whereabouts.
   - apiGroups: [whereabouts.cni.cncf.io]
     resources: [ippools, overlappingrangeipreservations]
@@ -151,7 +155,8 @@ spec:
     - name: sharesReservation
       expression: >-
         request.resource.resource == "addressreservations" && request.operation == "UPDATE" &&
-        oldObject.spec.owner.kind in ["IPAMClaim", "VirtualMachineInstance"] &&
+        (oldObject.spec.owner.kind in ["IPAMClaim", "VirtualMachineInstance"] ||
+        oldObject.spec.owner.kind == "FixedAddress" && oldObject.spec.?instance.orValue("") != "") &&
         variables.others[0] == variables.others[1] &&
         object.spec.?addresses == oldObject.spec.?addresses &&
         "dragoman.dev/address-in-use" in dyn(object).metadata.?finalizers.orValue([])

@@ -73,7 +73,9 @@ class ReportedDevice:
         # A subnet route or a route of the parameters replaces the provider's route to the same destination.
         replaced = {(route.destination, route.table) for route in (*written, *subnets)}
         provided = [route for route in from_provider if (route.destination, route.table) not in replaced]
-        return tuple(dict.fromkeys((*subnets, *provided, *written)))
+        # The agent leaves out the routes through the link's own address, except for a Multus definition.
+        own = () if "reportAs" in self.parameters else {address.partition("/")[0] for address in self.ips}
+        return tuple(route for route in dict.fromkeys((*subnets, *provided, *written)) if route.gateway not in own)
 
     @property
     def learns_routes(self) -> bool:

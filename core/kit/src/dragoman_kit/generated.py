@@ -122,6 +122,8 @@ def selectors(
 def with_digest(pool: JsonObject) -> JsonObject:
     """Return a copy of a pool in which ``is_as_generated`` notices an edit."""
     fields = {key: pool["spec"].get(key) for key in ("ranges", "routes", "network", "stable")}
+    if fixed := pool["spec"].get("fixed"):  # A pool without them keeps the digest that it was stored with.
+        fields["fixed"] = fixed
     digest = hashlib.sha256(json.dumps(fields, sort_keys=True).encode()).hexdigest()[:16]
     return annotated(pool, DIGEST_ANNOTATION, digest)
 

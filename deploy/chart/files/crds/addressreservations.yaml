@@ -21,6 +21,7 @@ spec:
         - jsonPath: .spec.namespace
         - jsonPath: .spec.owner.name
         - jsonPath: .spec.owner.ordinal
+        - jsonPath: .spec.owner.node
       additionalPrinterColumns:
         - {name: Pool, type: string, jsonPath: .spec.pool}
         - {name: Addresses, type: string, jsonPath: .spec.addresses}
@@ -32,8 +33,8 @@ spec:
       schema:
         openAPIV3Schema:
           description: >-
-            The stable addresses of one device of a StatefulSet pod, a named claim, an IPAMClaim or a running virtual
-            machine. Agents create these objects, and the controller deletes them.
+            The stable addresses of one device of a StatefulSet or DaemonSet pod, a named claim, an IPAMClaim or a running
+            virtual machine, or a pool's fixed address. Agents create these objects, and the controller deletes them.
           type: object
           required: [spec]
           properties:
@@ -52,10 +53,13 @@ spec:
                   type: object
                   required: [kind, name]
                   properties:
-                    kind: {type: string, enum: [StatefulSet, ResourceClaim, IPAMClaim, VirtualMachineInstance]}
+                    kind:
+                      type: string
+                      enum: [StatefulSet, DaemonSet, ResourceClaim, FixedAddress, IPAMClaim, VirtualMachineInstance]
                     name: {type: string, maxLength: 253}
                     ordinal: {type: integer, minimum: 0}
                     uid: {type: string, maxLength: 64}
+                    node: {type: string, maxLength: 253}
                 device:
                   description: >-
                     The device for which it was created: the claim's name in a StatefulSet pod, the request, and the

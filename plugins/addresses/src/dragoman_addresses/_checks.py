@@ -12,7 +12,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface
 
-from dragoman_addresses import _static
+from dragoman_addresses import _fixed_checks, _static
 from dragoman_addresses.settings import pool_name_error
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, read_pool
 from dragoman_hookspecs import (
@@ -26,12 +26,12 @@ from dragoman_hookspecs import (
     RegisterChecks,
 )
 from dragoman_kit.commands import kinds
-from dragoman_kit.json_access import list_at, object_at, objects_at
-from dragoman_kit.pools import ipset
+from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
+from dragoman_kit.pools import fixed, ipset
 from dragoman_kit.pools.spec import is_on_link_default
 from dragoman_kit.schema import unknown_key
 
-LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024}
+LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024, "fixed": fixed.MAX_ITEMS}
 """The longest lists that the CRD accepts."""
 _OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec", "status")
 _NOT_CREATED = "9999-12-31T23:59:59Z"
@@ -44,6 +44,7 @@ def register(request: RegisterChecks) -> None:
     request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, input_pools.check)
     request.add_addresses("pool", input_pools.preview)
     request.add_static_addresses(input_pools.check_static)
+    _fixed_checks.register(request, input_pools.only_versions)
     request.add_references(_pool_references)
     request.add_references(_served_namespaces)
 
@@ -70,6 +71,11 @@ class _GivenPools:
             else:
                 self._versions[stored["metadata"]["name"]].append(read_pool(stored))
         return check_pools(objects)
+
+    def only_versions(self) -> dict[str, Pool]:
+        """Return the pools of which the files show just one version, by name."""
+        known = {name: versions for name, versions in self._versions.items() if name not in self._partly_known}
+        return {name: versions[-1] for name, versions in known.items() if len(versions) == 1}
 
     def check_static(self, request: CheckAddresses) -> Iterator[Fault]:
         """Yield an error for each address that a node refuses, or a warning if its link may lead to another wire."""
@@ -108,6 +114,11 @@ def _served_namespaces(body: JsonObject) -> Iterator[Reference]:
     if body.get("kind") == kinds.ADDRESS_POOLS.kind:
         for index, name in enumerate(list_at(body, "spec", "namespaces")):
             yield Reference(path=f"spec.namespaces[{index}]", name=str(name), kinds=("Namespace",))
+    if body.get("kind") in (kinds.ADDRESS_POOLS.kind, kinds.NETWORKS.kind):
+        for index, item in enumerate(objects_at(body, "spec", "fixed")):
+            yield Reference(
+                path=f"spec.fixed[{index}].namespace", name=text_at(item, "namespace"), kinds=("Namespace",)
+            )
 
 
 def _pool_references(body: JsonObject) -> Iterator[Reference]:
@@ -148,7 +159,7 @@ def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:
             advice = "If these pools are for different clusters, run the check once for each cluster"
             faults[index].append(Fault("spec.ranges", f"{result.message}. {advice}"))
         else:
-            faults[index] += _warnings(result)
+            faults[index] += (*_warnings(result), *_fixed_checks.unreachable_items(result))
     return faults
 
 

@@ -19,7 +19,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.commands import options
 from dragoman_kit.pools import ipset
-lazy from dragoman_addresses import _bundle, _checks, _explainer, _listing, _missing_pools
+lazy from dragoman_addresses import _bundle, _checks, _explainer, _fixed_explainer, _listing, _missing_pools
 
 
 class AddressCommands:
@@ -48,6 +48,7 @@ class AddressCommands:
         """Register the searches for duplicates, for the holder of a wanted address, and for missing pools."""
         request.add(_explainer.explain_duplicates)
         request.add(_explainer.explain_holders)
+        request.add(_fixed_explainer.explain)
         request.add(_explainer.explain_pool_names)
         request.add_status(_explainer.explain_status)
         request.add_status(_explainer.explain_waiting)

@@ -12,12 +12,21 @@ from collections.abc import Iterator
 from dragoman_addresses.controller._conflicts import DownNode
 from dragoman_addresses.controller._watches import block_record
 from dragoman_addresses.controller.claims import usages
+from dragoman_addresses.pool import _fixed
 from dragoman_addresses.pool._identity import machine_instance
-from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, IPAM_CLAIM, MACHINE_INSTANCE, Owner, Reservation
+from dragoman_addresses.pool._reservations import (
+    ADDRESS_RESERVATIONS,
+    DAEMON_SET,
+    FIXED,
+    IPAM_CLAIM,
+    MACHINE_INSTANCE,
+    Owner,
+    Reservation,
+)
 from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS
 from dragoman_addresses.spec import Pool, StoredPool
 from dragoman_hookspecs import Cause, ExplainSubject, JsonObject, ObjectReader
-from dragoman_kit.commands.kinds import ADDRESS_POOLS, NODES, RESOURCE_CLAIMS
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, NODES, PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.nodes import NODE_DOWN, NodeState
@@ -61,17 +70,34 @@ def _holders(request: ExplainSubject, parameters: JsonObject, body: JsonObject) 
     if not isinstance(pool, Pool):
         return
 
-    if reservations := list(_reservations(request, parameters, pool)):
+    if slots := _fixed.slots_of(pool, _whole_pod(request)) if pool.fixed else ():
+        owners = set(map(_fixed.owner_of, slots))
+        fixed = (
+            each
+            for each in map(Reservation, request.objects.list(ADDRESS_RESERVATIONS) or ())
+            if each.pool == pool.name
+        )
+        nodes = [holder.node for each in fixed if each.owner in owners for holder in each.holders]
+        nodes += _nodes_with(request.objects, IpSet.of(address for slot in slots for address in slot.addresses))
+        yield from ((node, "this pod's fixed address") for node in nodes)
+    elif reservations := list(_reservations(request, parameters, pool)):
         for reservation in reservations:
             yield from ((holder.node, "this pod's stable address") for holder in reservation.holders)
     elif requested := parameters.get("requestedAddresses"):
         for text in requested:
-            nodes = _nodes_with(request.objects, IpSet.of([ipset.number(text, pool.network)]))
-            yield from ((node, f"the requested address {text}") for node in nodes)
+            holders = _nodes_with(request.objects, IpSet.of([ipset.number(text, pool.network)]))
+            yield from ((node, f"the requested address {text}") for node in holders)
     elif _is_exhausted(object_at(body, "status")):
         for usable in pool.usable.values():
-            nodes = _nodes_with(request.objects, usable)
-            yield from ((node, f"part of {pool.title}, which is full") for node in nodes)
+            holders = _nodes_with(request.objects, usable)
+            yield from ((node, f"part of {pool.title}, which is full") for node in holders)
+
+
+def _whole_pod(request: ExplainSubject) -> JsonObject:
+    """Return the subject with its labels and owners. For ``dragoman status``, it has only its name."""
+    metadata = request.subject["metadata"]
+    pods = () if "spec" in request.subject else request.objects.list(PODS, metadata["namespace"]) or ()
+    return next((pod for pod in pods if pod["metadata"]["name"] == metadata["name"]), request.subject)
 
 
 def _is_exhausted(status: JsonObject) -> bool:
@@ -102,6 +128,8 @@ def _belongs_to_subject(owner: Owner, request: ExplainSubject, ipam_claim: str) 
         return owner == machine_instance(request.subject)
     if owner.kind == IPAM_CLAIM:
         return owner.name == ipam_claim
+    if owner.kind in (DAEMON_SET, FIXED):  # No other node has a DaemonSet's address, and fixed ones are found by slot.
+        return False
     # Only a StatefulSet's pod has an ordinal. The remaining kind of owner is a claim.
     candidates = request.claims if owner.ordinal is None else [request.subject]
     return any(body["metadata"]["name"] == owner.instance for body in candidates)

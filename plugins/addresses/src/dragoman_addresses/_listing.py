@@ -1,12 +1,13 @@
 """Builds the output of ``dragoman addresses``: a row for each holder of each address, from a cluster or from files.
 
 A *usage* is one address of one device. An address is *held* if a claim's status reports it, and *kept* if only an
-AddressReservation has it, for a pod that may be recreated. ``ipset`` represents addresses as integers that also encode
+AddressReservation has it, for a pod that may be recreated. A pool's *fixed* addresses are listed without a pod too.
+``ipset`` represents addresses as integers that also encode
 the name of their pool's network, and ``on_network(address, "")`` is the bare IP address.
 """
 
 import json
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
@@ -14,7 +15,7 @@ from typing import NamedTuple
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import node_addresses
 from dragoman_addresses.controller.claims import Usage, usages
-from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
+from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
 from dragoman_addresses.spec import Pool, StoredPool, read_pools
 from dragoman_hookspecs import Connect, JsonObject
 from dragoman_kit.commands import kinds, manifests
@@ -30,15 +31,27 @@ def _kept(body: JsonObject) -> list[Usage]:
     reservation = Reservation(body)
     owner = reservation.owner
     node = next((holder.node for holder in reservation.holders), "")
+    node = node or owner.node
     # Only a StatefulSet's pod has an ordinal. Any other owner is shown in the claim's column.
     is_pod = owner.ordinal is not None
     pod = owner.instance if is_pod else ""
-    claim = "" if is_pod else owner.name
+    claim = "" if is_pod or owner.kind == FIXED else owner.name
     pool, namespace = reservation.pool, reservation.namespace
     return [
         Usage(address=address, source="pool", pool=pool, namespace=namespace, node=node, pod=pod, claim=claim)
         for address in reservation.addresses
     ]
+
+
+def _fixed(pool: Pool) -> Iterator[Usage]:
+    """Yield a pool's fixed addresses, each with the pod's name or labels in the pod's column."""
+    for item in () if pool.retired else pool.fixed:
+        spec = item.spec
+        labels = ",".join(f"{key}={value}" for key, value in (spec.pod_labels or {}).items())
+        for ordinal, slot in enumerate(item.slots):
+            pod = f"{spec.stateful_set}-{ordinal}" if spec.stateful_set else labels
+            for address in slot.addresses:
+                yield Usage(address=address, source="pool", pool=pool.name, namespace=spec.namespace, node="", pod=pod)
 
 
 _READERS: dict[str, Callable[[JsonObject], object]] = {
@@ -121,14 +134,17 @@ def report(query: Query, connect: Connect) -> Report:
         objects, incomplete = _read_cluster(query, connect)
     pools = {name: pool for name, pool in read_pools(objects["AddressPool"]).items() if isinstance(pool, Pool)}
     held = _held(objects["ResourceClaim"], pools)
-    kept = _kept_without_holder(objects["AddressReservation"], held)
+    in_use = {usage.address for usage in held if usage.pool}
+    fixed = [usage for pool in pools.values() for usage in _fixed(pool) if usage.address not in in_use]
+    listed = in_use.union(usage.address for usage in fixed)
+    kept = [usage for body in objects["AddressReservation"] for usage in _kept(body) if usage.address not in listed]
     nodes = {node["metadata"]["name"]: node_addresses(node) for node in objects["Node"]}
 
-    states = dict.fromkeys(kept, "Kept")
+    states = dict.fromkeys(kept, "Kept") | dict.fromkeys(fixed, "Fixed")
     for duplicate in Conflicts(held, nodes).duplicates():
         states[duplicate.usage] = "Duplicate"
 
-    candidates = held + kept
+    candidates = held + kept + fixed
     # The nodes' own addresses are listed only if the user asks for an address or a subnet.
     if query.address:
         for name, addresses in nodes.items():
@@ -146,14 +162,6 @@ def _held(claims: Iterable[JsonObject], pools: Mapping[str, Pool]) -> list[Usage
     for claim in claims:
         held += usages(claim, lambda pool: pools[pool].network if pool in pools else "")
     return held
-
-
-def _kept_without_holder(reservations: Iterable[JsonObject], held: Iterable[Usage]) -> list[Usage]:
-    in_use = {usage.address for usage in held if usage.pool}
-    kept: list[Usage] = []
-    for reservation in reservations:
-        kept += (usage for usage in _kept(reservation) if usage.address not in in_use)
-    return kept
 
 
 def _order(usage: Usage) -> tuple[object, ...]:
@@ -199,6 +207,8 @@ def _role(pool: Pool, address: int) -> str:
     """Return what an address is to a pool, as the verb for a message, or "" if it is outside the pool."""
     if pool.assigns(address):
         return "belongs to"
+    if address in pool.fixed_addresses:
+        return "is a fixed address of"
     if address in pool.gateways:
         return "is a gateway of"
     return "is excluded from" if any(address in subnet.network for subnet in pool.subnets) else ""

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
+from dragoman_addresses import _fixed_preview
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import Consequence, PreviewChange
 from dragoman_kit.commands.kinds import ADDRESS_POOLS
@@ -34,6 +35,10 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
                 yield Consequence(text=f"the edit of {title} would be refused: {pool.message}")
             else:
                 yield Consequence(text=f"new pods of {title} could not start: {pool.message}")
+        elif isinstance(pool, Pool):
+            old = before.get(name)
+            texts = _fixed_preview.consequences(old if isinstance(old, Pool) else None, pool, request.objects_after)
+            yield from (Consequence(text=text) for text in texts)
 
     after = {stored.name: stored.pool for stored in stored_after}
     for stored in stored_before:

@@ -26,6 +26,8 @@ class Clash(NamedTuple):
     def __str__(self) -> str:
         ip, title = ipset.ip(self.address), self.pool.title
         consent = "or list addresses under allowed in the DeviceClass"
+        if self.address in self.pool.fixed_addresses:
+            return f"the static address {ip} is a fixed address of {self.pool.origin or title}; choose another"
         if self.address in self.pool.gateways:
             return f"the static address {ip} is a gateway of {title}; choose another, {consent}"
         return f"the static address {ip} is one that {title} assigns; choose another, exclude it there, {consent}"
@@ -37,7 +39,7 @@ def clashes(request: CheckAddresses, pools: Sequence[Pool], node_has_link: Calla
         bare_address = ipset.number(text)
         for pool in pools:
             address = ipset.on_network(bare_address, pool.network)
-            belongs_to_pool = pool.assigns(address) or address in pool.gateways
+            belongs_to_pool = pool.contains(address) or address in pool.gateways
             if belongs_to_pool and not _is_elsewhere(request, address, pool, pools, node_has_link):
                 yield Clash(address, pool)
                 break

@@ -9,14 +9,15 @@ integer, its *number*, which encodes both the IP address and that name (see ``ip
 import contextlib
 import functools
 import json
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route
 from dragoman_kit import generated, schema
 from dragoman_kit.json_access import object_at, objects_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import ipset
+from dragoman_kit.pools.fixed import FixedItem
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint, overlaps
 from dragoman_kit.pools.spec import PoolSpec, Subnet, WhereaboutsSpec, read_spec, routes_in, usable_ranges
@@ -50,6 +51,9 @@ class Pool:
     """Whether a recreated pod or claim gets its earlier addresses again."""
     whereabouts: WhereaboutsSpec | None
     """Set if the pool shares its ranges with the IPAM plugin whereabouts."""
+    fixed: tuple[FixedItem, ...] = ()
+    fixed_addresses: IpSet = field(default_factory=IpSet)
+    """The addresses of ``fixed``. They are not ``usable``."""
     empty_values: tuple[Fault, ...] = ()
     """The errors of keys that restrict something and have no value. The pool then serves only prepared claims."""
     skips_probe: bool = False
@@ -75,7 +79,7 @@ class Pool:
     superseded: frozenset[str] = frozenset()
     """The digests of its Network's earlier classes, whose pods may not have its addresses."""
     other_gateways: tuple[int, ...] | None = None
-    """The gateways of other pools among its addresses. None until the controller accepts the pool's present spec."""
+    """Other pools' gateways and fixed addresses among its own. None until the controller accepts the present spec."""
 
     @property
     def title(self) -> str:
@@ -89,7 +93,7 @@ class Pool:
 
     def accounts_for(self, address: int) -> bool:
         """Return whether an address in use still belongs to the pool. Any other is an orphan, which pools avoid."""
-        return not self.retired and self.assigns(address)
+        return not self.retired and self.contains(address)
 
     def check_namespace(self, namespace: str) -> None:
         """Raise ``DeviceError`` unless the claims of this namespace may use the pool."""
@@ -103,6 +107,18 @@ class Pool:
             return self
         return replace(self, usable={family: usable - addresses for family, usable in self.usable.items()})
 
+    def including(self, addresses: Collection[int]) -> Pool:
+        """Return the pool as a pod sees it that may have these addresses of its subnets."""
+        usable = dict(self.usable)
+        for address in addresses:
+            family = ipset.family(address)
+            usable[family] = IpSet((*usable[family].intervals, range(address, address + 1)))
+        return replace(self, usable=usable) if addresses else self
+
+    def contains(self, address: int) -> bool:
+        """Return whether the address is usable or fixed."""
+        return self.assigns(address) or address in self.fixed_addresses
+
     def assigns(self, address: int) -> bool:
         """Return whether the address is usable."""
         return address in self.usable.get(ipset.family(address), ())
@@ -111,7 +127,9 @@ class Pool:
         """Return the addresses with their prefix lengths, and the routes that apply to their subnets."""
         texts, routes, gateways = [], [], []
         for address in addresses:
-            subnet = next(candidate for candidate in self.subnets if address in candidate.bounds)
+            # A fixed or requested address may lie beside the ranges.
+            around = [candidate for candidate in self.subnets if address in candidate.network]
+            subnet = next((candidate for candidate in around if address in candidate.bounds), around[0])
             texts.append(f"{ipset.ip(address)}/{ipset.prefix_length(subnet.network)}")
             if subnet.gateway:
                 gateways.append(subnet.gateway)
@@ -182,7 +200,7 @@ def read_pools(objects: Iterable[JsonObject]) -> dict[str, Pool | RefusedPool]:
 def compare_pools(stored: Iterable[StoredPool]) -> dict[str, Pool | RefusedPool]:
     """Return all pools by name. Of two pools with a usable address in common, the newer one is refused.
 
-    No pool assigns the gateway of another pool on its network.
+    No pool assigns the gateway or a fixed address of another pool on its network.
     """
     pools = {entry.name: entry.pool for entry in sorted(stored, key=lambda entry: (entry.age, entry.name))}
     valid = {name: pool for name, pool in pools.items() if isinstance(pool, Pool)}
@@ -192,7 +210,10 @@ def compare_pools(stored: Iterable[StoredPool]) -> dict[str, Pool | RefusedPool]
 
     accepted = {name: pool for name, pool in valid.items() if name not in refused}
     gateways = IpSet.of(gateway for pool in accepted.values() for gateway in pool.gateways)
-    return pools | refused | {name: pool.without(gateways) for name, pool in accepted.items()}
+    taken = IpSet(
+        (*gateways.intervals, *(span for pool in accepted.values() for span in pool.fixed_addresses.intervals))
+    )
+    return pools | refused | {name: pool.without(taken) for name, pool in accepted.items()}
 
 
 def read_pool(body: JsonObject) -> Pool:
@@ -243,7 +264,7 @@ def _numbers(addresses: Iterable[str], network: str) -> tuple[int, ...]:
 def _pool(name: str, spec_json: str) -> Pool:
     """Parse a pool's spec. It is cached, because a pool's status changes far more often than its spec."""
     written = json.loads(spec_json)
-    spec, routes, gateways, subnets = read_spec(written)
+    spec, routes, gateways, subnets, fixed, fixed_addresses = read_spec(written)
 
     intervals = [interval for subnet in subnets for interval in subnet.usable.intervals]
     usable = {}
@@ -263,10 +284,13 @@ def _pool(name: str, spec_json: str) -> Pool:
         allow_overlap=spec.allow_overlap,
         stable=spec.stable,
         whereabouts=spec.whereabouts,
+        fixed=fixed,
+        fixed_addresses=fixed_addresses,
         empty_values=tuple(schema.empty_errors(PoolSpec, written, "spec")),
     )
 
 
 def _footprint(pool: Pool) -> Footprint:
     """Return what the search for overlaps needs to know of a pool."""
-    return Footprint(pool.name, usable_ranges(pool.subnets), pool.allow_overlap, pool.of_network, pool.retired)
+    ranges = usable_ranges(pool.subnets, pool.fixed_addresses)
+    return Footprint(pool.name, ranges, pool.allow_overlap, pool.of_network, pool.retired, pool.fixed_addresses)

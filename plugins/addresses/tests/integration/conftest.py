@@ -15,6 +15,7 @@ from .whereabouts import KINDS
 from .world import World
 
 SETS = Resource(group="apps", plural="statefulsets", kind="StatefulSet")
+DAEMON_SETS = Resource(group="apps", plural="daemonsets", kind="DaemonSet")
 
 
 @pytest.fixture
@@ -24,7 +25,7 @@ def api():
 
     async def serve():
         async with (
-            ApiServer(extra=[SETS, *KINDS]) as server,
+            ApiServer(extra=[SETS, DAEMON_SETS, *KINDS]) as server,
             KubeClient(Access(server=server.url), timeout=60) as client,
         ):
             started.set_result(KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="tests"))

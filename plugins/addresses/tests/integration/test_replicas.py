@@ -8,7 +8,7 @@ from uuid import UUID
 
 import pytest
 
-from dragoman_addresses.pool._identity import _blank
+from dragoman_addresses.pool._identity import blank_reservation
 from dragoman_addresses.pool._matching import has_last_use
 from dragoman_addresses.pool._reservations import RESERVATIONS, Holder, Owner, Reservation
 from dragoman_addresses.spec import POOLS
@@ -87,7 +87,11 @@ def run_once(world, agent, links, order=iter):
 def left_by_older_agent(world, name, host, holder=None):
     """Store a reservation as 0.1.8 does: under the link's name, without an annotation."""
     replica = Owner(kind="StatefulSet", name="db", ordinal=0)
-    created = _blank(DRIVER, "stable", "shop", replica, name).with_holders([holder] if holder else []).write(world.api)
+    created = (
+        blank_reservation(DRIVER, "stable", "shop", replica, name)
+        .with_holders([holder] if holder else [])
+        .write(world.api)
+    )
     if host:
         addresses = {"addresses": [f"192.0.2.{host}", f"2001:db8::{host}"]}
         Reservation(created.body | {"spec": created.body["spec"] | addresses}).write(world.api)

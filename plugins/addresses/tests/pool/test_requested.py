@@ -1,5 +1,7 @@
 """How a node obtains one particular address."""
 
+from dataclasses import replace
+
 import pytest
 
 from dragoman_addresses.pool._requested import obtain, requested
@@ -8,7 +10,6 @@ from dragoman_addresses.pool.blocks import WANTED, State
 from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import AddressLease, Allocation, ApiRefused, AssignAddresses, Device, DragomanError, Parameters
 from dragoman_kit.pools import ipset
-from dragoman_kit.pools.ipset import IpSet
 from tests.objects.addresses import address_pool
 
 from .cluster import Observed, node_blocks
@@ -34,7 +35,7 @@ def ask_for(address):
         parameters=Parameters(address_from={"pool": "lan"}, requested_addresses=(address,)),
     )
     request = AssignAddresses(lease=AddressLease.of(allocation), allocation=allocation)
-    return requested(request, pool, held=IpSet.of([ipset.number("192.0.2.2")]))
+    return requested(replace(request, in_use=["192.0.2.2"]), pool, all_pools=tuple)
 
 
 def test_a_claim_may_ask_for_a_usable_address():

@@ -222,11 +222,15 @@ def read_pool(body: JsonObject) -> Pool:
     spec, status = body.get("spec") or {}, body.get("status") or {}
     routers = [_canonical(route["gateway"]) for route in spec.get("routes") or () if route.get("gateway")]
     ranges = msgspec.convert(spec.get("ranges") or (), tuple[Range, ...])
+    fixed = tuple(text for item in spec.get("fixed") or () for text in item["addresses"])  # No probe gets those.
     return Pool(
         name=body["metadata"]["name"],
         families=len({":" in span.cidr for span in ranges}),  # only an IPv6 subnet has colons
         free=status.get("free"),
-        ranges=tuple(msgspec.structs.replace(span, gateway=_canonical(span.gateway)) for span in ranges),
+        ranges=tuple(
+            msgspec.structs.replace(span, gateway=_canonical(span.gateway), exclude=span.exclude + fixed)
+            for span in ranges
+        ),
         reserved=(*routers, *(status.get("reserved") or ())),
     )
 

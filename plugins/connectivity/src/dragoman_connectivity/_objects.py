@@ -14,6 +14,7 @@ from dragoman_connectivity._model import PROBE_LABEL
 from dragoman_connectivity._network import Network
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
 from dragoman_kit.commands.kinds import DAEMON_SETS
+from dragoman_kit.pools.fixed import EXEMPT_LABEL
 
 ORDER: Final = "connectivity.dragoman.dev/order"
 """The pod's annotation through which the command tells a probe what to measure."""
@@ -111,7 +112,7 @@ class Objects:
         metadata = self._metadata(f"{self.run}-{number}", job)
         # A mesh would redirect the probe's TCP to its proxy.
         metadata |= {
-            "labels": self.labels | _NO_MESH_LABELS | {HOLDERS: "true", BY_BROADCAST: "true"},
+            "labels": self.labels | _NO_MESH_LABELS | {HOLDERS: "true", BY_BROADCAST: "true", EXEMPT_LABEL: "true"},
             "annotations": dict(_NO_MESH_ANNOTATIONS),
         }
 

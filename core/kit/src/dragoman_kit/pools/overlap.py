@@ -23,13 +23,15 @@ class Footprint(NamedTuple):
 
     name: str
     ranges: tuple[IpSet, ...]
-    """The usable addresses of each range that has some."""
+    """The usable addresses of each range that has some, and the fixed addresses if there are any."""
     shared: bool
     """Whether it sets ``allowOverlap``."""
     of_network: bool = False
     """Whether it is generated from the Network of its name."""
     retired: bool = False
     """Whether it is only kept for the claims that use it."""
+    fixed: IpSet = IpSet()
+    """The fixed addresses alone."""
 
     @property
     def has_released(self) -> bool:
@@ -126,11 +128,14 @@ def _conflict(pool: Footprint, pieces: list[_Piece]) -> str:
 
 def _message(pool: Footprint, owner: Footprint, common: IpSet) -> str:
     first = ipset.ip(common.nth(0))
+    change = "change a range"
+    if any(common.nth(0) in each.fixed for each in (pool, owner)):
+        change += " or that fixed address"
     if pool.of_network:
         where = f"it overlaps {'network' if owner.of_network else 'AddressPool'} {owner.name} at {first}"
-        return f"{where}; change a range, or set addressPool.network if the two are on separate wires"
+        return f"{where}; {change}, or set addressPool.network if the two are on separate wires"
     where = f"it overlaps the older {'network' if owner.of_network else 'pool'} {owner.name} at {first}"
-    return f"{where}; change a range, name another network, or set allowOverlap in both"
+    return f"{where}; {change}, name another network, or set allowOverlap in both"
 
 
 def _around(usable: IpSet, pieces: list[_Piece]) -> slice:

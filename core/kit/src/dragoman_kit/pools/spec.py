@@ -8,6 +8,7 @@ from typing import Annotated, NamedTuple
 from dragoman_hookspecs import InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
 from dragoman_kit.pools import ipset
+from dragoman_kit.pools.fixed import FixedItem, FixedSpec, read_items
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint
 
@@ -129,6 +130,7 @@ class PoolSpec:
     network: str = ""
     allow_overlap: bool = False
     stable: bool = False
+    fixed: tuple[FixedSpec, ...] = ()
     whereabouts: WhereaboutsSpec | None = field(default=None, metadata=schema.NOT_NULL)
 
     @classmethod
@@ -164,7 +166,9 @@ class Subnet:
     """The addresses from its ``start`` to its ``end``."""
     gateway: str | None
     usable: IpSet
-    """``bounds`` without exclusions, gateways, and the network and broadcast address."""
+    """``bounds`` without ``withheld``."""
+    withheld: IpSet
+    """The exclusions, gateways and fixed addresses, and the network and broadcast address."""
 
     @property
     def family(self) -> int:
@@ -180,15 +184,21 @@ class ValidSpec(NamedTuple):
     gateways: frozenset[int]
     """Those of its ranges and routes."""
     subnets: tuple[Subnet, ...]
+    fixed: tuple[FixedItem, ...]
+    fixed_addresses: IpSet
 
     def footprint(self, name: str, *, of_network: bool, retired: bool = False) -> Footprint:
         """Return what the search for overlaps needs to know of the pool with this name."""
-        return Footprint(name, usable_ranges(self.subnets), self.spec.allow_overlap, of_network, retired)
+        ranges = usable_ranges(self.subnets, self.fixed_addresses)
+        return Footprint(name, ranges, self.spec.allow_overlap, of_network, retired, self.fixed_addresses)
 
 
-def usable_ranges(subnets: Iterable[Subnet]) -> tuple[IpSet, ...]:
-    """Return the usable addresses of each range that has some."""
-    return tuple(subnet.usable for subnet in subnets if subnet.usable)
+def usable_ranges(subnets: Sequence[Subnet], fixed: IpSet) -> tuple[IpSet, ...]:
+    """Return the usable addresses of each range that has some, and the ``fixed`` ones of each subnet."""
+    usable = [subnet.usable for subnet in subnets]
+    # One set of both IP families would span the addresses of all other pools, which makes comparing them slow.
+    of_subnets = [fixed.within(network) for network in dict.fromkeys(subnet.network for subnet in subnets)]
+    return tuple(filter(None, (*usable, *of_subnets)))
 
 
 def read_spec(written: object) -> ValidSpec:
@@ -198,12 +208,16 @@ def read_spec(written: object) -> ValidSpec:
     routes = tuple(Route(**asdict(entry)) for entry in spec.routes)
     named = (*(entry.gateway for entry in spec.ranges), *(route.gateway for route in routes))
     gateways = frozenset(ipset.number(gateway, spec.network) for gateway in named if gateway)
-    subnets = tuple(_subnet(entry, spec.network, gateways) for entry in spec.ranges)
+    hosts = IpSet(_hosts(ipset.parse(entry.cidr, spec.network)) for entry in spec.ranges if spec.fixed)
+    items = read_items(spec.fixed, hosts, spec.network)
+    fixed = IpSet.of(address for item in items for slot in item.slots for address in slot.addresses)
+    taken = (*IpSet.of(gateways).intervals, *fixed.intervals)
+    subnets = tuple(_subnet(entry, spec.network, taken) for entry in spec.ranges)
 
     for index, route in enumerate(routes):
         if not any(_applies(route, subnet, subnets) for subnet in subnets):
             raise InvalidConfig.at(f"spec.routes[{index}]", _why_unused(route, subnets))
-    return ValidSpec(spec, routes, gateways, subnets)
+    return ValidSpec(spec, routes, gateways, subnets, items, fixed)
 
 
 def routes_in(subnet: Subnet, routes: Iterable[Route], subnets: Sequence[Subnet]) -> list[Route]:
@@ -259,15 +273,20 @@ def _on_link(gateway: str, network: range) -> bool:
     return address in network or (both_ipv6 and ipset.ip(address).is_link_local)
 
 
-def _subnet(entry: RangeSpec, network: str, gateways: Iterable[int]) -> Subnet:
+def _subnet(entry: RangeSpec, network: str, taken: Iterable[range]) -> Subnet:
     subnet, bounds = ipset.parse(entry.cidr, network), entry.bounds(network)
-    reserved = [*(ipset.parse(text, network) for text in entry.exclude), *IpSet.of(gateways).intervals]
-    # Network and broadcast address, or the subnet-router anycast address. A /31 or /127 has none (RFC 3021, 6164).
-    if subnet.stop - subnet.start > 2:
-        reserved.append(subnet[:1])
-        if ipset.family(subnet.start) == 4:
-            reserved.append(subnet[-1:])
-    return Subnet(network=subnet, bounds=bounds, gateway=entry.gateway, usable=IpSet([bounds]) - IpSet(reserved))
+    hosts = _hosts(subnet)
+    ends = (range(subnet.start, hosts.start), range(hosts.stop, subnet.stop))
+    withheld = IpSet((*(ipset.parse(text, network) for text in entry.exclude), *taken, *ends)).within(subnet)
+    usable = IpSet([bounds]) - withheld
+    return Subnet(network=subnet, bounds=bounds, gateway=entry.gateway, usable=usable, withheld=withheld)
+
+
+def _hosts(subnet: range) -> range:
+    """Return a subnet without its network and broadcast address, or its subnet-router anycast address."""
+    if subnet.stop - subnet.start <= 2:  # A /31 or /127 has none (RFC 3021, 6164).
+        return subnet
+    return subnet[1:-1] if ipset.family(subnet.start) == 4 else subnet[1:]
 
 
 def _without_nulls(value: object, depth: int = 3) -> object:

@@ -148,8 +148,7 @@ class Conflicts:
             if not is_stable and any(self._wiring.may_be_on(usage, pool.network) for usage in others):
                 reserved.add(address)
 
-        for subnet in pool.subnets:
-            bounds = subnet.bounds
+        for bounds in (*(subnet.bounds for subnet in pool.subnets), *pool.fixed_addresses.intervals):
             reserved.update(*self._renamed.within(bounds).intervals)
 
             # Look up the subnet's bare IP addresses among the foreign ones, and keep those that may be on this network.
@@ -158,7 +157,7 @@ class Conflicts:
                 unpooled = self._unpooled.get(address, ())
                 if address in self._nodes or any(self._wiring.may_be_on(usage, pool.network) for usage in unpooled):
                     reserved.add(ipset.on_network(address, pool.network))
-        return sorted(filter(pool.assigns, reserved))
+        return sorted(filter(pool.contains, reserved))
 
     def duplicates(self) -> Iterator[Duplicate]:
         """Yield each use of an address that someone else has on the same network; one use can come several times."""

@@ -14,7 +14,7 @@ from collections import defaultdict
 from typing import NamedTuple
 
 from dragoman_addresses.controller._watches import PoolRecord, Watches
-from dragoman_addresses.pool._reservations import OUTSIDE_POOL, RESERVATIONS, Reservation, find
+from dragoman_addresses.pool._reservations import FIXED, OUTSIDE_POOL, RESERVATIONS, Reservation, find
 from dragoman_addresses.spec import POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
 from dragoman_kit.controllers import WorkQueue
@@ -69,7 +69,8 @@ class OutsidePool:
             return
 
         now, recorded = time.time(), _recorded(reservation, version)
-        outside = (address for address in reservation.addresses if not pool.assigns(address))
+        contains = pool.contains if reservation.owner.kind == FIXED else pool.assigns
+        outside = (address for address in reservation.addresses if not contains(address))
         since = {address: parse_time(recorded.get(ipset.label(address))) or now for address in outside}
         expired = [address for address, start in since.items() if now - start >= self._retention]
         value = _annotation(version, since) if since else ""

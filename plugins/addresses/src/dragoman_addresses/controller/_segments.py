@@ -145,7 +145,8 @@ class Segments:
                 self._pools[name] = new.stored.pool
             after = self._pools.get(name)
             # The usable addresses encode the network.
-            if (after and (after.usable, after.retired)) != (before and (before.usable, before.retired)):
+            earlier, now = (pool and (pool.usable, pool.fixed_addresses, pool.retired) for pool in (before, after))
+            if earlier != now:
                 claims = self._by_pool.get(name)
                 self._changed([usage.address for claim in claims for usage in claim.usages])
 

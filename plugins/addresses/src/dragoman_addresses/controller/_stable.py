@@ -18,9 +18,12 @@ from typing import NamedTuple
 
 from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, Shutdowns, read_node
 from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, PoolRecord, Watches
+from dragoman_addresses.pool import _daemon_sets, _fixed
 from dragoman_addresses.pool._ipam_claims import ipam_claim_path
-from dragoman_addresses.pool._pods import find_pod, has_pod
+from dragoman_addresses.pool._pods import find_pod, has_pod, is_running
 from dragoman_addresses.pool._reservations import (
+    DAEMON_SET,
+    FIXED,
     IPAM_CLAIM,
     KIND,
     MACHINE_INSTANCE,
@@ -88,7 +91,8 @@ class Reservations:
             self._report_soon()
 
         was_ordinary = old is not None and _is_ordinary(old)
-        if new and _is_ordinary(new) and not was_ordinary:
+        has_other_slots = old and new and old.body["spec"].get("fixed") != new.body["spec"].get("fixed")
+        if has_other_slots or (new and _is_ordinary(new) and not was_ordinary):
             for key, reservation in self._reservations.snapshot().items():
                 if reservation.pool == name:
                     self._queue.add(key)
@@ -100,8 +104,8 @@ class Reservations:
         """Report the reservations whose pool is gone. They are kept, because the pool may be created again."""
         by_pool: defaultdict[str, list[str]] = defaultdict(list)
         for name, reservation in self._reservations.snapshot().items():
-            # The reservation of a running virtual machine ends with its pod, and needs nobody to act.
-            if reservation.owner.kind != MACHINE_INSTANCE and self._pools.get(reservation.pool) is None:
+            # The reservation of a running virtual machine ends with its pod, and that of a fixed address with its pool.
+            if reservation.owner.kind not in (MACHINE_INSTANCE, FIXED) and self._pools.get(reservation.pool) is None:
                 by_pool[reservation.pool].append(name)
         self._report_problems([_pool_missing(pool, names) for pool, names in sorted(by_pool.items())])
 
@@ -215,20 +219,27 @@ class Reservations:
         """
         owner, namespace = reservation.owner, reservation.namespace
         retention = self._settings.retention_seconds
-        if owner.kind == MACHINE_INSTANCE or self._is_pool_no_longer_stable(reservation):
+        if owner.kind == FIXED:
+            record = self._pools.get(reservation.pool)
+            pool = record.stored.pool if record else None
+            unwanted = pool is None or (isinstance(pool, Pool) and pool.retired)
+            if isinstance(pool, Pool) and not (unwanted or pool.hand_edited or _fixed.is_wanted(reservation, pool)):
+                unwanted = True
+                retention = 0
+        elif owner.kind == MACHINE_INSTANCE or self._is_pool_no_longer_stable(reservation):
             # No node will use it again, and it may be keeping the pool's last address from its own owner.
             unwanted = True
             retention = 0
         elif owner.kind == IPAM_CLAIM:
             unwanted = find(self._cluster, ipam_claim_path(namespace, owner.name)) is None
+        elif owner.kind == DAEMON_SET:
+            unwanted = self._is_daemon_gone(reservation)
         elif owner.ordinal is None:  # the owner is a ResourceClaim
             unwanted = find_claim(self._cluster, namespace, owner.name) is None
         elif self._has_stateful_set(namespace, owner.name):
             # Like its volumes, a pod's addresses outlast a scale-down. But a pod that runs without holding the
             # reservation has got another template or pool by now. One that is terminating has merely released it.
-            pod = find_pod(self._cluster, namespace, owner.instance) or {}
-            is_running = (pod.get("status") or {}).get("phase") == "Running"
-            unwanted = is_running and "deletionTimestamp" not in pod["metadata"]
+            unwanted = is_running(find_pod(self._cluster, namespace, owner.instance))
         else:
             # A restore creates the StatefulSet after its pods, so its absence does not show that it was deleted.
             unwanted = not reservation.is_restored or find_pod(self._cluster, namespace, owner.instance) is None
@@ -246,6 +257,19 @@ class Reservations:
             return False
         body = find(self._cluster, api_path(POOLS, reservation.pool))
         return body is not None and _is_ordinary(PoolRecord(body, StoredPool.of(body)))
+
+    def _is_daemon_gone(self, reservation: Reservation) -> bool:
+        """Return whether the DaemonSet or the Node is gone, or the pod there has got other addresses."""
+        owner, namespace = reservation.owner, reservation.namespace
+        if self._nodes.get(owner.node) is None and read_node(self._cluster, owner.node) is None:
+            return True
+        daemon_set = _daemon_sets.read(self._cluster, namespace, owner.name)
+        if daemon_set is None or _daemon_sets.surges(daemon_set):
+            return True
+        pods = self._cluster.list(
+            api_path("/api/v1/namespaces", namespace, "pods", fields={"spec.nodeName": owner.node})
+        )
+        return any(is_running(pod) and _daemon_sets.member(pod) == owner for pod in pods)
 
     def _has_stateful_set(self, namespace: str, name: str) -> bool:
         body = find(self._cluster, api_path("/apis/apps/v1/namespaces", namespace, "statefulsets", name))

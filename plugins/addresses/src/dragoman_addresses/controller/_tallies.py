@@ -124,7 +124,7 @@ def _counts_alike(old: Pool, new: Pool | None) -> bool:
     """
     if new is None or old.whereabouts != new.whereabouts or old.subnets != new.subnets:
         return False
-    return old.usable == new.usable
+    return (old.usable, old.fixed_addresses) == (new.usable, new.fixed_addresses)
 
 
 def _keys_within(pool: Pool, keys: IpSet) -> set[int]:
@@ -163,7 +163,8 @@ def _recount(tally: Tally, key: int, segment: Segment, occupancy: Occupancy, ip_
     by_family = occupancy.counts(pool_in_segment, IpSet.of(reserved), foreign=IpSet.of(of_whereabouts).intervals)
     counts = by_family[family]
     is_untouched = counts.free == counts.size and counts.unclaimed == counts.size
-    if is_untouched:
+    links = frozenset((use.link.parent, use.link.vlan) for use in segment.usages if use.pool == pool.name and use.link)
+    if is_untouched and not (reserved or links):  # Those may be of fixed addresses, which are not counted.
         tally.parts.pop(key, None)
         return
 
@@ -175,9 +176,7 @@ def _recount(tally: Tally, key: int, segment: Segment, occupancy: Occupancy, ip_
         reserved=reserved,
         spare=_blocks_with(usable - occupancy.used, blocks),
         unshared=_blocks_with(unrecorded, blocks),
-        links=frozenset(
-            (use.link.parent, use.link.vlan) for use in segment.usages if use.pool == pool.name and use.link
-        ),
+        links=links,
     )
 
 

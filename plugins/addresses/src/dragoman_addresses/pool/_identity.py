@@ -1,8 +1,8 @@
 """Finds the AddressReservation in which a device of a stable pool keeps its addresses.
 
 A *stable* pool gives a recreated pod its earlier addresses. Their owner is a claim that the user has named, or else a
-*replica*: the pod of a StatefulSet with one ordinal. A reservation's name is a hash of the pool, the owner, and the
-name of the device for which it was created.
+*replica*: the pod of a StatefulSet with one ordinal, or that of a DaemonSet on one node. A reservation's name is a hash
+of the pool, the owner, and the name of the device for which it was created.
 
 A named claim finds its reservations by that name. A replica's devices get other names when its pod is edited, so it
 lists its reservations and pairs them with its links (``_matching``). Agents before 0.1.9 go by the name alone, so they
@@ -12,12 +12,12 @@ find the same reservation until the pod is edited.
 import hashlib
 import itertools
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from dragoman_addresses.pool import _matching
+from dragoman_addresses.pool import _daemon_sets, _matching
 from dragoman_addresses.pool._matching import Link
-from dragoman_addresses.pool._pods import StartingPods
+from dragoman_addresses.pool._pods import StartingPods, find_pod, is_running
 from dragoman_addresses.pool._reservations import (
     MACHINE_INSTANCE,
     Owner,
@@ -38,6 +38,7 @@ from dragoman_hookspecs import (
 from dragoman_kit import link_names
 from dragoman_kit.claims import claim_names
 from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.pools.fixed import Slot
 
 _POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
 _MEMBER_LABEL = "statefulset.kubernetes.io/pod-name"
@@ -54,6 +55,8 @@ class Identity(NamedTuple):
     """Whether KubeVirt has chosen the name of its IPAMClaim, so that the user cannot name another."""
     last_use: str = ""
     """For a replica, the value of the annotation ``LAST_USE``."""
+    fixed: Slot | None = None
+    """The fixed addresses that the reservation is for."""
 
 
 class _Device(NamedTuple):
@@ -74,27 +77,39 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
     device = _device(claim, allocation, driver)
 
     # A claim that the user has named is the owner itself. A generated claim gets a new name with each pod, so its
-    # addresses last only if the pod belongs to a StatefulSet.
+    # addresses last only if the pod belongs to a StatefulSet or DaemonSet.
     if not _is_generated(claim):
         return Identity(
-            _blank(driver, pool, namespace, Owner(kind="ResourceClaim", name=allocation.claim_name), device)
+            blank_reservation(driver, pool, namespace, Owner(kind="ResourceClaim", name=allocation.claim_name), device)
         )
     pod = pods.find(request)
-    replica = stateful_set_member(pod) if pod else None
+    replica = (stateful_set_member(pod) or _daemon_sets.member(pod)) if pod else None
     if not (pod and replica):
+        return None
+    if replica.node and _daemon_sets.surges(_daemon_sets.read(cluster, namespace, replica.name)):
         return None
 
     device = device_in_pod(pod, claim, allocation, driver)
     links = links_beside(cluster, pod, device, claim)
     own = next(link for link in links if link.name == device)
     stored = _reservations_of(cluster, driver, pool, namespace, replica)
+    if replica.node and _runs_beside(cluster, stored, request.pod_uid):
+        return None
     if reservation := _matching.match(links, stored, request.pod_uid).get(own):
         device = reservation.device
     else:
         # Another link may have the reservation that was created for this name.
         names = itertools.chain([own.name], (f"{own.name}+{number}" for number in itertools.count(1)))
         device = next(name for name in names if all(other.device != name for other in stored))
-    return Identity(_blank(driver, pool, namespace, replica, device), last_use=_matching.last_use(pod, own))
+    return Identity(blank_reservation(driver, pool, namespace, replica, device), last_use=_matching.last_use(pod, own))
+
+
+def _runs_beside(cluster: Cluster, reservations: Iterable[Reservation], pod_uid: str) -> bool:
+    """Return whether another pod has the reservations and is not ending, as one that its DaemonSet has orphaned."""
+    others = {
+        (each.namespace, holder.pod) for each in reservations for holder in each.holders if holder.pod_uid != pod_uid
+    }
+    return any(is_running(find_pod(cluster, namespace, name)) for namespace, name in others)
 
 
 def links_beside(cluster: Cluster, pod: JsonObject, device: str, known: JsonObject | None = None) -> list[Link]:
@@ -156,22 +171,25 @@ def _is_generated(claim: JsonObject) -> bool:
     return bool(claim["metadata"].get("generateName")) or any(owner["kind"] == "Pod" for owner in owners(claim))
 
 
-def _blank(driver: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
+def blank_reservation(driver: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
+    """Return an owner's reservation for a device, as it would be created."""
     digest = hashlib.sha256(repr((driver, pool, namespace, owner.kind, owner.instance, device)).encode()).hexdigest()
     # The owner's name is cut, so that the whole fits the 253 characters of an object's name.
-    name = f"{namespace}.{owner.instance[:150].rstrip('.-')}.{digest[:12]}"
+    readable = re.sub("[@:]", "-", owner.instance[:150]).strip(".-")
+    name = f"{namespace}.{readable}.{digest[:12]}"
     return new_reservation(name, pool, namespace, owner, device)
 
 
 def _reservations_of(cluster: Cluster, driver: str, pool: str, namespace: str, replica: Owner) -> list[Reservation]:
     """Return a replica's reservations in a pool, except those that never got an address, as in a full pool."""
-    fields = {"spec.namespace": namespace, "spec.owner.name": replica.name, "spec.owner.ordinal": str(replica.ordinal)}
+    fields = {"spec.namespace": namespace, "spec.owner.name": replica.name}
+    fields |= {"spec.owner.node": replica.node} if replica.node else {"spec.owner.ordinal": str(replica.ordinal)}
     # Only the name shows which driver a reservation is of.
     return [
         reservation
         for reservation in list_reservations(cluster, fields)
         if reservation.addresses
-        and reservation.name == _blank(driver, pool, namespace, replica, reservation.device).name
+        and reservation.name == blank_reservation(driver, pool, namespace, replica, reservation.device).name
     ]
 
 

@@ -1,38 +1,77 @@
 """Serves the parameter ``requestedAddresses``, with which a claim asks a pool for particular addresses.
 
+It may lie beside the ranges, elsewhere in their subnet, if the class names the addresses that a claim can ask for.
+
 Such an address may be in another node's *block*, the part of the pool which that node has claimed. That node is then
 asked to return the address, and the claim waits. Addresses are integers, see ``ipset``.
 """
 
+from collections.abc import Callable, Iterable, Sequence
+
+from dragoman_addresses.pool import _known
 from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.pool.blocks import NodeBlocks, State
-from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import AssignAddresses, DeviceError
+from dragoman_addresses.spec import Pool, StoredPool
+from dragoman_hookspecs import AssignAddresses, DeviceError, merge_parameters
+from dragoman_hookspecs.values import HOST_ADDRESS
+from dragoman_kit.json_access import object_at
 from dragoman_kit.nodes import shutdown_advice
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 
 
-def requested(request: AssignAddresses, pool: Pool, held: IpSet) -> dict[int, int]:
-    """Return the requested addresses by IP family. ``held`` are in use elsewhere.
-
-    Raises ``DeviceError`` for an address that the pool cannot assign.
-    """
+def requested(request: AssignAddresses, pool: Pool, all_pools: Callable[[], Sequence[StoredPool]]) -> dict[int, int]:
+    """Return the requested addresses by IP family. Raises ``DeviceError`` for one that the claim cannot have."""
     by_family = {}
     for text in request.allocation.parameters.requested_addresses:
         address = ipset.number(text, pool.network)
-        if address not in pool.usable.get(ipset.family(address), IpSet()):
-            if any(address in subnet.network for subnet in pool.subnets):
-                why = "is excluded from"
-            elif pool.origin:  # The title names the Network or Multus definition that the pool comes from.
-                why = "is outside"
-            else:
-                why = "is in no range of"
-            raise DeviceError(f"the requested address {text} {why} {pool.title}; ask for another one")
-        if address in held:
+        if not pool.assigns(address) and (
+            why := _why_not_beside_ranges(request, pool, address) or _other_owner(pool, address, all_pools())
+        ):
+            raise DeviceError(f"the requested address {text} {why}; ask for another one")
+        if address in _known.held(request, pool):
             raise DeviceError(f"the requested address {text} is in use by a node or as a static address")
         by_family[ipset.family(address)] = address
     return by_family
+
+
+def _why_not_beside_ranges(request: AssignAddresses, pool: Pool, address: int) -> str:
+    """Return why a claim cannot have an address that the pool does not assign by itself, or ""."""
+    subnets = [subnet for subnet in pool.subnets if address in subnet.network]
+    if not subnets:
+        # The title names the Network or Multus definition that the pool comes from.
+        return f"{'is outside' if pool.origin else 'is in no range of'} {pool.title}"
+    if address in pool.fixed_addresses:
+        return f"is a fixed address of {pool.origin or pool.title}"
+    if any(address in subnet.withheld or address in subnet.bounds for subnet in subnets):
+        return f"is excluded from {pool.title}"
+    if not _class_names_addresses(request):
+        rule = "allowed.requestedAddresses does not cover it with within or values"
+        return f"is excluded from {pool.title} by its start and end, and {rule}"
+    return "is a gateway" if address in _known.routers(request, pool) else ""
+
+
+def _class_names_addresses(request: AssignAddresses) -> bool:
+    """Return whether the class limits the requested addresses to some. The agent has enforced that limit already."""
+    limits = [object_at(entry, "allowed", "requestedAddresses") for entry in request.class_parameters]
+    if any(limits):
+        return any(limit.get("within") or limit.get("values") for limit in limits)
+    of_class = merge_parameters(request.class_parameters).get("requestedAddresses") or ()
+    return set(map(HOST_ADDRESS.normalise, of_class)) >= set(request.allocation.parameters.requested_addresses)
+
+
+def _other_owner(pool: Pool, address: int, stored: Iterable[StoredPool]) -> str:
+    """Return why another pool in the same subnet keeps a claim from an address, or ""."""
+    for other in (each.pool for each in stored if each.name != pool.name):
+        if not isinstance(other, Pool) or other.retired:
+            continue
+        if address in other.gateways:
+            return f"is a gateway of {other.title}"
+        if address in other.fixed_addresses:
+            return f"is a fixed address of {other.origin or other.title}"
+        if other.assigns(address) and not (pool.allow_overlap and other.allow_overlap):
+            return f"belongs to {other.title}"
+    return ""
 
 
 def obtain(blocks: NodeBlocks, address: int) -> None:
@@ -46,7 +85,8 @@ def obtain(blocks: NodeBlocks, address: int) -> None:
         node = other["spec"]["nodeName"]
         if not node:  # The block belongs to an AddressReservation.
             raise AddressUnavailable(
-                f"address {ip} is the stable address of another pod or claim; 'dragoman addresses' shows which"
+                f"address {ip} is the stable address of another pod or claim, or a fixed one that another pod still "
+                "has; 'dragoman addresses' shows which"
             )
         blocks.ask_for(other)
     if others:

@@ -37,6 +37,9 @@ SPEC_KEY = "reservationSpec"
 """Key of what a node needs to recreate the reservation. Leases from before 0.1.4 lack it."""
 IPAM_CLAIM = "IPAMClaim"
 MACHINE_INSTANCE = "VirtualMachineInstance"
+DAEMON_SET = "DaemonSet"
+FIXED = "FixedAddress"
+"""The kind of owner that stands for a slot of a pool's ``fixed``. Its name is the slot's MAC or first address."""
 SECOND_LABEL = "dragoman.dev/second-holder"
 """Label by which the node of the second holder finds the reservation, as the first does by ``HOLDER_LABEL``."""
 RESTORED_LABEL = "dragoman.dev/restored-for"
@@ -121,7 +124,16 @@ class Reservation:
     @property
     def owner(self) -> Owner:
         owner = self.body["spec"]["owner"]
-        return Owner(kind=owner["kind"], name=owner["name"], ordinal=owner.get("ordinal"), uid=owner.get("uid", ""))
+        uid, node = owner.get("uid", ""), owner.get("node", "")
+        return Owner(kind=owner["kind"], name=owner["name"], ordinal=owner.get("ordinal"), uid=uid, node=node)
+
+    @property
+    def title(self) -> str:
+        """What messages call its addresses."""
+        addresses = ", ".join(str(ipset.ip(address)) for address in self.addresses)
+        if self.owner.kind == FIXED:
+            return f"the fixed address {addresses or self.owner.name}"
+        return f"{f'the stable address {addresses}'.rstrip()} of {self.owner}"
 
     @property
     def device(self) -> str:
@@ -220,7 +232,8 @@ class Reservation:
 class Owner:
     """Whom a reservation keeps its addresses for.
 
-    That is a ``ResourceClaim``, one ordinal of a ``StatefulSet``, an ``IPAMClaim``, or a ``VirtualMachineInstance``.
+    That is a ``ResourceClaim``, one ordinal of a ``StatefulSet``, a ``DaemonSet`` on one node, a ``FixedAddress``, an
+    ``IPAMClaim``, or a ``VirtualMachineInstance``.
 
     Only the last two have a ``uid``. The others keep their addresses when they are recreated.
     """
@@ -230,10 +243,14 @@ class Owner:
     ordinal: int | None = None
     """The pod's number in its StatefulSet. None for the other kinds."""
     uid: str = ""
+    node: str = ""
+    """The node of a DaemonSet's pod. Empty for the other kinds."""
 
     @property
     def instance(self) -> str:
-        """The name of the pod or the claim."""
+        """The name of the pod or the claim. A DaemonSet's pods have random names, so it is ``NAME@NODE`` for them."""
+        if self.node:
+            return f"{self.name}@{self.node}"
         return self.name if self.ordinal is None else f"{self.name}-{self.ordinal}"
 
     @property
@@ -242,7 +259,9 @@ class Owner:
         return self.kind in (IPAM_CLAIM, MACHINE_INSTANCE)
 
     def __str__(self) -> str:
-        if self.can_migrate:
+        if self.node:
+            return f"{self.kind} {self.name} on node {self.node}"
+        if self.can_migrate or self.kind == FIXED:
             return f"{self.kind} {self.instance}"
         noun = "claim" if self.ordinal is None else "pod"
         return f"{noun} {self.instance}"
@@ -257,6 +276,8 @@ def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: 
         owner_fields["ordinal"] = owner.ordinal
     if owner.uid:
         owner_fields["uid"] = owner.uid
+    if owner.node:
+        owner_fields["node"] = owner.node
 
     spec = {"pool": pool, "namespace": namespace, "owner": owner_fields, "device": device, "mac": mac.hex(":")}
     return Reservation({"metadata": {"name": name}, "spec": spec})

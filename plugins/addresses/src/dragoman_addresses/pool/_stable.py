@@ -27,6 +27,7 @@ from dragoman_addresses.pool._matching import LAST_USE
 from dragoman_addresses.pool._pods import has_pod
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._reservations import (
+    FIXED,
     MACHINE_INSTANCE,
     RESERVATIONS,
     SECOND_LABEL,
@@ -188,7 +189,7 @@ class StableAddresses:
 
         if pool.hand_edited and not all(map(pool.assigns, reservation.addresses)):
             raise AddressUnavailable(
-                f"AddressPool {pool.name} was edited by hand, and lacks the stable address of {reservation.owner}; "
+                f"AddressPool {pool.name} was edited by hand, and lacks {reservation.title}; "
                 f"make the change in {pool.origin} instead, and check that dragoman controller undoes the edit"
             )
 
@@ -198,7 +199,9 @@ class StableAddresses:
         assigned = pool.configuration(addresses)
         # A virtual machine has a MAC of its own, so its links do not get the reservation's. If a migration's target had
         # the same MAC as its source, it would draw the traffic to its own switch port.
-        mac = None if blank.owner.can_migrate else reservation.mac
+        mac = None if blank.owner.can_migrate or identity.instance else reservation.mac
+        if identity.fixed and identity.fixed.mac and not shared:
+            mac = identity.fixed.mac
         # The ledger keeps the reservation's spec, from which ``_hold_again`` can recreate a lost reservation.
         state = assigned.state | {STATE_KEY: blank.name, SPEC_KEY: blank.body["spec"] | {"mac": reservation.mac}}
         answer = replace(assigned, mac=mac, shared=shared, state=state)
@@ -209,6 +212,10 @@ class StableAddresses:
         """Return whether the watch shows that no other lease holds the reservation ahead of this one."""
         watched = self._informers[HOLDER_LABEL].get(self._leases.get(lease) or "")
         return bool(watched and watched.holders and watched.holders[0].lease == lease)
+
+    def has_lease(self, lease: str) -> bool:
+        """Return whether a lease has a reservation, or is about to get one."""
+        return lease in self._leases
 
     def release(self, lease: str) -> None:
         """Give up a lease's reservation in the background, so that a pod can end while the API server is away."""
@@ -232,9 +239,7 @@ class StableAddresses:
 
     def _hold(self, reservation: Reservation, holder: Holder) -> Reservation:
         """Write the holder into a reservation. Raises ``AddressUnavailable`` while another pod may use it."""
-        addresses = ", ".join(str(ipset.ip(address)) for address in reservation.addresses)
-        what = f"the stable address {addresses}".rstrip()
-        owner = reservation.owner
+        what = reservation.title
 
         # The same lease replaces its earlier entry.
         holders = [
@@ -245,17 +250,15 @@ class StableAddresses:
             # The holders of a freshly restored reservation date from the backup.
             if holders and reservation.is_fresh_copy:
                 raise AddressUnavailable(
-                    f"{what} of {owner} was restored and is not released yet; check that dragoman controller runs"
+                    f"{what} was restored and is not released yet; check that dragoman controller runs"
                 )
             check_one_interface(reservation, holder)
             if holders and not is_migration(self._cluster, reservation, holders, holder):
-                raise AddressUnavailable(f"{what} of {owner} {self._why_held(holders)}")
+                raise AddressUnavailable(f"{what} {self._why_held(holders, reservation)}")
             holders.append(holder)
 
         if self._is_in_a_pod(reservation):
-            raise AddressUnavailable(
-                f"{what} of {owner} is still in a pod on this node; this pod starts once that has ended"
-            )
+            raise AddressUnavailable(f"{what} is still in a pod on this node; this pod starts once that has ended")
         if holder in holders[1:]:
             self._watch(SECOND_LABEL)
 
@@ -267,13 +270,14 @@ class StableAddresses:
             )
         return held
 
-    def _why_held(self, holders: Sequence[Holder]) -> str:
+    def _why_held(self, holders: Sequence[Holder], reservation: Reservation) -> str:
         """Return the end of the error message: who has the addresses, and what the new pod waits for."""
         if len(holders) > 1:
             users = " and ".join(f"pod {user.pod} on node {user.node}" for user in holders)
             awaited = "one of them"
         else:
-            users = f"an earlier pod on node {holders[0].node}"
+            is_named = reservation.owner.kind == FIXED and holders[0].pod
+            users = f"{f'pod {holders[0].pod}' if is_named else 'an earlier pod'} on node {holders[0].node}"
             awaited = "that node"
         why = f"may still be in use by {users}; this pod starts once {awaited} has released it"
         if all(holder.node == self._node for holder in holders):
@@ -478,6 +482,11 @@ def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: i
             raise Exhausted(pool, family, candidates)
         return block.network.start
 
+    if address in choices.held and address in pool.fixed_addresses:
+        raise DeviceError(
+            f"the fixed address {ipset.ip(address)} is in use by a node or as a static address; remove it there, or "
+            f"fix another one in {pool.origin or pool.title}"
+        )
     if address in choices.held:
         raise DeviceError(
             f"the stable address {ipset.ip(address)} of {reservation.owner} is in use by a node or as a static "
@@ -501,7 +510,7 @@ def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: i
 def _in_use(reservation: Reservation, pool: Pool) -> tuple[int, ...]:
     """Return the addresses that the source of a migration has, even if the pool excludes them by now."""
     for address in reservation.addresses:
-        if not any(address in subnet.bounds for subnet in pool.subnets):
+        if not any(address in subnet.network for subnet in pool.subnets):
             raise DeviceError(
                 f"the address {ipset.ip(address)} of {reservation.owner} is no longer in a range of AddressPool "
                 f"{pool.name}; restore the range, or restart the virtual machine to give it another address"

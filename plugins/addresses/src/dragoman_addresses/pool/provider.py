@@ -17,14 +17,14 @@ import time
 from collections.abc import Callable, Iterator
 from http import HTTPStatus
 
-from dragoman_addresses.pool import _ipam_claims, _known, _version
+from dragoman_addresses.pool import _fixed, _ipam_claims, _known, _version
 from dragoman_addresses.pool._full_pool import FullPools
 from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
 from dragoman_addresses.pool._ip_pools import IpPoolReader, container_id
 from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._requested import requested
-from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, STATE_KEY, read_reservation
+from dragoman_addresses.pool._reservations import DAEMON_SET, MACHINE_INSTANCE, STATE_KEY, read_reservation
 from dragoman_addresses.pool._stable import Choices, CrdOutdated, StableAddresses, setup_advice
 from dragoman_addresses.pool._static_check import StaticCheck
 from dragoman_addresses.pool._taken import TakenAddresses
@@ -256,7 +256,9 @@ class _Session:
             orphans = _known.orphans(self._assigned.copy().values(), all_pools(), pool)
 
         try:
-            return _version.with_routes_of(self._assign_from(pool, request, identity, guest, orphans), request, pool)
+            wanted = requested(request, pool, all_pools)
+            lasting = self._lasting_identity(pool, request, identity, guest)
+            return _version.with_routes_of(self._assign_from(pool, request, wanted, lasting, orphans), request, pool)
         except Exhausted as error:
             # Normally the controller asks nodes for their free addresses, once it has marked the pool as low. That
             # does not happen while it is down, or if whereabouts has most of the addresses. Then this node asks.
@@ -269,31 +271,36 @@ class _Session:
             raise
 
     def _assign_from(
-        self,
-        pool: Pool,
-        request: AssignAddresses,
-        identity: Callable[[], Identity | None],
-        guest: GuestLink | None,
-        orphans: IpSet,
+        self, pool: Pool, request: AssignAddresses, wanted: dict[int, int], lasting: Identity | None, orphans: IpSet
     ) -> AssignedAddresses:
-        """Assign from the device's reservation if it has a lasting identity, and otherwise from the node's blocks."""
+        """Assign from the device's reservation if it has a lasting identity, and otherwise from the node's blocks.
+
+        ``wanted`` are the claim's ``requestedAddresses``, by IP family.
+        """
+        if lasting and lasting.fixed:
+            wanted = {ipset.family(address): address for address in lasting.fixed.addresses} | wanted
+        pool = pool.including(wanted.values())
+
         # ``held`` are the addresses that nodes and devices have from elsewhere. ``routers`` are gateways and
         # the machines that have answered a probe. Theirs are assigned only to a claim that asks for them.
         held = _known.held(request, pool)
         routers = IpSet((*_known.routers(request, pool).intervals, *self._taken.addresses().intervals))
-        wanted = requested(request, pool, held)  # the claim's ``requestedAddresses``, by IP family
         routers -= IpSet.of(wanted.values())
 
-        if lasting := self._lasting_identity(pool, request, identity, guest):
+        if lasting:
             used = IpSet.of(self._allocator.used(pool.network))
             choices = Choices(
                 requested=wanted, held=held, avoided=IpSet((*routers.intervals, *orphans.intervals, *used.intervals))
             )
             try:
                 return self._stable.assign(request, lasting, pool, choices)
+            except AddressUnavailable:
+                if not _fixed.vacate(self._cluster, lasting, pool):
+                    raise
+                return self._stable.assign(request, lasting, pool, choices)
             except CrdOutdated:
-                # Only a guest without an IPAMClaim goes on without its reservation. It gets ordinary addresses.
-                if lasting.blank.owner.kind != MACHINE_INSTANCE:
+                # Only a DaemonSet's pod, and a guest without an IPAMClaim, go on with ordinary addresses.
+                if lasting.blank.owner.kind not in (MACHINE_INSTANCE, DAEMON_SET):
                     raise
 
         with self._locked(), self._allocator.undone_on_error(request.lease.id):
@@ -308,8 +315,8 @@ class _Session:
     ) -> Identity | None:
         """Return what identifies the reservation that keeps the device's addresses, or None if it gets ordinary ones.
 
-        There are three kinds of lasting identity: an IPAMClaim that the pod names, the pod's StatefulSet or claim if
-        the pool has stable addresses (``identity`` looks that up), and a guest's VirtualMachineInstance.
+        In this order, a lasting identity is an IPAMClaim that the pod names, a fixed address, the pod's workload or
+        claim if the pool has stable addresses (``identity`` looks that up), or a guest's VirtualMachineInstance.
         """
         # A running guest keeps the reservation of its instance, even if it has got an IPAMClaim since it started.
         if guest and guest.is_reserved():
@@ -317,6 +324,9 @@ class _Session:
         if claimed := _ipam_claims.identify(self._cluster, request, self._driver):
             return claimed
         with setup_advice(pool):
+            pod = self._pods.find(request) if pool.fixed else None
+            if fixed := _fixed.identify(self._cluster, pod, request, pool, self._driver, self._stable.has_lease):
+                return fixed
             stable = identity() if pool.stable or pool.hand_edited else None
             # Turning ``stable`` off by hand in a generated pool takes nobody's reservation out of use.
             if stable and (pool.stable or read_reservation(self._cluster, stable.blank.name)):

@@ -115,7 +115,7 @@ def _family_names(versions: Iterable[int]) -> list[str]:
 def withdrawn(link: PodLink, specs: Sequence[JsonObject]) -> Iterator[Change]:
     """Yield the link's addresses that none of these pools can assign, and that others may therefore be given."""
     for address in (_interface(text).ip for text in link.assignment.addresses):
-        if not any(_can_assign(spec, address) for spec in specs):
+        if not any(_can_assign(link, spec, address) for spec in specs):
             yield Change("address", str(address), "one that the pool contains")
 
 
@@ -123,19 +123,24 @@ def needs_other_address(link: PodLink, spec: JsonObject) -> bool:
     """Return whether a new link would need an address of the pool that the old one does not free."""
     families = {_subnet(entry).version for entry in spec["ranges"]}
     addresses = [ip for ip in (_interface(text).ip for text in link.assignment.addresses) if ip.version in families]
-    return not addresses or not all(_can_assign(spec, address) for address in addresses)
+    return not addresses or not all(_can_assign(link, spec, address) for address in addresses)
 
 
-def _can_assign(spec: JsonObject, address: _Address) -> bool:
+def _can_assign(link: PodLink, spec: JsonObject, address: _Address) -> bool:
+    """Return whether a pool can give the link's successor this address."""
+    if any(_covers(text, address) for item in spec.get("fixed") or () for text in item["addresses"]):
+        return True  # The address provider explains for which pod it is fixed.
     if address in _next_hops([*spec["ranges"], *(spec.get("routes") or ())]):
         return False
-    ranges = (entry for entry in spec["ranges"] if address in _subnet(entry) and _assigns(entry, address))
-    return any(not any(_excludes(text, address) for text in entry.get("exclude") or ()) for entry in ranges)
+    is_requested = any(ip_interface(text).ip == address for text in link.parameters.get("requestedAddresses") or ())
+    in_subnet = (entry for entry in spec["ranges"] if address in _subnet(entry))
+    ranges = (entry for entry in in_subnet if is_requested or _assigns(entry, address))
+    return any(not any(_covers(text, address) for text in entry.get("exclude") or ()) for entry in ranges)
 
 
-def _excludes(exclusion: str, address: _Address) -> bool:
-    """Return whether an entry of ``exclude``, which is an address, a network or ``FIRST-LAST``, has the address."""
-    first, dash, last = exclusion.replace(" ", "").partition("-")
+def _covers(written: str, address: _Address) -> bool:
+    """Return whether an address, a network or ``FIRST-LAST``, as in ``exclude``, has the address."""
+    first, dash, last = written.replace(" ", "").partition("-")
     if dash:
         return int(ip_address(first)) <= int(address) <= int(ip_address(last))
     return address in _network(first)

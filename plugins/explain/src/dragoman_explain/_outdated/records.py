@@ -16,7 +16,7 @@ from dragoman_kit.networks import network_of
 
 MALFORMED: Final = (KeyError, TypeError, ValueError, AttributeError)
 """What reading an object can raise: nothing validates parameters, status data or files."""
-_COMPARED: Final = ("addresses", "addressFrom", "dhcp", "routes", "vlan", "mtu")
+_COMPARED: Final = ("addresses", "addressFrom", "requestedAddresses", "dhcp", "routes", "vlan", "mtu")
 
 
 class Change(NamedTuple):

@@ -88,7 +88,7 @@ RESOURCES = (
         plural="addressreservations",
         kind="AddressReservation",
         namespaced=False,
-        selectors=("spec.pool", "spec.namespace", "spec.owner.name", "spec.owner.ordinal"),
+        selectors=("spec.pool", "spec.namespace", "spec.owner.name", "spec.owner.ordinal", "spec.owner.node"),
     ),
 )
 

@@ -1,0 +1,177 @@
+"""The field ``fixed`` of an AddressPool or a Network: the addresses that only certain pods get.
+
+An item's addresses are divided into *slots*, one for each pod. The n-th slot has the n-th address of each IP family:
+
+    addresses: [192.0.2.10-192.0.2.11, "2001:db8::10"]    slot 0: 192.0.2.10 and 2001:db8::10    slot 1: 192.0.2.11
+"""
+
+import itertools
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Annotated, Final, NamedTuple
+
+from dragoman_hookspecs import Fault, InvalidConfig, rules, values
+from dragoman_kit import schema
+from dragoman_kit.labels import LabelSelector
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
+
+__all__ = ["EXEMPT_LABEL", "MAX_ITEMS", "FixedItem", "FixedSpec", "Slot", "first_match", "read_items"]
+
+EXEMPT_LABEL: Final = "dragoman.dev/no-fixed-address"
+"""A pod with this label matches no item, so that a test pod takes no workload's address."""
+MAX_ITEMS: Final = 256
+_MAX_ADDRESSES: Final = 1024
+"""In all items together. Each node reads all of them for each pod."""
+_MAX_LABELS: Final = 16
+
+
+def _addresses(text: str) -> str:
+    """Return an address or ``FIRST-LAST`` in its canonical form. Raises ``ValueError``."""
+    span = ipset.parse(text.replace(" ", ""))
+    return "-".join(str(ipset.ip(address)) for address in dict.fromkeys((span.start, span.stop - 1)))
+
+
+_IP = values.IP_ADDRESS.pattern
+_ADDRESSES = values.Format(
+    expected="an address, or a range in ascending order such as 192.0.2.10-192.0.2.12",
+    pattern=f"{_IP}( ?- ?{_IP})?",
+    convert=_addresses,
+    advice=lambda value: "leave out the prefix length, which is that of the subnet" if "/" in str(value) else "",
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FixedSpec:
+    """Addresses that only certain pods get."""
+
+    namespace: str
+    """The namespace of the pods. Whoever can create pods in it can take the addresses."""
+    pod_labels: Mapping[str, str] | None = field(default=None, metadata=schema.NOT_NULL)
+    """Only the pods that have all these labels. Each gets one of the addresses, and waits if all are in use."""
+    stateful_set: str | None = field(default=None, metadata=schema.NOT_NULL)
+    """Only the pods of this StatefulSet. Its pod 0 gets the first address, and pods beyond the list use the ranges."""
+    addresses: tuple[Annotated[str, _ADDRESSES], ...]
+    """Addresses and ranges (`FIRST-LAST`) anywhere in the subnets. A pod gets one of each IP family in this list."""
+    mac: values.MacAddress | None = None
+    """The MAC of the pod's link, if the addresses are for one pod."""
+
+    def __post_init__(self) -> None:
+        if faults := [Fault(path, message) for path, message in self._errors() if message]:
+            raise InvalidConfig(faults)
+
+    def _errors(self) -> Iterator[tuple[str, str | None]]:
+        yield "namespace", rules.dns_label(self.namespace)
+        if self.stateful_set is not None:
+            yield "statefulSet", rules.dns_subdomain(self.stateful_set)
+        if self.pod_labels is not None:
+            yield "podLabels", _labels_error(self.pod_labels)
+        if not self.addresses:
+            yield "addresses", "needs at least one address"
+        if self.mac:
+            yield "mac", rules.mac_address(self.mac)
+
+
+def _labels_error(labels: Mapping[str, str]) -> str | None:
+    if not labels:
+        return "is empty, which would match every pod of the namespace; add a label, or remove the key"
+    if len(labels) > _MAX_LABELS:
+        return f"can have at most {_MAX_LABELS} labels, not {len(labels)}"
+    try:
+        LabelSelector(match_labels=labels)
+    except InvalidConfig as error:
+        return error.faults[0].message
+    return None
+
+
+class Slot(NamedTuple):
+    """What one pod gets."""
+
+    addresses: tuple[int, ...]
+    """At most one of each IP family, IPv4 first."""
+    mac: str | None = None
+
+    def __str__(self) -> str:
+        return " and ".join(str(ipset.ip(address)) for address in self.addresses)
+
+
+class FixedItem(NamedTuple):
+    """A valid item of ``fixed``."""
+
+    spec: FixedSpec
+    slots: tuple[Slot, ...]
+
+    def slots_of(self, ordinal: int | None) -> tuple[Slot, ...]:
+        """Return the slots of which a matching pod gets one. ``ordinal`` is its number in its StatefulSet."""
+        return self.slots[ordinal : ordinal + 1] if self.spec.stateful_set and ordinal is not None else self.slots
+
+    def user(self, slot: Slot) -> str:
+        """Return whom one of its slots is for, such as ``pod data/db-0``."""
+        spec = self.spec
+        if spec.stateful_set:
+            return f"pod {spec.namespace}/{spec.stateful_set}-{self.slots.index(slot)}"
+        labels = ",".join(f"{key}={value}" for key, value in (spec.pod_labels or {}).items())
+        return f"a pod of namespace {spec.namespace}" + (f" with {labels}" if labels else "")
+
+
+def first_match(
+    items: Sequence[FixedItem], namespace: str, labels: Mapping[str, object], stateful_set: str | None
+) -> FixedItem | None:
+    """Return the item for a pod with these labels, which belongs to that StatefulSet or to none."""
+    if EXEMPT_LABEL in labels:
+        return None
+    for item in items:
+        spec = item.spec
+        has_labels = all(labels.get(key) == value for key, value in (spec.pod_labels or {}).items())
+        if spec.namespace == namespace and spec.stateful_set in (None, stateful_set) and has_labels:
+            return item
+    return None
+
+
+def read_items(specs: Sequence[FixedSpec], hosts: IpSet, network: str) -> tuple[FixedItem, ...]:
+    """Divide the items' addresses into slots. Raises ``InvalidConfig``.
+
+    ``hosts`` are the addresses of the pool's subnets that a host can have, on the pool's ``network``.
+    """
+    if len(specs) > MAX_ITEMS:
+        raise InvalidConfig.at("spec.fixed", f"can have at most {MAX_ITEMS} items, not {len(specs)}")
+    spans = [[ipset.parse(text, network) for text in spec.addresses] for spec in specs]
+    if (count := sum(span.stop - span.start for span in itertools.chain(*spans))) > _MAX_ADDRESSES:
+        raise InvalidConfig.at("spec.fixed", f"can have at most {_MAX_ADDRESSES} addresses, not {count}")
+
+    items = []
+    faults: list[Fault] = []
+    first_use: dict[int | str, str] = {}  # the path of each address and MAC
+    for index, (spec, of_item) in enumerate(zip(specs, spans, strict=True)):
+        item = FixedItem(spec, _slots(of_item, spec.mac))
+        faults += _errors(item, f"fixed[{index}]", of_item, hosts, first_use)
+        items.append(item)
+    if faults:
+        raise InvalidConfig(faults)
+    return tuple(items)
+
+
+def _slots(spans: Sequence[range], mac: str | None) -> tuple[Slot, ...]:
+    families = ([each for span in spans if ipset.family(span.start) == family for each in span] for family in (4, 6))
+    rows = itertools.zip_longest(*families)
+    return tuple(Slot(tuple(address for address in row if address is not None), mac) for row in rows)
+
+
+def _errors(
+    item: FixedItem, name: str, spans: Sequence[range], hosts: IpSet, first_use: dict[int | str, str]
+) -> Iterator[Fault]:
+    for position, span in enumerate(spans):
+        path = f"spec.{name}.addresses[{position}]"
+        if outside := IpSet([span]) - hosts:
+            yield Fault(path, f"{ipset.ip(outside.nth(0))} is not a host's address in the subnet of any range")
+        elif repeated := next((address for address in span if address in first_use), None):
+            yield Fault(path, f"{ipset.ip(repeated)} is also in {first_use[repeated]}; list each address once")
+        first_use.update(dict.fromkeys(span, name))
+
+    if mac := item.spec.mac:
+        if len(item.slots) > 1:
+            yield Fault(
+                f"spec.{name}.mac", f"would be shared by {len(item.slots)} pods; remove it, or list one address"
+            )
+        elif first_use.setdefault(mac, name) != name:
+            yield Fault(f"spec.{name}.mac", f"{mac} is also in {first_use[mac]}; choose another")

@@ -1,0 +1,242 @@
+"""Fixed addresses, requested ones beside the ranges, and the stable addresses of DaemonSets, on several nodes."""
+
+from dataclasses import replace
+
+import pytest
+
+from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_hookspecs import DeviceError
+from dragoman_kit.pools.fixed import EXEMPT_LABEL
+from tests.objects.addresses import NODES, address_pool
+
+from .world import OWNER, PODS, identity, until
+
+LAN = f"{POOLS}/lan"
+DAEMON_SETS = "/apis/apps/v1/namespaces/shop/daemonsets"
+DAEMON = {"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "agent", "uid": "any"}
+RANGE = {"cidr": "203.0.113.0/24", "start": "203.0.113.200", "end": "203.0.113.203", "gateway": "203.0.113.1"}
+MAC = "02:00:00:00:00:50"
+
+
+def item(*hosts, **fields):
+    addresses = ["-".join(f"203.0.113.{end}" for end in str(host).split("-")) for host in hosts]
+    return {"namespace": "shop", "addresses": addresses} | (fields or {"podLabels": {"app": "hub"}})
+
+
+def create(world, *fixed, name="lan", **spec):
+    world.api.create(POOLS, address_pool(name) | {"spec": {"ranges": [RANGE], "fixed": list(fixed)} | spec})
+
+
+def schedule(world, name, node, labels=None, *, pool="lan", owner=None, **options):
+    """Return the request for each link of a pod, which by default has the hub's label."""
+    requests = world.schedule(name, node, pool=pool, owner=owner, **options)
+    body = world.api.get(f"{PODS}/{name}")
+    labelled = {"labels": {"app": "hub"} if labels is None else labels}
+    if owner != DAEMON:
+        world.api.update(f"{PODS}/{name}", body | {"metadata": body["metadata"] | labelled})
+        return requests
+
+    # Only a DaemonSet's pod needs its node, which no update can set.
+    world.api.delete(f"{PODS}/{name}")
+    bound = world.api.create(PODS, {"metadata": {"name": name, "ownerReferences": [owner]}, "spec": {"nodeName": node}})
+    return [replace(request, pod_uid=bound["metadata"]["uid"]) for request in requests]
+
+
+def start(world, agent, *arguments, **options):
+    (request,) = schedule(world, *arguments, **options)
+    return agent.assign(request)
+
+
+def run(world, name):
+    world.api.update(f"{PODS}/{name}/status", world.api.get(f"{PODS}/{name}") | {"status": {"phase": "Running"}})
+
+
+def end(world, agent, lease):
+    agent.release(lease)
+    until(lambda: all(each["spec"].get("lease") != lease.id for each in world.api.list(RESERVATIONS)), "it is released")
+
+
+def host(lease):
+    return int(lease.assigned.addresses[0].removesuffix("/24").rpartition(".")[2])
+
+
+def test_a_replacement_waits_for_the_old_pod_also_after_its_agent_was_killed(world):
+    create(world, item(50) | {"mac": MAC})
+    old = start(world, first := world.agent("a"), "hub-1", "a")
+    assert identity(old) == (("203.0.113.50/24",), MAC)
+
+    first.call("stop")
+    world.api.delete(f"{PODS}/hub-1")
+    restarted, other = world.agent("a", old), world.agent("b")
+    (request,) = schedule(world, "hub-2", "b")
+    with pytest.raises(DeviceError, match=r"fixed address 203\.0\.113\.50 may still be in use by pod hub-1 on node a"):
+        other.assign(request)
+
+    end(world, restarted, old)
+    assert identity(other.assign(request)) == identity(old)
+
+
+def test_the_first_matching_item_wins_and_all_other_pods_use_the_range(world):
+    narrow = item(60, podLabels={"app": "hub", "role": "main"})
+    create(world, item(70) | {"namespace": "other"}, narrow, item("10-11", statefulSet="db"), item(201))
+    agent = world.agent("a")
+
+    assert host(start(world, agent, "main", "a", {"app": "hub", "role": "main"})) == 60
+    assert host(start(world, agent, "db-1", "a", owner=OWNER)) == 11
+    beyond = start(world, agent, "db-2", "a", owner=OWNER)
+    probe = start(world, agent, "probe", "a", {"app": "hub", EXEMPT_LABEL: "true"})
+    assert {host(beyond), host(probe), host(start(world, agent, "db-0", "a", {}))} == {200, 202, 203}
+    with pytest.raises(DeviceError, match="exhausted"):
+        start(world, agent, "late", "a", {})
+    assert host(start(world, agent, "hub", "a")) == 201
+
+
+def test_pods_with_the_same_labels_share_out_a_list_and_a_further_link_uses_the_range(world):
+    create(world, item("50-51"))
+    first, second = world.agent("a"), world.agent("b")
+    one, further = map(first.assign, schedule(world, "hub-1", "a", count=2))
+    two = start(world, second, "hub-2", "b")
+    assert ({host(one), host(two)}, host(further) >= 200) == ({50, 51}, True)
+
+    (request,) = schedule(world, "hub-3", "a")
+    with pytest.raises(DeviceError, match="may still be in use"):
+        first.assign(request)
+    end(world, second, two)
+    assert host(first.assign(request)) == host(two)
+
+
+def test_a_running_pod_keeps_an_address_that_becomes_fixed(world):
+    create(world)
+    first, second = world.agent("a", idle=2), world.agent("b")
+    running = start(world, first, "web", "a", {})
+    world.edit(LAN, fixed=[item(host(running))])
+
+    (request,) = schedule(world, "hub", "b")
+    with pytest.raises(DeviceError, match="is in use on node a"):
+        second.assign(request)
+    first.release(running)
+    until(lambda: not any(block["spec"]["nodeName"] for block in world.api.list(BLOCKS)), "node a has returned it")
+    assert host(second.assign(request)) == host(running)
+
+
+def test_a_replica_whose_stable_address_becomes_fixed_gets_it_at_once(world):
+    create(world, stable=True)
+    agent = world.agent("a")
+    old = start(world, agent, "db-0", "a", owner=OWNER)
+    world.edit(LAN, fixed=[item(host(old), statefulSet="db")])
+    end(world, agent, old)
+
+    assert host(start(world, agent, "db-0", "a", owner=OWNER)) == host(old)
+
+
+def test_a_fixed_address_follows_a_renamed_pool_and_a_mac_waits_for_its_old_pod(world):
+    create(world, item(50) | {"mac": MAC})
+    agent = world.agent("a")
+    old = start(world, agent, "hub-1", "a")
+    world.edit(LAN, fixed=[item(51) | {"mac": MAC}])
+    with pytest.raises(DeviceError, match="may still be in use"):
+        start(world, agent, "hub-2", "a")
+
+    world.api.delete(LAN)
+    create(world, item(50), name="office")
+    (request,) = schedule(world, "hub-3", "a", pool="office")
+    with pytest.raises(DeviceError, match="fixed one that another pod"):
+        agent.assign(request)
+    end(world, agent, old)
+    assert host(agent.assign(request)) == 50
+
+
+def test_the_other_family_stays_and_an_address_that_is_no_longer_fixed_is_freed(world):
+    create(world, item(1), ranges=[RANGE, {"cidr": "2001:db8:1::/64"}])
+    world.controller()
+    agent = world.agent("a")
+    old = start(world, agent, "hub-1", "a")
+    end(world, agent, old)
+    new = start(world, agent, "hub-2", "a")
+    assert (host(new), len(new.assigned.addresses), identity(new)) == (1, 2, identity(old))
+
+    end(world, agent, new)
+    world.edit(LAN, fixed=[])
+    until(lambda: not world.api.list(RESERVATIONS) and not world.cidrs(), "the reservation and its blocks are gone")
+
+
+def test_a_fixed_address_that_a_node_has_is_refused(world):
+    create(world, item(50))
+    node = world.api.get(f"{NODES}/b")
+    world.api.update(
+        f"{NODES}/b/status", node | {"status": {"addresses": [{"type": "InternalIP", "address": "203.0.113.50"}]}}
+    )
+    world.controller()
+    until(lambda: world.api.get(LAN).get("status", {}).get("reserved"), "the controller has found it")
+
+    with pytest.raises(DeviceError, match=r"fixed address 203\.0\.113\.50 is in use by a node"):
+        start(world, world.agent("a"), "hub", "a")
+
+
+def test_both_pods_of_a_migrating_virtual_machine_have_its_fixed_address(world):
+    create(world, item(50))
+    machine = {"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "name": "vm", "uid": "one"}
+    source = start(world, world.agent("a"), "source", "a", owner=machine)
+    run(world, "source")
+    target = start(world, world.agent("b"), "target", "b", owner=machine)
+
+    assert (host(source), host(target), target.assigned.shared, target.assigned.mac) == (50, 50, True, None)
+
+
+WITHIN = {"within": ["203.0.113.0/24"]}
+
+
+def test_a_claim_can_request_an_address_beside_the_range_unless_it_is_somebodys(world):
+    create(world, item(50), ranges=[RANGE | {"exclude": ["203.0.113.7"]}])
+    neighbour = RANGE | {"start": "203.0.113.100", "end": "203.0.113.110", "gateway": "203.0.113.2"}
+    create(world, item(60), name="neighbour", ranges=[neighbour])
+    agent = world.agent("a")
+
+    def ask(number, limit):
+        (request,) = schedule(world, f"asks-{number}", "a", {}, requested=(f"203.0.113.{number}",))
+        return agent.assign(replace(request, class_parameters=[{"allowed": {"requestedAddresses": limit}}]))
+
+    assert [host(ask(51, WITHIN)), host(ask(52, {"values": ["203.0.113.52"]}))] == [51, 52]
+    refusals = {0: "excluded", 1: "excluded", 7: "excluded", 255: "excluded", 50: "fixed", 51: "in use"}
+    for number, why in (refusals | {2: "gateway of", 60: "fixed", 100: "belongs to"}).items():
+        with pytest.raises(DeviceError, match=why):
+            ask(number, WITHIN)
+    with pytest.raises(DeviceError, match="within or values"):
+        ask(53, {})
+
+
+def daemon_set(world, **strategy):
+    world.api.delete(f"{DAEMON_SETS}/agent")
+    spec = {"updateStrategy": {"rollingUpdate": strategy}}
+    world.api.create(DAEMON_SETS, {"metadata": {"name": "agent"}, "spec": spec})
+
+
+def test_a_daemon_sets_pod_keeps_its_address_until_its_node_or_the_daemon_set_is_gone(world):
+    daemon_set(world)
+    agents = {node: world.agent(node) for node in "ab"}
+    rounds = []
+    for suffix in ("old", "new"):
+        leases = {
+            node: start(world, agents[node], f"{node}-{suffix}", node, pool="stable", owner=DAEMON) for node in "ab"
+        }
+        rounds.append([identity(lease) for lease in leases.values()])
+        for node, lease in leases.items():
+            end(world, agents[node], lease)
+    assert rounds[0] == rounds[1]
+    assert rounds[0][0] != rounds[0][1]
+
+    world.api.delete(f"{NODES}/b")
+    world.controller(retention_seconds=0)
+    until(lambda: [each["spec"]["owner"]["node"] for each in world.api.list(RESERVATIONS)] == ["a"], "b's is freed")
+    world.api.delete(f"{DAEMON_SETS}/agent")
+    until(lambda: not world.api.list(RESERVATIONS), "a's is freed")
+
+
+def test_the_pods_of_a_daemon_set_with_max_surge_get_ordinary_addresses(world):
+    daemon_set(world, maxSurge=1)
+    agent = world.agent("a")
+    leases = [start(world, agent, name, "a", pool="stable", owner=DAEMON) for name in ("old", "new")]
+
+    assert leases[0].assigned.addresses != leases[1].assigned.addresses
+    assert not world.api.list(RESERVATIONS)
