@@ -20,7 +20,15 @@ from dragoman_hookspecs.interface import Ethtool, RateLimit
 from dragoman_hookspecs.naming import json_key
 from dragoman_kit.sysctl_rules import check_pod_sysctl, check_sysctl
 
-__all__ = ["MAX_ADDRESSES", "MAX_ENTRIES", "MAX_RATE", "MIN_RATE", "check_parameters", "check_values"]
+__all__ = [
+    "MAX_ADDRESSES",
+    "MAX_ENTRIES",
+    "MAX_RATE",
+    "MIN_RATE",
+    "check_parameters",
+    "check_values",
+    "ignores_advertised_default",
+]
 
 type _Findings = Iterator[tuple[str, str | None]]
 """Pairs of a parameter's path and its error message, which is None if the value passed."""
@@ -60,6 +68,20 @@ def check_parameters(parameters: Parameters, *, complete: bool = False) -> list[
 def check_values(parameters: Parameters) -> list[Fault]:
     """Return the errors that each value has by itself."""
     return _faults(_lengths(parameters)) or _faults(_values(parameters))
+
+
+def ignores_advertised_default(parameters: Parameters) -> bool:
+    """Return whether a Network's link is to take no default route from IPv6 router advertisements.
+
+    It takes one if it is meant for IPv6 or for outside traffic, if its sysctls decide, or if the Network assigns no
+    addresses. ``parameters`` include the addresses and routes of their provider.
+    """
+    own = tuple(f"net.ipv6.conf.{name}." for name in ("IFNAME", parameters.pod_if_name))
+    of_pod = (name.rpartition(".")[2] for name in parameters.pod_sysctls if name.startswith(own))
+    has_sysctl = not {"accept_ra", "accept_ra_defrtr"}.isdisjoint((*parameters.interface_sysctl_ipv6, *of_pod))
+    has_default = parameters.dhcp_default_route or any(not route.network.prefixlen for route in parameters.routes)
+    is_assigned = bool(parameters.address_from or parameters.dhcp)
+    return is_assigned and not (has_sysctl or has_default or 6 in _versions(parameters.addresses))
 
 
 def _faults(findings: _Findings) -> list[Fault]:

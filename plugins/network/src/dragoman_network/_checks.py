@@ -27,7 +27,7 @@ from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
-from dragoman_network import _paths, _surroundings, _upgrade_check
+from dragoman_network import _paths, _safeguard_check, _surroundings, _upgrade_check
 from dragoman_network.spec import KIND
 from dragoman_network.translate import translate
 
@@ -49,6 +49,7 @@ def register(request: RegisterChecks) -> None:
     for find in (_network_references, _limit_references, _quota_references):
         request.add_references(find)
     _upgrade_check.register(request)
+    _safeguard_check.register(request)
 
 
 def _generate(body: JsonObject, driver: str) -> list[GeneratedObject]:
