@@ -130,6 +130,9 @@ rules:
     resources: [deviceclasses]
     verbs: [list, watch]
   - apiGroups: [dragoman.dev]
+    resources: [networks]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
     resources: [peersets]
     verbs: [list, watch, create, patch, delete]
   # network: generate the class, fragment and pool of each Network, and say whether nodes offer it.

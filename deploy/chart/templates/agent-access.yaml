@@ -77,6 +77,16 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [peersets]
     verbs: [list, watch]
+  # Hold back a Network's new pod if the networks of its policy do not exist.
+  - apiGroups: [dragoman.dev]
+    resources: [networks]
+    verbs: [get]
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [network-attachment-definitions]
+    verbs: [get]
+  - apiGroups: [resource.k8s.io]
+    resources: [deviceclasses]
+    verbs: [get, list]
   {{- end }}
   {{- if dig "addresses" "enabled" true .Values.plugins }}
   # Take and return blocks of address pools.

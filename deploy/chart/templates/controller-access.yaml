@@ -124,6 +124,9 @@ rules:
     resources: [deviceclasses]
     verbs: [list, watch]
   - apiGroups: [dragoman.dev]
+    resources: [networks]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
     resources: [peersets]
     verbs: [list, watch, create, patch, delete]
   {{- end }}

@@ -251,6 +251,9 @@ class AdmitDevice:
     """The type of the device's manager."""
     parameters: Any = None
     """The plugin's own parameters, as in ``Attachment``."""
+    was_prepared: bool = False
+    """Whether the claim was prepared before, and the node has lost its record. Its pod may be running, so a rule that
+    is only for new pods must not refuse it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

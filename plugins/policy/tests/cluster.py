@@ -16,6 +16,31 @@ def device_class(name="lan", report_as="shop/lan"):
     return {"apiVersion": "resource.k8s.io/v1", "kind": "DeviceClass", "metadata": {"name": name}, "spec": spec}
 
 
+def class_policy(classes, name="db", **spec):
+    """``classes`` is the text of the annotation, or None for a policy without one."""
+    body = policy(name, **spec)
+    body["metadata"]["annotations"] = {} if classes is None else {"dragoman.dev/policy-for-class": classes}
+    return body
+
+
+def network(name):
+    spec = {"type": "macvlan", "parent": "eth1"}
+    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
+
+
+def network_class(name):
+    body = device_class(name) | {"spec": {}}
+    body["metadata"]["annotations"] = {"network.dragoman.dev/network": name}
+    return body
+
+
+def network_claim(holder, *ips, name="lan"):
+    """A claim whose link is on a Network."""
+    advertised = {"attributes": {"entry": {"string": f"network-{name}-0123456789"}}}
+    data = {"target": {"link": "mv0"}, "attachment": attached(holder), "advertised": advertised}
+    return workloads.attached_claim(holder, ips, driver=DRIVER, device_class=name, config=[], data=data)
+
+
 def pod(name, app, namespace="shop", **container):
     return workloads.running_pod(name, namespace, app, containers=[{"name": "app", **container}])
 

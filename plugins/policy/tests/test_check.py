@@ -227,11 +227,12 @@ def definition(name, namespace="shop"):
 
 
 def test_a_policy_whose_network_does_not_exist_is_named():
-    result = run("web db 80", definition("lan"), policies=[policy(network="lann")])
+    result = run("web db 80", definition("lan"), device_class(), policies=[policy(network="lann")])
 
     assert result.exit_code == 0
     assert result.stdout.splitlines()[-1] == (
-        "Note: policy db selects pod shop/db and none of its links: NetworkAttachmentDefinition shop/lann does not "
+        "Note: policy db selects pod shop/db and none of its links: the policy protects no link, and its new pods on "
+        "Networks wait: there is no ready Network lann, and NetworkAttachmentDefinition shop/lann does not "
         "exist; did you mean NetworkAttachmentDefinition shop/lan?"
     )
 

@@ -79,6 +79,59 @@ def test_a_denied_watch_discards_no_policy_whatever_discovery_says(tmp_path, nam
     assert bool(policies.problem()) == bool(names)
 
 
+class Deleting:
+    """An API server that deletes its policies, and then their CRD."""
+
+    def __init__(self, *bodies):
+        self.bodies = bodies
+        self.after_event = lambda: None
+
+    def watch(self, path, on_event, stopped):
+        added, deleted = ([(type_, each) for each in self.bodies] for type_ in ("ADDED", "DELETED"))
+        for event in [*added, ("SYNCED", {}), *deleted] if self.bodies else ():
+            on_event(*event)
+            self.after_event()
+        raise ApiRefused("not found", status=404)
+
+
+def reason_without_crd(own, *bodies):
+    cluster, refused = Deleting(*bodies), threading.Event()
+    policies = Policies(replace(own, cluster=cluster), lambda namespace: namespace or refused.set())
+    cluster.after_event = policies.save
+    policies.start()
+    refused.wait()
+    policies.stop()
+    policies.save()
+    policies.forget_deletion()
+    return policies.problem() and policies.problem().reason
+
+
+def test_a_missing_crd_is_reported_only_if_it_had_policies_and_then_also_after_a_restart(tmp_path):
+    own = context(tmp_path)
+    reasons = [reason_without_crd(own), reason_without_crd(own, body("db", "10.0.0.0/8")), reason_without_crd(own)]
+    assert reasons == [None, "PolicyCrdDeleted", "PolicyCrdDeleted"]
+
+
+def test_a_crd_that_was_deleted_while_the_agent_was_down_is_reported(tmp_path):
+    own = context(tmp_path)
+    (own.state_dir / "policies.json").write_text(json.dumps([body("db", "10.0.0.0/8")]))
+    assert reason_without_crd(own) == "PolicyCrdDeleted"
+
+
+def test_policies_that_were_deleted_long_before_their_crd_are_forgotten(tmp_path, monkeypatch):
+    monkeypatch.setattr("dragoman_policy._node.policies._CRD_DELETION_SECONDS", -1)
+    own = replace(context(tmp_path), cluster=OneList())
+    (own.state_dir / "policies.json").write_text(json.dumps([body("db", "10.0.0.0/8")]))
+    policies = Policies(own, lambda _: None)
+    policies.start()
+    own.cluster.listed.wait()
+    policies.stop()
+    policies.save()
+    policies.forget_deletion()
+
+    assert reason_without_crd(own) is None
+
+
 class Denying(Starting):
     """An API server that denies the policies, and whose discovery gives ``answer``."""
 

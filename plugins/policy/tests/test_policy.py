@@ -34,13 +34,13 @@ def test_policy_types_have_the_defaults_of_kubernetes(spec, isolated):
 
 def test_the_annotations_name_definitions_and_classes():
     policy = read({}, {FOR: " lan, other/wan ,", FOR_CLASS: "lan"})
-    assert policy.networks == {"shop/lan", "other/wan", "class:lan"}
+    assert policy.networks == {"shop/lan", "network:lan", "other/wan", "class:lan"}
 
 
-@pytest.mark.parametrize("entry", ["class:lan", "lan@net1", "a/b/c", "/lan", '[{"name": "lan"}]'])
+@pytest.mark.parametrize("entry", ["class:lan", "lan@net1", "a/b/c", "/lan", "*", '[{"name": "lan"}]'])
 def test_a_malformed_network_is_reported_and_the_others_count(entry):
     policy = read({}, {FOR: f"{entry},wan"})
-    assert (policy.networks, len(policy.faults)) == ({"shop/wan"}, 1)
+    assert (policy.networks, len(policy.faults)) == ({"shop/wan", "network:wan"}, 1)
 
 
 @pytest.mark.parametrize(

@@ -27,7 +27,7 @@ def test_a_valid_policy_has_no_fault():
         (policy(network="a b"), False, "metadata.annotations", "is not a definition's name"),
         (policy(policyTypes=["Ingress"], egress=[{}]), True, "spec.egress", "policyTypes lacks Egress"),
         (policy(egress=[]), True, "spec.egress", "only if policyTypes has Egress"),
-        (with_metadata(), True, "metadata.annotations", "has no effect"),
+        (with_metadata(), True, "metadata.annotations", "new pods on Networks wait"),
         (with_metadata(annotations={"k8s.cni.cncf.io/policy-for": "a"}), True, "metadata.annotations", "k8s.v1.cni"),
         (with_metadata(labels={"dragoman.dev/policy-for-class": "a"}), True, "metadata.labels", "the annotation"),
     ],

@@ -17,6 +17,7 @@ from typing import Final, NamedTuple
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.labels import LabelSelector
+from dragoman_policy._names import is_network_object
 
 DRIVER_LABEL: Final = "policy.dragoman.dev/driver"
 QUERY_LABEL: Final = "policy.dragoman.dev/query"
@@ -48,9 +49,13 @@ class PodQuery:
 
     @cached_property
     def terms(self) -> JsonObject:
-        """The query as JSON, the same for every order in which it can be written."""
+        """The query as JSON, the same for every order in which it can be written.
+
+        It lacks the Networks of bare names, because nodes of every release must find the PeerSets of such a policy. So
+        ``lan`` and ``shop/lan`` can have one id: see ``Answer.shared``.
+        """
         terms = {
-            "networks": sorted(self.networks),
+            "networks": sorted(network for network in self.networks if not is_network_object(network)),
             "namespace": self.namespace,
             "namespaceSelector": _requirements(self.namespaces),
             "podSelector": _requirements(self.pods),
@@ -117,6 +122,24 @@ class Answer:
             for network, excluded_members in part.excluded.items():
                 excluded.setdefault(network, set()).update(excluded_members)
         return cls(frozenset[Member]().union(*members), excluded)
+
+    @classmethod
+    def shared(cls, answers: Mapping[frozenset[str], Answer]) -> Answer:
+        """Return one answer for the queries that have one id, given by their networks. No link gains a member by it.
+
+        With ``policy-for: lan`` and ``policy-for: shop/lan``, the peers on the Network count on the Network's links,
+        but not on those of the definition, which both policies select.
+        """
+        if len(answers) == 1:
+            return next(iter(answers.values()))
+
+        joined = cls.joined(answers.values())
+        excluded = {network: set(members) for network, members in joined.excluded.items()}
+        for networks, answer in answers.items():
+            if of_others := joined.members - answer.members:
+                for network in networks:
+                    excluded.setdefault(network, set()).update(of_others)
+        return cls(joined.members, excluded)
 
     def part(self, members: Set[Member]) -> Answer:
         """Return a partial answer with these members and their exclusions."""

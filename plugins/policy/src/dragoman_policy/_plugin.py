@@ -3,10 +3,13 @@
 Every ``dragoman`` command imports this module, so an implementation is imported only when it is created.
 """
 
-from dragoman_hookspecs import Commands, Context, Controller, LinkPlugin, NoSettings
+from collections.abc import Iterable
+
+from dragoman_hookspecs import Commands, Consequence, Context, Controller, LinkPlugin, NoSettings, PreviewChange
 from dragoman_policy._names import PLUGIN_TYPE
 from dragoman_policy._settings import PolicySettings
 from dragoman_policy._source_check import parameters
+lazy from dragoman_policy._commands import holding
 lazy from dragoman_policy._commands.plugin import PolicyCommands
 lazy from dragoman_policy._controller.loop import PolicyController
 lazy from dragoman_policy._node.plugin import PolicyPlugin
@@ -27,6 +30,10 @@ def _create_controller(context: Context, settings: NoSettings) -> object:
 
 def _create_commands(context: Context, settings: PolicySettings) -> object:
     return PolicyCommands(context, settings)
+
+
+def _preview(request: PreviewChange) -> Iterable[Consequence]:
+    return holding.preview(request)
 
 
 link_plugin = LinkPlugin(
@@ -51,6 +58,6 @@ source_check = LinkPlugin(
     concurrent=4,
 )
 # It has a settings section of its own, because it reports the selected pods while the link plugin is turned off.
-controller = Controller(settings_key="policyController", create=_create_controller)
+controller = Controller(settings_key="policyController", create=_create_controller, preview=_preview)
 commands = Commands(settings_key="policy", settings=PolicySettings, create=_create_commands)
 plugin = (link_plugin, source_check, controller, commands)

@@ -4,12 +4,12 @@ The API server checks little of such an object, and a mistake in it must not ope
 records the mistakes, and leaves out the rules that they affect.
 
 A policy *isolates* the pods that it selects in a direction: only what its rules or another policy's allow may then
-pass. Its annotations name the *networks* that it is for, as Multus definitions or as DeviceClasses.
+pass. Its annotations name the *networks* that it is for, as Multus definitions, Networks or DeviceClasses.
 """
 
 import contextlib
 import enum
-from collections.abc import Iterator, Mapping, Set
+from collections.abc import Callable, Iterator, Mapping, Set
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
@@ -19,7 +19,17 @@ from dragoman_kit import schema
 from dragoman_kit.json_access import object_at
 from dragoman_kit.labels import LabelSelector
 from dragoman_policy import _spec
-from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, class_network
+from dragoman_policy._names import (
+    EVERY_LINK,
+    FOR_CLASSES,
+    FOR_DEFINITIONS,
+    class_network,
+    covers,
+    is_definition,
+    is_network_object,
+    network_object,
+    short_name,
+)
 from dragoman_policy._peers import PodQuery
 from dragoman_policy._ranges import ADDRESS_TYPES, Ranges, Span, merged
 
@@ -89,12 +99,41 @@ class Policy:
         """The pods that it selects."""
         return PodQuery(networks=self.networks, namespace=self.namespace, pods=self.selector)
 
+    @property
+    def written_networks(self) -> list[str]:
+        """One network for each name in its annotations, sorted. A bare name appears as its definition."""
+        return sorted(name for name in self.networks if name != EVERY_LINK and not is_network_object(name))
+
+    def is_bare(self, network: str) -> bool:
+        """Return whether a definition is named without its namespace, so that a Network of that name matches too."""
+        name = short_name(network)
+        return network == f"{self.namespace}/{name}" and network_object(name) in self.networks
+
+    def meanings(self, network: str) -> tuple[str, ...]:
+        """Return the networks that one of ``written_networks`` can stand for."""
+        if is_definition(network) and not self.is_bare(network):
+            return (network,)
+        return network, network_object(short_name(network))
+
+    def holds_back(self, may_exist: Callable[[str], bool]) -> bool:
+        """Return whether it protects no link by mistake, so that the pods that it selects must not join a Network.
+
+        That is so if it names no network, or only Networks and classes that do not exist. A bare name counts as a
+        Network's, unless its definition exists. ``may_exist`` is false only for a network that is known to be missing.
+        """
+        if self.has_malformed_network or EVERY_LINK in self.networks:
+            return False
+        written = self.written_networks
+        if any(is_definition(network) and not self.is_bare(network) for network in written):
+            return False
+        return not any(may_exist(meaning) for network in written for meaning in self.meanings(network))
+
     def on(self, networks: Set[str]) -> Policy | None:
         """Return the policy as it applies to a link of these networks, or None if it does not apply.
 
         With ``policy-for: "lan, wan backup"``, a link of ``lan`` gets the rules. Every other link is isolated.
         """
-        if not self.networks.isdisjoint(networks):
+        if covers(self.networks, networks):
             return self
         if self.has_malformed_network:
             return replace(self, networks=frozenset(), rules=dict.fromkeys(self.rules, ()))
@@ -202,10 +241,16 @@ def _networks(annotations: JsonObject, namespace: str, faults: list[Fault]) -> I
 
         for entry in filter(None, map(str.strip, text.split(","))):
             # The checks of ``rules`` return an error message, so a valid name gives a false result.
-            if key == FOR_CLASSES and not rules.dns_subdomain(entry):
+            if key == FOR_CLASSES and entry == EVERY_LINK:
+                yield EVERY_LINK
+            elif key == FOR_CLASSES and not rules.dns_subdomain(entry):
                 yield class_network(entry)
             elif key == FOR_DEFINITIONS and (definition := _definition(entry, namespace)):
                 yield definition
+                if "/" not in entry:
+                    yield network_object(entry)
+            elif entry == EVERY_LINK:
+                faults.append(Fault(path, f"{entry!r} works only in the annotation {FOR_CLASSES}"))
             else:
                 form = "a DeviceClass's name" if key == FOR_CLASSES else "a definition's name or namespace/name"
                 faults.append(Fault(path, f"{entry[:64]!r} is not {form}"))

@@ -23,6 +23,7 @@ from typing import NamedTuple
 
 from dragoman_kit.labels import LabelSelector
 from dragoman_policy._devices import Device, Wire
+from dragoman_policy._names import EVERY_LINK, covers
 from dragoman_policy._peers import Answer, Member, PodQuery
 from dragoman_policy._pods import PodInfo
 
@@ -45,7 +46,7 @@ class Endpoint:
     def answers(self, query: PodQuery) -> bool:
         """Return whether the query selects this endpoint."""
         return (
-            not self.networks.isdisjoint(query.networks)
+            covers(query.networks, self.networks)
             and query.namespace in ("", self.pod.namespace)
             and query.pods.matches(self.pod.labels)
             and query.namespaces.matches(self.namespace_labels)
@@ -175,11 +176,26 @@ class Topology:
         shared = [member for member in members if member.address in self._shared]
         excluded = {}
         if shared:
-            for network in query.networks:
-                segments = [segment for segment in self._segments if network in segment.networks]
+            for network, segments in self._segments_by_network(query, shared).items():
                 if foreign := {member for member in shared if not self._counts(member, query, network, segments)}:
                     excluded[network] = foreign
         return Answer(members, excluded)
+
+    def _segments_by_network(self, query: PodQuery, shared: Sequence[Member]) -> dict[str, list[_Segment]]:
+        """Return the segments of each of a query's networks on which these shared members may belong to others."""
+        networks = query.networks
+        if EVERY_LINK in networks:
+            # Of thousands of networks, only those matter that have a holder, or a holder's wire.
+            holders = list(self._endpoints_with(("address", member.address) for member in shared))
+            wires = {holder.device.wire for holder in holders if holder.device} - {None}
+            on_wires = (segment.networks for segment in self._segments if segment.wire in wires)
+            networks = frozenset[str]().union(*(holder.networks for holder in holders), *on_wires)
+
+        segments: dict[str, list[_Segment]] = {network: [] for network in networks}
+        for segment in self._segments:
+            for network in segment.networks & networks:
+                segments[network].append(segment)
+        return segments
 
     def _may_use(self, endpoint: Endpoint, address: str, query: PodQuery) -> bool:
         """Return whether an endpoint holds a shared address, and the query selects every device that does."""
@@ -326,7 +342,7 @@ def _terms(endpoints: Iterable[Endpoint]) -> Iterator[_Term]:
         yield ("namespace", endpoint.pod.namespace)
         yield from (("label", key, value) for key, value in endpoint.pod.labels.items())
         yield from (("namespace label", key, value) for key, value in endpoint.namespace_labels.items())
-        yield from (("network", network) for network in endpoint.networks)
+        yield from (("network", network) for network in (*endpoint.networks, EVERY_LINK))
         yield from (("address", address) for address in endpoint.addresses)
 
 

@@ -6,7 +6,16 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from plugins.policy.tests.cluster import attached, claim, device_class, pod, policy
+from plugins.policy.tests.cluster import (
+    attached,
+    claim,
+    class_policy,
+    device_class,
+    network,
+    network_claim,
+    pod,
+    policy,
+)
 
 ADMIN = {"capabilities": {"add": ["NET_ADMIN"]}}
 DROPPED = {"capabilities": {"drop": ["ALL"]}}
@@ -49,6 +58,41 @@ def test_a_policy_that_is_ignored_gets_a_warning():
     result = check(policy(), *running(filtered=False))
 
     assert (result.exit_code, "is not enforced on pod db" in result.output) == (0, True), result.output
+
+
+def report(version):
+    chain = {"plugins": [{"version": version, "state": "running", "packages": {"policy": "dragoman-policy"}}]}
+    head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeReport", "metadata": {"name": "node-1"}}
+    return head | {"spec": {"nodeName": "node-1", "driver": "net.dragoman.dev"}, "status": {"chain": chain}}
+
+
+@pytest.mark.parametrize(
+    ("body", "version", "is_listed"),
+    [(policy(), "0.1.8", True), (policy(), "0.1.10", False), (class_policy("lan"), "0.1.8", False)],
+)
+def test_a_running_pod_that_a_bare_name_will_reach_is_listed_before_the_upgrade(body, version, is_listed):
+    db = pod("db", "db", image="any")
+
+    result = check(body, db, network_claim(db, "192.0.2.1/24"), report(version))
+
+    assert (result.exit_code, "its link net1 is filtered by" in result.output) == (0, is_listed), result.output
+
+
+@pytest.mark.parametrize(
+    ("classes", "uid", "waits"),
+    [(None, "", True), ("old", "stored", True), ("old", "", False), ("lan", "stored", False)],
+)
+def test_a_pod_that_a_policy_would_hold_back_gets_a_warning(classes, uid, waits):
+    spec = {
+        "containers": [
+            {"name": "a", "image": "a", "resources": {"limits": {"deviceclass.resource.kubernetes.io/lan": 1}}}
+        ]
+    }
+    body = pod("db", "db") | {"spec": spec, "status": {}}
+
+    result = check(class_policy(classes), network("lan") | {"metadata": {"name": "lan", "uid": uid}}, body)
+
+    assert (result.exit_code, "a new pod would wait" in result.output) == (0, waits), result.output
 
 
 def test_pods_without_their_claims_are_said_to_be_unchecked():

@@ -66,7 +66,7 @@ async def check_config(context: EngineContext, planned: PlannedDevice) -> None:
             )
 
 
-async def admit(context: EngineContext, row: AllocationRow) -> None:
+async def admit(context: EngineContext, row: AllocationRow, *, was_prepared: bool) -> None:
     """Refuse a device that has turned out not to suit the link plugins. Raises ``UnusableClaim`` or ``DeviceError``."""
     optional = {plugin.type for plugin in context.hooks.link_plugins.loaded().values() if not plugin.needs_link}
     named = link_plugins.named(row.parameters)
@@ -79,7 +79,9 @@ async def admit(context: EngineContext, row: AllocationRow) -> None:
 
     def request(plugin: LinkPlugin) -> AdmitDevice:
         parameters = decode_own(named[plugin.type], plugin.parameters) if plugin.type in named else None
-        return AdmitDevice(record=context.record(row), manager=row.manager, parameters=parameters)
+        return AdmitDevice(
+            record=context.record(row), manager=row.manager, parameters=parameters, was_prepared=was_prepared
+        )
 
     if not row.admin_access:
         await context.hooks.link_plugins.admit(named, request)

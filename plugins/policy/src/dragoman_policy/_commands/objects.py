@@ -2,9 +2,9 @@
 
 They come from a cluster or from files. ``for_bundle`` collects the same objects for the support bundle.
 
-A policy names a *network* either as ``namespace/name`` of a Multus definition, or by a DeviceClass. It selects its
-peers with a *query*. The controller publishes their addresses in PeerSet objects, of which one query can have several,
-its *shards*.
+A policy names a *network* either as ``namespace/name`` of a Multus definition, or by a Network or DeviceClass. It
+selects its peers with a *query*. The controller publishes their addresses in PeerSet objects, of which one query can
+have several, its *shards*.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -20,13 +20,22 @@ from dragoman_kit.commands.reader import CompactReader, Forbidden
 from dragoman_policy import _pods, _policy
 from dragoman_policy._classes import read_class
 from dragoman_policy._devices import read_devices
-from dragoman_policy._names import KIND
+from dragoman_policy._names import KIND, is_definition, is_network_object, network_object
 from dragoman_policy._peers import DRIVER_LABEL, Answer, Shard, read_shard
 from dragoman_policy._topology import Topology
 
 _NAMESPACES: Final = ObjectKind("v1", "Namespace", "namespaces")
 _PEER_SETS: Final = ObjectKind("dragoman.dev/v1alpha1", "PeerSet", "peersets")
-_KINDS: Final = (KIND, "Pod", "ResourceClaim", "DeviceClass", kinds.NETWORK_DEFINITIONS.kind, "Namespace", "PeerSet")
+_KINDS: Final = (
+    KIND,
+    "Pod",
+    "ResourceClaim",
+    "DeviceClass",
+    kinds.NETWORK_DEFINITIONS.kind,
+    "Namespace",
+    "PeerSet",
+    kinds.NETWORKS.kind,
+)
 
 
 @dataclass(slots=True, kw_only=True)
@@ -53,6 +62,8 @@ class Objects:
     """The networks that are known to exist."""
     networks_listed: set[str] = field(default_factory=set)
     """The namespaces for which ``networks`` is complete. The empty name stands for the DeviceClasses."""
+    has_network_objects: bool = False
+    """Whether the Networks are known. If not, the DeviceClasses still show the valid ones."""
 
     def add(self, body: JsonObject) -> None:
         """Add an object of one of the known kinds. It must have the metadata that the API server guarantees."""
@@ -75,6 +86,9 @@ class Objects:
             case kinds.NETWORK_DEFINITIONS.kind:
                 self.networks.add(key)
                 self.networks_listed.add(metadata["namespace"])
+            case kinds.NETWORKS.kind:
+                if body.get("apiVersion") == kinds.NETWORKS.api_version:  # other projects have such a kind too
+                    self.networks.add(network_object(metadata["name"]))
             case "PeerSet":
                 shard = read_shard(body)
                 if shard and metadata["labels"][DRIVER_LABEL] == self.driver:
@@ -85,7 +99,9 @@ class Objects:
 
     def may_exist(self, network: str) -> bool:
         """Return False only for a network that is known to be missing."""
-        namespace = network.rpartition("/")[0]  # "" for a DeviceClass
+        if self.has_network_objects and is_network_object(network):
+            return network in self.networks
+        namespace = network.rpartition("/")[0]  # "" for a DeviceClass or a Network
         return network in self.networks or namespace not in self.networks_listed
 
     def published(self, query: str) -> Answer:
@@ -161,9 +177,9 @@ def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> 
 
 
 def _add_networks(reader: CompactReader, objects: Objects, namespaces: Collection[str]) -> None:
-    """Add the classes and definitions. No verdict depends on them, so a user who may not list them still gets one."""
+    """Add the classes, Networks and definitions. A user who may not list them still gets a verdict."""
     # The namespaces of the definitions that policies name.
-    named = {network.rpartition("/")[0] for policy in objects.policies for network in policy.networks} - {""}
+    named = {name.partition("/")[0] for policy in objects.policies for name in filter(is_definition, policy.networks)}
 
     def add(kind: ObjectKind, covered: Iterable[str], namespace: str = "") -> bool:
         """List a kind, and note the namespaces ``covered`` as complete. Return whether the user may list it."""
@@ -174,6 +190,7 @@ def _add_networks(reader: CompactReader, objects: Objects, namespaces: Collectio
         return bodies is not None
 
     add(kinds.DEVICE_CLASSES, [""])
+    objects.has_network_objects = add(kinds.NETWORKS, [])
     # A user who may not list the definitions of all namespaces may still list those of the pods in question.
     if named and not add(kinds.NETWORK_DEFINITIONS, named):
         for namespace in named.intersection(namespaces):

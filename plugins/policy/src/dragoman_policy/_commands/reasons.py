@@ -5,6 +5,7 @@ An ``Endpoint`` is one link of a pod, with its networks and addresses.
 
 from dragoman_kit.labels import LabelSelector
 from dragoman_policy import _spec
+from dragoman_policy._names import covers
 from dragoman_policy._peers import PortName
 from dragoman_policy._policy import Direction, Policy, Rule
 from dragoman_policy._topology import Endpoint
@@ -15,7 +16,7 @@ def peers(policy: Policy, rule: Rule, far: Endpoint | None) -> str:
     text = f"allows only {'; '.join(_peer(peer, policy.namespace) for peer in rule.peers)}"
     if far is None or all(peer.ip_block for peer in rule.peers):
         return text
-    if far.networks.isdisjoint(policy.networks):
+    if not covers(policy.networks, far.networks):
         return f"{text}, and the link of pod {far.pod.key} is on no network that the policy names"
     if not far.addresses:
         return f"{text}, and pod {far.pod.key} has no address in its claim's status"

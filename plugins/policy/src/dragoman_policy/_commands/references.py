@@ -7,10 +7,10 @@ Besides the kinds of objects, it knows the kinds ``container port`` and ``KEY la
 from collections.abc import Iterator
 
 from dragoman_hookspecs import JsonObject, Reference
-from dragoman_kit.commands.kinds import CLAIM_TEMPLATES, DEVICE_CLASSES, NETWORK_DEFINITIONS
+from dragoman_kit.commands.kinds import CLAIM_TEMPLATES, DEVICE_CLASSES, NETWORK_DEFINITIONS, NETWORKS
 from dragoman_kit.json_access import list_at, object_at, text_at
 from dragoman_kit.schema import dotted
-from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, KIND
+from dragoman_policy._names import EVERY_LINK, FOR_CLASSES, FOR_DEFINITIONS, KIND
 
 _TARGETS = {FOR_CLASSES: DEVICE_CLASSES.kind, FOR_DEFINITIONS: NETWORK_DEFINITIONS.kind}
 _ADVICE = (
@@ -45,10 +45,13 @@ def _networks(body: JsonObject, own_namespace: str) -> Iterator[Reference]:
     for annotation, kind in _TARGETS.items():
         for entry in text_at(body, "metadata", "annotations", annotation).split(","):
             namespace, _, name = map(str.strip, entry.rpartition("/"))
+            if name == EVERY_LINK:
+                continue
+            is_bare = annotation == FOR_DEFINITIONS and not namespace
             yield Reference(
                 path=dotted(("metadata", "annotations", annotation)),
                 name=name,
-                kinds=(kind,),
+                kinds=(kind, NETWORKS.kind) if is_bare else (kind,),
                 namespace=namespace or own_namespace,
                 mistaken_for=_ADVICE,
                 effect=_NO_MATCH,

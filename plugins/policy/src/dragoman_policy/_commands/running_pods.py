@@ -1,19 +1,22 @@
 """Finds in a dump of a cluster the running pods that would not start again, for ``dragoman config check``.
 
 A refusal applies from a pod's next sandbox, so such a pod runs until its node reboots or it is recreated. The module
-also finds the policies that are not enforced, and would cut their pods' connections once they are.
+also finds the policies that are not enforced, and would cut their pods' connections once they are, the
+running pods that a policy reaches only after the upgrade of their agent, and the policies that hold back new pods.
 """
 
 import contextlib
+import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
-from functools import cached_property
+from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property, partial
 from typing import Final
 
 import msgspec
 
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, RegisterChecks, values
 from dragoman_kit.claims import ReportedDevice, StatusData
+from dragoman_kit.commands import kinds
 from dragoman_kit.commands.workloads import pod_templates
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.wording import some
@@ -21,7 +24,7 @@ from dragoman_policy import _bypass, _findings
 from dragoman_policy._commands.new_pods import NewPods
 from dragoman_policy._commands.objects import Objects
 from dragoman_policy._grants import selecting
-from dragoman_policy._names import API_VERSION, KIND
+from dragoman_policy._names import API_VERSION, KIND, PLUGIN_TYPE, is_network_object, short_name
 from dragoman_policy._policy import Policy, read_policy
 from dragoman_policy._source_check.parameters import TYPE
 from dragoman_policy._source_check.plan import DROP_NET_RAW, Plan
@@ -31,7 +34,10 @@ _MALFORMED: Final = (KeyError, TypeError, AttributeError, ValueError)
 """What reading a malformed object raises. Other checks report such an object."""
 _CLAIM: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass)\b"""
 """Selects the claims, templates and classes of every API version, in YAML or JSON."""
+_REPORT: Final = r"""\bkind["']?\s*:\s*["']?NodeReport\b"""
 _REFUSED: Final = "would not start again"
+_FIRST_WITH_BARE_NETWORKS: Final = (0, 1, 9)
+"""The first release in which a bare name matches a Network."""
 
 
 class RunningPods:
@@ -43,6 +49,13 @@ class RunningPods:
         self._unfiltered: defaultdict[str, set[str]] = defaultdict(set)
         """The names of the selected pods that have an unfiltered link, by the policy's key."""
         self._new_pods = NewPods()
+        self._definitions: set[str] = set()
+        self._upgraded_nodes: set[str] = set()
+        """The nodes whose agents are known to match bare names with Networks."""
+        self._selected_by_bare_names: set[str] = set()
+        """The pods on those nodes that a rollback would open."""
+        self._has_stored_classes = False
+        """Whether classes or Networks are from a cluster. Only then is one that the input lacks known to be missing."""
         self._refuses = True
         self._has_claims = False
         self._has_pods_with_claims = False
@@ -51,6 +64,9 @@ class RunningPods:
         """Add the checks in the order in which they need each other."""
         request.add_settings("policy", self._keep_settings)
         request.add_matching(_CLAIM, self._keep_claims)
+        request.add_matching(_REPORT, partial(_keep_each, self._keep_report))
+        for kind, keep in ((kinds.NETWORKS, self._keep_network), (kinds.NETWORK_DEFINITIONS, self._keep_definition)):
+            request.add(kind.api_version, kind.kind, partial(_keep_each, keep))
         request.add(API_VERSION, KIND, self._keep_policies)
         request.add("*", "*", lambda bodies: [self._check_workload(body) for body in bodies])
         request.add(API_VERSION, KIND, lambda bodies: [list(self._check_policy(body)) for body in bodies])
@@ -62,6 +78,7 @@ class RunningPods:
     def _keep_claims(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         for body in bodies:
             self._new_pods.add(body)
+            self._has_stored_classes |= body.get("kind") == "DeviceClass" and bool(text_at(body, "metadata", "uid"))
             if body.get("kind") == "ResourceClaim":
                 self._has_claims = True
                 # The driver may have any name, so it is known by the form of its status.
@@ -71,6 +88,20 @@ class RunningPods:
                     with contextlib.suppress(*_MALFORMED):
                         self._objects.add(body)
         return [[] for _ in bodies]
+
+    def _keep_network(self, body: JsonObject) -> None:
+        self._new_pods.add_network(text_at(body, "metadata", "name"))
+        self._has_stored_classes |= bool(text_at(body, "metadata", "uid"))
+
+    def _keep_definition(self, body: JsonObject) -> None:
+        namespace = text_at(body, "metadata", "namespace") or "default"
+        self._definitions.add(f"{namespace}/{text_at(body, 'metadata', 'name')}")
+
+    def _keep_report(self, body: JsonObject) -> None:
+        for group in objects_at(body, "status", "chain", "plugins"):
+            release = tuple(map(int, re.findall(r"\d{1,9}", text_at(group, "version"))[:3]))
+            if PLUGIN_TYPE in object_at(group, "packages") and release >= _FIRST_WITH_BARE_NETWORKS:
+                self._upgraded_nodes.add(text_at(body, "spec", "nodeName"))
 
     def _keep_policies(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         self._policy_bodies += bodies
@@ -84,19 +115,31 @@ class RunningPods:
             policies[policy.namespace].append(policy)
         return policies
 
+    @cached_property
+    def _holding(self) -> dict[str, list[Policy]]:
+        """The policies that hold back new pods on Networks, by namespace."""
+        return {namespace: list(filter(self._holds_back, policies)) for namespace, policies in self._policies.items()}
+
+    def _holds_back(self, policy: Policy) -> bool:
+        return policy.holds_back(
+            lambda network: (
+                not self._has_stored_classes or network in self._definitions or self._new_pods.serves(network)
+            )
+        )
+
     def _check_workload(self, body: JsonObject) -> list[Fault]:
         phase = text_at(body, "status", "phase") if body.get("kind") == "Pod" else ""
-        refusals = self._check_pod(body) if phase else []
+        faults = self._check_pod(body) if phase else []
         # A pending pod may have no link yet, and is then checked like a template.
-        if refusals or phase not in ("", "Pending"):
-            return refusals
+        is_like_template = not faults and phase in ("", "Pending")
 
         namespace = text_at(body, "metadata", "namespace") or "default"
-        faults: list[Fault] = []
-        for template in pod_templates(body):
-            policies = self._policies.get(namespace, ()) if self._refuses else ()
+        for template in pod_templates(body) if phase not in ("Succeeded", "Failed") else ():
             with contextlib.suppress(*_MALFORMED):
-                faults += self._new_pods.warnings(template, namespace, policies)
+                faults += self._new_pods.held_back(template, namespace, self._holding.get(namespace, ()))
+                if is_like_template:
+                    policies = self._policies.get(namespace, ()) if self._refuses else ()
+                    faults += self._new_pods.warnings(template, namespace, policies)
         return faults
 
     def _check_pod(self, body: JsonObject) -> list[Fault]:
@@ -107,7 +150,27 @@ class RunningPods:
         except _MALFORMED:
             return []
         messages = [*self._refusals_by_policies(links), *self._refusals_by_source_check(body, links)]
-        return [Fault("", message) for message in dict.fromkeys(messages)]
+        return [*(Fault("", message) for message in dict.fromkeys(messages)), *self._newly_selected(links)]
+
+    def _newly_selected(self, links: Sequence[Endpoint]) -> Iterator[Fault]:
+        """Yield a warning for each link that a policy selects only by a bare name, which an older agent ignores."""
+        for link in links:
+            policies = self._policies.get(link.pod.namespace, ())
+            older_names = frozenset(network for network in link.networks if not is_network_object(network))
+            before = {policy.name for policy in selecting(policies, link.pod, older_names) if policy.networks}
+            now = {policy.name for policy in selecting(policies, link.pod, link.networks) if policy.networks}
+            names = sorted(now - before)
+            if names and link.pod.node in self._upgraded_nodes:
+                self._selected_by_bare_names.add(link.pod.key)
+            elif names:
+                network = short_name(min(link.networks - older_names))
+                yield ConfigWarning(
+                    "",
+                    f"its link {link.interface} is filtered by {KIND} {some(names)} once its agent is newer than "
+                    f"0.1.8, because policy-for then matches the Network {network} too; "
+                    "'dragoman policy check' shows which connections that cuts. To mean only a definition, write "
+                    "namespace/name in that annotation; to mean the Network, dragoman.dev/policy-for-class",
+                )
 
     def _refusals_by_policies(self, links: Sequence[Endpoint]) -> Iterator[str]:
         """Yield why policy would refuse the pod of these links, and record the policies that it ignores."""
@@ -142,8 +205,17 @@ class RunningPods:
             )
 
     def _notes(self) -> Iterator[str]:
+        if pods := sorted(self._selected_by_bare_names):
+            yield f"a policy selects pod {some(pods, 10)} by a Network's name in policy-for, which 0.1.8 would ignore"
         if self._has_pods_with_claims and self._policy_bodies and not self._has_claims:
             yield "what the policies mean for running pods is not checked, because the files lack their ResourceClaims"
+
+
+def _keep_each(keep: Callable[[JsonObject], None], bodies: Sequence[JsonObject]) -> list[list[Fault]]:
+    """Pass each object to ``keep``, as a check that finds nothing."""
+    for body in bodies:
+        keep(body)
+    return [[] for _ in bodies]
 
 
 def _refuses_net_raw(device: ReportedDevice) -> bool:

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, rules
 from dragoman_kit.schema import Segment, dotted, unknown_key
 from dragoman_kit.wording import similar_names
+from dragoman_policy._findings import HOLDS_BACK, NAME_A_NETWORK
 from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS
 from dragoman_policy._policy import Direction, Policy, read_policy, trimmed
 
@@ -64,6 +65,7 @@ def _null_labels(part: object, path: tuple[Segment, ...]) -> Iterator[tuple[Segm
 def _annotation_warnings(metadata: JsonObject, policy: Policy) -> Iterator[ConfigWarning]:
     """Yield a warning for each key that looks like a misspelt or misplaced network annotation, or if there is none."""
     misspelt = []
+    effect = "" if policy.networks else f", so {HOLDS_BACK}"
     for section in ("annotations", "labels"):
         for key in metadata[section] if isinstance(metadata.get(section), dict) else ():
             if section == "annotations" and key in _ANNOTATIONS:
@@ -71,10 +73,10 @@ def _annotation_warnings(metadata: JsonObject, policy: Policy) -> Iterator[Confi
             close = similar_names(key, _ANNOTATIONS, cutoff=0.8)
             if close or "policy-for" in key:
                 meant = close[0] if close else " or ".join(_ANNOTATIONS)
-                message = f"has no effect; did you mean the annotation {meant}?"
+                message = f"has no effect{effect}; did you mean the annotation {meant}?"
                 misspelt.append(ConfigWarning(dotted(("metadata", section, key)), message))
     yield from misspelt
 
     if not (misspelt or policy.networks):
-        message = f"lacks {FOR_DEFINITIONS} and {FOR_CLASSES}, so the policy has no effect"
+        message = f"lacks {FOR_DEFINITIONS} and {FOR_CLASSES}{effect}; {NAME_A_NETWORK}"
         yield ConfigWarning("metadata.annotations", message)

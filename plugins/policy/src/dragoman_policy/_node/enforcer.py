@@ -290,6 +290,7 @@ class Enforcer:
         if self.policies.has_any and self._is_first(self._node.kernel):
             self._chores.add(self._probe_kernel)
         self._chores.add(self.policies.look_for_crd)
+        self._chores.add(self.policies.forget_deletion)
         self._context.report_problems(list(filter(None, (self.policies.problem(), *self._problems()))))
 
     def _probe_kernel(self) -> None:

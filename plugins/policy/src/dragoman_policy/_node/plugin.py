@@ -58,7 +58,9 @@ class PolicyPlugin:
 
     @hookimpl
     def admit_device(self, request: AdmitDevice) -> None:
-        """Refuse a selected device whose traffic no rule can filter."""
+        """Refuse a selected device whose traffic no rule can filter, and a new claim that a policy leaves open."""
+        if not request.was_prepared:
+            self._admission.check_new_claim(request.record)
         self._admission.check_device(request.record)
 
     @hookimpl

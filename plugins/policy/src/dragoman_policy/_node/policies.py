@@ -2,6 +2,9 @@
 
 They come from a watch. The last complete list is stored on disk, and serves a restarted agent until the API server
 answers. A policy is kept as text, and is compiled only when a link in its namespace needs it.
+
+Deleting the CRD deletes every policy first, so the watch shows an ordinary empty list, and only then a missing kind.
+To tell that from a cluster that never had policies, the node keeps a file for a while after the last policy has gone.
 """
 
 import itertools
@@ -25,6 +28,8 @@ REFUSALS: Final = frozenset(
 """The API server's answers if the agent lacks the right to watch a kind, or the kind does not exist."""
 _FRESH_SECONDS: Final = 2.0
 """How long after its start the watch is waited for, because the list on disk may be from before a long downtime."""
+_CRD_DELETION_SECONDS: Final = 30.0
+"""How long after the last policy a missing CRD counts as the cause. The API server needs 5 to 15 s to remove it."""
 
 
 @dataclass(slots=True)
@@ -64,6 +69,9 @@ class Policies:
         self._path = context.state_dir / "policies.json"
         self._stored = self._read()
         """The list on disk, by ``namespace/name``. None if there is none."""
+        self._emptied_path = context.state_dir / "policies-emptied"
+        self._emptied_at = time.monotonic() if self._emptied_path.exists() else None
+        """The monotonic time since which that file exists. It stays while the CRD is missing."""
         self._is_served = True
         """Whether the API server has the policies' CRD, as far as the node knows."""
         self._fresh_by = 0.0
@@ -142,10 +150,23 @@ class Policies:
         entries = self._entries()
         if entries is not None and entries != self._stored:
             try:
+                if self._stored and not entries:
+                    files.write_atomic(self._emptied_path, b"")
+                    self._emptied_at = time.monotonic()
                 files.write_atomic(self._path, f"[{','.join(entry.text for entry in entries.values())}]".encode())
             except OSError as error:
                 raise DragomanError(f"cannot store the list of policies: {error}") from error
             self._stored = entries
+
+    def forget_deletion(self) -> None:
+        """Forget that there were policies, once the CRD has outlasted them. Raises ``DragomanError``."""
+        is_old = self._emptied_at is not None and time.monotonic() - self._emptied_at > _CRD_DELETION_SECONDS
+        if is_old and self._informer.synced and not self._informer.refusal:
+            try:
+                files.remove(self._emptied_path, durable=False)
+            except OSError as error:
+                raise DragomanError(f"cannot remove {self._emptied_path}: {error}") from error
+            self._emptied_at = None
 
     def look_for_crd(self) -> None:
         """While the watch is denied, ask the API's discovery whether the CRD exists. A 403 is the answer either way."""
@@ -163,7 +184,16 @@ class Policies:
 
     def problem(self) -> Problem | None:
         """Return why the list is not kept up to date, unless that is an outage of the API server."""
-        # A refusal is no problem if the cluster simply lacks the CRD.
+        had_policies = bool(self._stored) or self._emptied_at is not None
+        if had_policies and self._informer.refusal and not self._is_served:
+            return Problem(
+                reason="PolicyCrdDeleted",
+                message=f"the CRD of {KIND} has been deleted, and every policy with it, so all extra links are open; "
+                "OpenShift deletes it when its own enforcer is turned off",
+                advice="install the CRD again by upgrading the chart with the same values, then apply your policies",
+            )
+
+        # A refusal is no problem if the cluster has never had policies, and simply lacks the CRD.
         refusal = self._informer.refusal if self._is_served else None
         error = self._informer.error or refusal
         if not error:
