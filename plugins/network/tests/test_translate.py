@@ -7,6 +7,7 @@ from dragoman_network.translate import translate
 
 DRIVER = "net.dragoman.dev"
 LAN = {"type": "macvlan", "parent": "eth1", "ranges": ["192.0.2.0/24"]}
+HUB = {"namespace": "home", "podLabels": {"app": "hub"}, "addresses": ["192.0.2.50"], "mac": "02:00:00:00:00:50"}
 VFS = {"type": "sriov", "parent": "ens1f0"}
 
 
@@ -188,6 +189,11 @@ def test_another_manager_gets_its_entry_and_parameters_as_written():
         ({"ranges": ["192.0.2.9-192.0.3.9/24"]}, "ranges[0]", "of that subnet"),
         ({"ranges": [{"cidr": "10.0.0.0/16", "start": "10.0.1.5"}]}, "ranges[0]", "write 10.0.1.5-10.0.255.254/16"),
         ({"ranges": [{"cidr": "10.0.0.0/8", "gateway": "10.0.0.1"}]}, "ranges[0]", "under spec.gateways"),
+        ({"ranges": [], "dhcp": True, "fixed": [HUB]}, "fixed", "needs ranges"),
+        ({"fixed": [HUB | {"addresses": ["192.0.3.50"]}]}, "fixed[0].addresses[0]", "subnet of any range"),
+        ({"fixed": [HUB | {"podLabels": None}]}, "fixed[0].podLabels", "lift a restriction"),
+        ({"fixed": [HUB], "type": "ipvlan"}, "fixed[0].mac", "needs type macvlan"),
+        ({"fixed": [HUB], "parameters": {"mac": "02:00:00:00:00:01"}}, "fixed[0].mac", "parameters.mac"),
         ({"dhcp": True}, "ranges[0]", "dhcp"),
         ({"gateways": ["192.0.3.1"]}, "gateways[0]", "none of the ranges"),
         ({"exclude": ["192.0.3.0/28"]}, "exclude[0]", "none of the ranges"),
@@ -238,6 +244,12 @@ def test_parts_of_one_subnet_share_its_gateway_exclusions_and_routes():
         common | {"start": "192.0.2.200", "end": "192.0.2.250"},
     ]
     assert parameters(spec)["routes"] == [{"destination": "10.0.0.0/8", "gateway": "192.0.2.1"}]
+
+
+def test_fixed_addresses_change_only_the_pool():
+    plain, with_fixed = objects(LAN), objects(LAN | {"fixed": [HUB]})
+    assert with_fixed.pop("AddressPool")["spec"] == plain.pop("AddressPool")["spec"] | {"fixed": [HUB]}
+    assert with_fixed == plain
 
 
 def test_a_name_that_is_too_long_for_an_interface_needs_one_written():

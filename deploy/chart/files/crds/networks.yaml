@@ -96,13 +96,14 @@ spec:
                 nullable: true
               gateways:
                 type: array
-                description: At most one router in each subnet. It is the next hop of `routes`, and no pod gets its address.
+                description: At most one router in each subnet, as the next hop of `routes`. Only `fixed` gives a pod its
+                  address.
                 items:
                   type: string
                 nullable: true
               exclude:
                 type: array
-                description: Addresses, networks and ranges (`FIRST-LAST`) that no pod gets.
+                description: Addresses, networks and ranges (`FIRST-LAST`) that no pod gets, except through `fixed`.
                 items:
                   type: string
                 nullable: true
@@ -111,8 +112,45 @@ spec:
                 minimum: 0
                 maximum: 1
                 x-kubernetes-preserve-unknown-fields: true
-                description: '`true` lets a StatefulSet''s pod or a named claim keep its addresses from `ranges` when it is
-                  recreated.'
+                description: '`true` keeps the addresses from `ranges` for a StatefulSet''s pod, a DaemonSet''s pod on its
+                  node, or a named claim.'
+                nullable: true
+              fixed:
+                type: array
+                description: Addresses that only certain pods get, in place of one from `ranges`. The first item that matches
+                  a pod counts.
+                items:
+                  type: object
+                  description: Addresses that only certain pods get.
+                  x-kubernetes-preserve-unknown-fields: true
+                  properties:
+                    namespace:
+                      type: string
+                      description: The namespace of the pods. Whoever can create pods in it can take the addresses.
+                      nullable: true
+                    podLabels:
+                      type: object
+                      description: Only the pods that have all these labels. Each gets one of the addresses, and waits if
+                        all are in use.
+                      additionalProperties:
+                        type: string
+                      nullable: true
+                    statefulSet:
+                      type: string
+                      description: Only the pods of this StatefulSet. Its pod 0 gets the first address, and pods beyond the
+                        list use the ranges.
+                      nullable: true
+                    addresses:
+                      type: array
+                      description: Addresses and ranges (`FIRST-LAST`) anywhere in the subnets. A pod gets one of each IP
+                        family in this list.
+                      items:
+                        type: string
+                      nullable: true
+                    mac:
+                      type: string
+                      description: The MAC of the pod's link, if the addresses are for one pod.
+                      nullable: true
                 nullable: true
               dhcp:
                 pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$

@@ -9,6 +9,7 @@ from ipaddress import ip_address, ip_network
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit import schema
 from dragoman_network import _default_routes
 from dragoman_network._formats import Range
 from dragoman_network.spec import NetworkRoute, NetworkSpec
@@ -23,6 +24,7 @@ def pool_spec(spec: NetworkSpec) -> JsonObject:
         "routes": list(_pool_routes(spec)) if pool_has_routes(spec) else [],
         "namespaces": list(spec.namespaces),
         "stable": spec.stable,
+        "fixed": [schema.encode(item) for item in spec.fixed],
     }
     return {key: value for key, value in pool.items() if value} | dict(spec.address_pool)
 

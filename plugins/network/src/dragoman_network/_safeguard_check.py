@@ -68,7 +68,7 @@ def _lost_default_route(network: Translation, links: Sequence[_Link]) -> Iterato
     parameters = schema.decode(Parameters, common)
     # The ranges stand for the addresses that a pod gets from them.
     if parameter_rules.ignores_advertised_default(
-        replace(parameters, addresses=(*parameters.addresses, *network.spec.ranges))
+        replace(parameters, addresses=(*parameters.addresses, *network.spec.subnets))
     ):
         yield ConfigWarning(
             "spec.dhcp" if network.spec.dhcp else "spec.ranges" if network.spec.ranges else "spec.parameters",

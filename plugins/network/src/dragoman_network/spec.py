@@ -9,7 +9,8 @@ from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Route, rules, v
 from dragoman_kit import schema
 from dragoman_kit.json_access import list_at
 from dragoman_kit.labels import LabelSelector
-from dragoman_kit.pools import ipset
+from dragoman_kit.pools import fixed, ipset
+from dragoman_kit.pools.fixed import FixedSpec
 from dragoman_kit.wording import similar_names
 from dragoman_network import _formats
 
@@ -26,7 +27,14 @@ ENTRY_LISTS: Final = {
 
 _MAX_EXCLUSIONS: Final = 256
 """For each range."""
-MAX_ITEMS: Final = {"ranges": 64, "gateways": 64, "exclude": 64 * _MAX_EXCLUSIONS, "routes": 256, "namespaces": 1024}
+MAX_ITEMS: Final = {
+    "ranges": 64,
+    "gateways": 64,
+    "exclude": 64 * _MAX_EXCLUSIONS,
+    "routes": 256,
+    "namespaces": 1024,
+    "fixed": fixed.MAX_ITEMS,
+}
 MAX_POOL_ROUTES: Final = 32
 """These limits follow from those of an AddressPool, and from the size of a class's parameters."""
 
@@ -36,7 +44,7 @@ SHORT_FORMS: Final = {
         "locked": "allowed",
     },
     "entry": {"parentIfName": "parent", "ifName": "parent", "pfs": "selectors", "vfCount": "vfCount", "mtu": "mtu"},
-    "addressPool": {key: key for key in ("ranges", "routes", "namespaces", "stable")},
+    "addressPool": {key: key for key in ("ranges", "routes", "namespaces", "stable", "fixed")},
 }
 """For each field that is passed through: the keys that it cannot have, and the field to write instead."""
 
@@ -85,11 +93,13 @@ class NetworkSpec:
     """IPv4 and IPv6 subnets, such as `192.0.2.0/24`, or parts of them, such as `192.0.2.200-192.0.2.250/24`. A pod gets
     one address of each IP family that occurs here."""
     gateways: tuple[values.IpAddress, ...] = ()
-    """At most one router in each subnet. It is the next hop of `routes`, and no pod gets its address."""
+    """At most one router in each subnet, as the next hop of `routes`. Only `fixed` gives a pod its address."""
     exclude: tuple[Annotated[str, _formats.EXCLUSION], ...] = field(default=(), metadata=schema.NOT_EMPTY)
-    """Addresses, networks and ranges (`FIRST-LAST`) that no pod gets."""
+    """Addresses, networks and ranges (`FIRST-LAST`) that no pod gets, except through `fixed`."""
     stable: bool = False
-    """`true` lets a StatefulSet's pod or a named claim keep its addresses from `ranges` when it is recreated."""
+    """`true` keeps the addresses from `ranges` for a StatefulSet's pod, a DaemonSet's pod on its node, or a named claim."""
+    fixed: tuple[FixedSpec, ...] = ()
+    """Addresses that only certain pods get, in place of one from `ranges`. The first item that matches a pod counts."""
     dhcp: bool = False
     """`true` takes the IPv4 address from the network's DHCP server."""
     routes: tuple[NetworkRoute, ...] = ()
@@ -203,7 +213,7 @@ class NetworkSpec:
     def _address_errors(self) -> Iterator[tuple[str, str | None]]:
         if not self.ranges:
             needs_ranges = {"gateways": self.gateways, "exclude": self.exclude, "stable": self.stable}
-            for key, value in (needs_ranges | {"addressPool": self.address_pool}).items():
+            for key, value in (needs_ranges | {"fixed": self.fixed, "addressPool": self.address_pool}).items():
                 yield key, "needs ranges" if value else None
             return
 
@@ -220,6 +230,15 @@ class NetworkSpec:
             if subnet.version == 6 and self.mtu is not None and self.mtu < rules.MTU_MIN_IPV6:
                 yield "mtu", f"IPv6 needs {rules.MTU_MIN_IPV6} or more, not {self.mtu}"
         yield from self._outside_ranges()
+        yield from ((f"fixed[{index}].mac", self._mac_error()) for index, item in enumerate(self.fixed) if item.mac)
+
+    def _mac_error(self) -> str | None:
+        """Return why the Network's pods cannot have MACs of their own."""
+        if "mac" in self.parameters:
+            return "cannot be combined with parameters.mac; remove one of them"
+        if self.type in ("ipvlan", "vlan", "netdev") or self.entry.get("mode") == "passthru":
+            return "needs type macvlan (not in mode passthru), bridge or sriov; remove it"
+        return None
 
     def _outside_ranges(self) -> Iterator[tuple[str, str | None]]:
         homes = self.ranges_of_gateways()
