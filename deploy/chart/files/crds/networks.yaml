@@ -112,8 +112,8 @@ spec:
                 minimum: 0
                 maximum: 1
                 x-kubernetes-preserve-unknown-fields: true
-                description: '`true` keeps the addresses from `ranges` for a StatefulSet''s pod, a DaemonSet''s pod on its
-                  node, or a named claim.'
+                description: '`true` keeps the addresses of a StatefulSet''s pod, a DaemonSet''s pod on its node, or a named
+                  claim.'
                 nullable: true
               fixed:
                 type: array

@@ -97,7 +97,7 @@ class NetworkSpec:
     exclude: tuple[Annotated[str, _formats.EXCLUSION], ...] = field(default=(), metadata=schema.NOT_EMPTY)
     """Addresses, networks and ranges (`FIRST-LAST`) that no pod gets, except through `fixed`."""
     stable: bool = False
-    """`true` keeps the addresses from `ranges` for a StatefulSet's pod, a DaemonSet's pod on its node, or a named claim."""
+    """`true` keeps the addresses of a StatefulSet's pod, a DaemonSet's pod on its node, or a named claim."""
     fixed: tuple[FixedSpec, ...] = ()
     """Addresses that only certain pods get, in place of one from `ranges`. The first item that matches a pod counts."""
     dhcp: bool = False
