@@ -53,6 +53,7 @@ OTHER_WARNINGS = {
 EVENT_ADVICE = {
     "AddressNotPersistent": "restart the virtual machine",
     "AddressNotPublished": "use addressFrom, or have that rule added",
+    "AddressReplaced": "exclude the addresses of other machines from",
     "ChecksumOffloadOff": "securityContext.capabilities.drop",
     "Conflicting": "change a nodeSelector",
     "DefaultRouteMoved": "cluster DNS; to keep",

@@ -5,6 +5,7 @@ from functools import partial
 
 from dragoman_kit.netns import entered, identify, opened
 from dragoman_multus._pod.admission import admit
+from dragoman_network.translate import translate
 from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sysfs import add_symlink
@@ -261,6 +262,29 @@ async def another_machine_has_the_address(node):
     node.pod("app", "netdev", addresses=["192.0.2.1/24"], detectConflicts=True)
     yield
     await node.recreate("app", "netdev", addresses=["192.0.2.2/24"], detectConflicts=True)
+
+
+@fault("AddressTaken", "has addresses that other machines use", naming=["network lan", "192.0.2.1"])
+async def a_network_has_the_address_of_another_machine(node):
+    machine = node.resources.enter_context(netns.pod())
+    ip(f"link add lan2 up type veth peer name eth0 netns {machine.netns.path}")
+    with machine.entered():
+        ip("link set eth0 up", "address add 192.0.2.1/24 dev eth0")
+
+    def exclude(addresses):
+        pool = node.api.get("addresspools", "lan")
+        pool["spec"]["ranges"][0]["exclude"] = [addresses]
+        node.api.update(pool)
+
+    spec = {"type": "macvlan", "parent": "lan2", "ranges": ["192.0.2.0/24"], "exclude": ["192.0.2.2-192.0.2.254"]}
+    node.apply(*translate({"metadata": {"name": "lan"}, "spec": spec}, objects.DRIVER).objects)
+    node.pod("app", "lan")
+    await node.until(lambda: "already used" in str(node.events("app")), "the pod has probed the only address")
+    exclude("192.0.2.3-192.0.2.254")
+    await node.running("app")
+    yield
+    exclude("192.0.2.1")
+    node.api.delete("deviceclasses", "lan")
 
 
 @not_attached("no DHCP server answered yet")

@@ -39,6 +39,7 @@ from dragoman_hookspecs import (
     Problem,
     RequestPolicy,
     Route,
+    Safeguards,
     Taint,
     Version,
 )
@@ -119,6 +120,8 @@ allocation_keys = full(
 allocation_rows = full(
     AllocationRow,
     device_class=words,
+    safeguards=st.none() | st.builds(Safeguards, probe=st.booleans(), no_advertised_default=st.booleans()),
+    joined_requests=st.lists(st.text(max_size=8), max_size=2).map(tuple),
     single_spec=st.booleans(),
     allocation_digest=words,
     new_share_id=words,

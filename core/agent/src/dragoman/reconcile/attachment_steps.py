@@ -38,6 +38,7 @@ from dragoman_hookspecs import (
     Link,
     Netns,
     Prepared,
+    Record,
 )
 
 
@@ -90,9 +91,8 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
 
     attached = attachment.attached  # the manager's result, if an earlier call got that far
     if attached is None:
-        attached = await context.hooks.attach_device(
-            row.manager, context.with_siblings(row, record), netns, attachment.pod_name
-        )
+        request = context.with_siblings(row, record if _may_probe(context, row, sandbox) else _without_probe(record))
+        attached = await context.hooks.attach_device(row.manager, request, netns, attachment.pod_name)
     if attachment.inherits_forwarding is None:
         was_on = await pod_forwarding.turn_off_ipv4(context, row, attachment, attached.interface)
         attachment = replace(attachment, inherits_forwarding=not was_on)
@@ -109,6 +109,18 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
 
     context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED)])
     _log(row, sandbox, f"is in {sandbox}" + (f" as {attached.interface}" if attached.interface else ""))
+
+
+def _may_probe(context: EngineContext, row: AllocationRow, sandbox: Sandbox) -> bool:
+    """Return False for a Network's link that has its addresses already, in a running pod or a migrating guest."""
+    if row.safeguards is None:
+        return True
+    return not ((row.addresses and row.addresses.shared) or returning.has_had(context, row, sandbox.id))
+
+
+def _without_probe(record: Record) -> Record:
+    allocation = replace(record.allocation, parameters=replace(record.allocation.parameters, detect_conflicts=False))
+    return replace(record, allocation=allocation, safeguards=replace(record.safeguards, probe=False))
 
 
 async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox, netns: Netns) -> None:

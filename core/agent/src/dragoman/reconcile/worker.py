@@ -29,6 +29,7 @@ from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step
 from dragoman.reconcile.observe import Observer
 from dragoman.reconcile.report import Reporter, drift_place
+from dragoman.reconcile.taken_addresses import TakenAddresses
 from dragoman_hookspecs import AttachPending, DeviceError, DragomanError, LinkMissing
 
 FIRST_RETRY, LAST_RETRY = 0.5, 10.0
@@ -77,6 +78,7 @@ class Worker:
         self._joinable: tuple[Request, asyncio.Task[Outcome]] | None = None
         """The last request and its task, which an equal request joins."""
         self._backoff = Backoff(FIRST_RETRY, LAST_RETRY)
+        self._taken_addresses = TakenAddresses(context)
         self.retry: asyncio.Task[None] | None = None
         """The timer that repeats a failed pass."""
         self.passes: dict[asyncio.Task[Outcome], Goal] = {}
@@ -250,7 +252,8 @@ class Worker:
 
         try:
             if pending is None:
-                await attachment_steps.attach(self._context, row, observer.sandbox, check_names=not names_checked)
+                edits = observer.writer_edits(row.key)
+                await self._taken_addresses.attach(row, observer.sandbox, edits, check_names=not names_checked)
             else:
                 await attachment_steps.finish_attach(self._context, row, pending)
         except AttachPending:

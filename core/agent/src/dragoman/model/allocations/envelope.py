@@ -60,7 +60,12 @@ _ROW = {
     "parameters": "config",
 }
 """Fields of the row that ``encode`` always writes, at the entry's top level."""
-_ROW_IF_SET = {"addresses": "addresses", "logical_pool": "pool", "single_spec": "singleCdiSpec"}
+_ROW_IF_SET = {
+    "addresses": "addresses",
+    "logical_pool": "pool",
+    "single_spec": "singleCdiSpec",
+    "safeguards": "safeguards",
+}
 """Fields of the row that are at the top level unless they are None or False."""
 _ROW_IF_ANY = {"allocation_digest": "allocationDigest", "joined_requests": "joinedRequests"}
 """Fields of the row that are at the top level unless they are empty."""

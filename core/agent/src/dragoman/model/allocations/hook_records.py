@@ -18,7 +18,17 @@ import msgspec
 from dragoman.model.allocations.records import AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.claims import link_plugins, parameters
 from dragoman.model.claims.addresses import with_addresses
-from dragoman_hookspecs import Allocation, Attachment, InvalidConfig, JsonObject, LinkPlugin, Parameters, Pod, Record
+from dragoman_hookspecs import (
+    Allocation,
+    Attachment,
+    InvalidConfig,
+    JsonObject,
+    LinkPlugin,
+    Parameters,
+    Pod,
+    Record,
+    Safeguards,
+)
 from dragoman_hookspecs.descriptors import Schema
 
 _SCALARS = (type(None), str, int, float)
@@ -48,6 +58,7 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
         attached=replace(attached, state=_copy(attached.state)) if attached else None,
         addresses=row.addresses,
         netns=attachment.netns if attachment else None,
+        safeguards=row.safeguards or Safeguards(),
     )
 
 

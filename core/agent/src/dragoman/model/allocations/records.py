@@ -23,6 +23,7 @@ from dragoman_hookspecs import (
     Prepared,
     Recovered,
     Recovery,
+    Safeguards,
     Target,
 )
 
@@ -94,6 +95,8 @@ class AllocationRow:
     """Why the device is lost or, in a FREEING row, why it is not free yet."""
     device_class: str = ""
     """The name of the request's DeviceClass. It is "" in rows that release 0.1.1 or an earlier one has written."""
+    safeguards: Safeguards | None = None
+    """Set for the link of a Network, unless release 0.1.8 has prepared it."""
     single_spec: bool = False
     """Whether the guard is the device's only CDI spec, and also carries its container edits and metadata.
 

@@ -1,0 +1,26 @@
+"""Decides the ``Safeguards`` of a Network's link.
+
+The agent derives them, because an agent of 0.1.8 would take them from a generated class as parameters. It would refuse
+the links that cannot apply them, and keep a pod waiting with a taken address.
+"""
+
+from dragoman.model.allocations.records import AllocationRow
+from dragoman_hookspecs import Link, Parameters, Safeguards
+from dragoman_kit import entries, parameter_rules
+from dragoman_kit.networks import NETWORK_ENTRY
+
+
+def safeguards_of(row: AllocationRow, parameters: Parameters) -> Safeguards | None:
+    """Return those of a device that has just been set up. ``parameters`` include its provider's addresses and routes.
+
+    A device of a hand-written class or a Multus definition has none.
+    """
+    entry = str(row.device.attributes.get(entries.ATTRIBUTE, ""))
+    if not (isinstance(row.target, Link) and NETWORK_ENTRY.fullmatch(entry)):
+        return None
+
+    is_turned_off = row.parameters.get("detectConflicts") is False or bool(row.addresses and row.addresses.skips_probe)
+    return Safeguards(
+        probe=parameters.detect_conflicts or not is_turned_off,
+        no_advertised_default=parameter_rules.ignores_advertised_default(parameters),
+    )

@@ -1,0 +1,264 @@
+"""A Network on a wire with other machines: its probe for taken addresses, and routers' advertised default routes."""
+
+import contextlib
+import json
+import socket
+import struct
+import sys
+
+import pytest
+
+from dragoman_kit.netns import entered, identify, opened
+from dragoman_network.translate import translate
+from dragoman_testkit import netns, objects
+from dragoman_testkit._dhcp_server import Offer, serving
+from dragoman_testkit.waiting import eventually
+from tests.e2e.trial import holds
+from tests.iproute import ip, wait_until_local
+from tests.objects.addresses import address_pool
+
+pytestmark = pytest.mark.kernel
+
+ROUTER_MAC = "02:00:00:00:00:aa"
+LAN = {"type": "macvlan", "parent": "data0", "ranges": ["192.0.2.0/24"]}
+
+
+def first(count):
+    """Return the Network whose pods get 192.0.2.1 and the following addresses."""
+    return LAN | {"exclude": [f"192.0.2.{count + 1}-192.0.2.254"]}
+
+
+class Lan:
+    """A node whose link ``data0`` leads to one other machine."""
+
+    def __init__(self, trial, machine):
+        self.trial = trial
+        self.machine = machine
+
+    def on_machine(self, *commands):
+        with self.machine.entered():
+            return ip(*commands)
+
+    def network(self, name, spec):
+        self.trial.apply(*translate({"metadata": {"name": name}, "spec": spec}, objects.DRIVER).objects)
+
+    def pod(self, name, network="lan", **parameters):
+        self.trial.start_pod(name, parameters, objects.request("net", network))
+
+    async def running(self, name, network="lan", **parameters):
+        """Start a pod, and return its addresses without the prefix length."""
+        self.pod(name, network, **parameters)
+        await self.trial.running(name)
+        return self.addresses(name)
+
+    def addresses(self, pod):
+        (link,) = self.trial.pod_links(pod).values()
+        return sorted(address.partition("/")[0] for address in link.addresses)
+
+    async def waits(self, pod, words):
+        await self.trial.until(lambda: words in str(self.trial.events(pod, "DeviceNotAttached")), f"{pod} is told")
+        assert self.trial.phase(pod) == "Pending"
+
+    async def in_pod(self, pod, *command):
+        return await self.trial.node.pods.container(pod, "app").exec(*command)
+
+    def advertise(self):
+        """Send a router advertisement with the prefix 2001:db8:1::/64 (RFC 4861, sections 4.2 and 4.6.2)."""
+        head = struct.pack("!BBHBBHII", 134, 0, 0, 64, 0, 1800, 0, 0)
+        prefix = struct.pack("!BBBBIII", 3, 4, 64, 0xC0, 3600, 3600, 0) + socket.inet_pton(
+            socket.AF_INET6, "2001:db8:1::"
+        )
+        with self.machine.entered(), socket.socket(socket.AF_INET6, socket.SOCK_RAW, socket.IPPROTO_ICMPV6) as port:
+            port.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_HOPS, 255)
+            port.sendto(head + prefix, ("ff02::1", 0, 0, socket.if_nametoindex("eth0")))
+
+
+@pytest.fixture
+def machine():
+    with netns.pod() as namespace:
+        yield namespace
+
+
+async def start_lan(make_trial, machine):
+    lan = Lan(await make_trial(pluginConfigs={"addressPools": {"waitSeconds": 1}}), machine)
+    ip(f"link add data0 up type veth peer name eth0 address {ROUTER_MAC} netns {machine.netns.path}")
+    lan.on_machine("link set lo up", "link set eth0 up", "address add fe80::1/64 dev eth0 nodad")
+    await lan.trial.start()
+    return lan
+
+
+def take(lan, *hosts):
+    lan.on_machine(*(f"address add 192.0.2.{host}/24 dev eth0" for host in hosts))
+
+
+async def test_a_pod_gets_the_one_free_address_and_every_view_has_it(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    trial = lan.trial
+    take(lan, 1, 2, 3)
+    lan.on_machine("neighbour add 192.0.2.4 lladdr 02:00:00:00:00:01 dev eth0 nud stale")
+    lan.network("lan", first(3))
+    lan.pod("app")
+    await lan.waits("app", "gets no other")
+    assert f"is already used by {ROUTER_MAC}" in trial.events("app", "AddressReplaced")[0]
+
+    pool = trial.api.get("addresspools", "lan")
+    pool["spec"]["ranges"][0]["exclude"] = ["192.0.2.5-192.0.2.254"]
+    trial.api.update(pool)
+    await trial.running("app")
+    await trial.attached("app")
+
+    assert lan.addresses("app") == ["192.0.2.4"]
+    assert "NETWORK_LAN_IPV4=192.0.2.4" in (await lan.in_pod("app", "env")).split()
+    metadata = json.loads(await lan.in_pod("app", sys.executable, "-m", "dragoman_metadata.cli", "show", "-o", "json"))
+    for view in (trial.claim_of("app")["status"], metadata["requests"][0]):
+        assert view["devices"][0]["networkData"]["ips"] == ["192.0.2.4/24"]
+    assert "02:00:00:00:00:01" not in lan.on_machine("neighbour show 192.0.2.4")  # It was announced.
+
+    lan.pod("next")
+    await trial.until(lambda: "other machines have 192.0.2." in str(trial.events("next")), "the node avoids the others")
+
+
+@pytest.mark.variation
+async def test_a_pod_tries_three_other_addresses_at_most(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    take(lan, *range(1, 9))
+    lan.network("lan", first(8))
+    lan.pod("app")
+    await lan.waits("app", "3 others were taken too; exclude the addresses of other machines from network lan")
+    await holds(lambda: len(lan.trial.events("app", "AddressReplaced")) <= 3, "no further address is tried", 2)
+    assert len(lan.trial.events("app", "AddressReplaced")) == 3
+
+
+@pytest.mark.variation
+async def test_a_taken_ipv6_address_is_replaced_beside_a_requested_ipv4_address(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    taken = [f"2001:db8::{host}" for host in (1, 2, 3)]
+    lan.on_machine(*(f"address add {address}/64 dev eth0 nodad" for address in taken))
+    with lan.machine.entered():
+        wait_until_local(*taken)
+    ranges = {"ranges": ["192.0.2.0/24", "2001:db8::/64"], "exclude": ["2001:db8::5-2001:db8::ffff:ffff:ffff:ffff"]}
+    lan.network("lan", LAN | ranges | {"parameters": {"requestedAddresses": ["192.0.2.9"]}})
+    assert await lan.running("app") == ["192.0.2.9", "2001:db8::4"]
+
+
+@pytest.mark.variation
+async def test_stable_requested_and_static_addresses_wait_for_the_machine_that_has_them(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    trial = lan.trial
+    take(lan, 1)
+    lan.on_machine("address add 198.51.100.7/24 dev eth0", "address add 203.0.113.7/24 dev eth0")
+    lan.network("lan", first(1) | {"stable": True})
+    lan.network("asked", LAN | {"ranges": ["198.51.100.0/24"], "parameters": {"requestedAddresses": ["198.51.100.7"]}})
+    lan.network("static", {"type": "macvlan", "parent": "data0", "parameters": {"addresses": ["203.0.113.7/24"]}})
+    named = objects.claim("named", objects.devices([objects.request("net", "lan")]))
+    trial.apply(named, objects.pod("stable", claims={"nic": "named"}))
+    lan.pod("asked", "asked")
+    lan.pod("static", "static")
+    wanted = {"stable": "192.0.2.1", "asked": "198.51.100.7", "static": "203.0.113.7"}
+    for pod, address in wanted.items():
+        await lan.waits(pod, f"{address} is already used by {ROUTER_MAC} on the network of link")
+
+    lan.on_machine("address flush dev eth0")
+    await trial.running(*wanted)
+    assert {pod: lan.addresses(pod)[0] for pod in wanted} == wanted
+
+
+@pytest.mark.variation
+async def test_only_networks_probe_and_only_until_that_is_turned_off(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    take(lan, 1)
+    lan.on_machine("address add 198.51.100.1/24 dev eth0", "address add 203.0.113.1/24 dev eth0")
+    lan.network("lan", first(1) | {"parameters": {"detectConflicts": False}})
+    of_pool = {"ranges": ["198.51.100.0/24"], "exclude": ["198.51.100.2-198.51.100.254"]}
+    lan.network("other", LAN | of_pool | {"addressPool": {"detectConflicts": "no"}})
+    section = {"macvlan": {"ifaces": [{"name": "own", "parentIfName": "data0"}]}}
+    lan.trial.reload(deviceManagerConfigs=lan.trial.settings()["deviceManagerConfigs"] | section)
+    own_class = objects.device_class("own", f'device.attributes["{objects.DRIVER}"].?entry.orValue("") == "own"')
+    lan.trial.apply(own_class, address_pool("own", {"cidr": "203.0.113.0/24", "end": "203.0.113.1"}))
+
+    assert await lan.running("a") == ["192.0.2.1"]
+    assert await lan.running("b", "other") == ["198.51.100.1"]
+    assert await lan.running("c", "own", addressFrom={"pool": "own"}) == ["203.0.113.1"]
+
+
+@pytest.mark.variation
+async def test_a_router_that_answers_for_every_address_is_no_conflict_but_a_machine_beside_it_is(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    lan.on_machine("route add local 192.0.2.0/24 dev lo")
+    lan.network("lan", first(2))
+    with netns.pod() as other:
+        lan.on_machine(f"link add link eth0 name nas netns {other.netns.path} type macvlan mode bridge")
+        with other.entered():
+            ip("link set nas up", "address add 192.0.2.1/24 dev nas")
+        assert await lan.running("app") == ["192.0.2.2"]
+        lan.pod("next")
+        await lan.trial.until(lambda: "other machines have 192.0.2.1" in str(lan.trial.events("next")), "it is told")
+        assert ROUTER_MAC not in str(lan.trial.events("next"))
+
+
+@pytest.mark.variation
+async def test_a_returning_link_and_an_answer_with_the_own_mac_keep_their_addresses(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    trial = lan.trial
+    lan.network("lan", first(1))
+    assert await lan.running("app") == ["192.0.2.1"]
+    take(lan, 1)
+    with opened(identify(str(trial.node.pods.netns("app")))) as handle, entered(handle):
+        ip("link delete lan")
+    await trial.until(lambda: any(link.addresses for link in trial.pod_links("app").values()), "the link is back")
+    assert lan.addresses("app") == ["192.0.2.1"]
+
+    # A switch that suppresses ARP answers for a replica with the MAC that this had on its last node.
+    lan.on_machine("address add 198.51.100.1/24 dev eth0")
+    moved = {"addresses": ["198.51.100.1/24"], "mac": ROUTER_MAC}
+    lan.network("moved", {"type": "macvlan", "parent": "data0", "parameters": moved})
+    assert await lan.running("replica", "moved") == ["198.51.100.1"]
+
+
+@pytest.mark.variation
+async def test_a_taken_lease_is_declined(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    take(lan, 1, 50)
+    lan.network("lan", {"type": "macvlan", "parent": "data0", "dhcp": True})
+    with contextlib.ExitStack() as stack:
+        with lan.machine.entered():
+            stack.enter_context(serving("eth0", Offer(address="192.0.2.50/24")))
+        lan.pod("app")
+        await lan.waits("app", f"192.0.2.50 is already used by {ROUTER_MAC}")
+
+
+@pytest.mark.variation
+async def test_only_a_network_for_ipv6_or_for_outside_traffic_takes_an_advertised_default_route(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    specs = {
+        "plain": {},
+        "small": {"mtu": 1000},
+        "dual": {"ranges": ["10.2.0.0/24", "2001:db8:2::/64"]},
+        "routed": {"gateways": ["10.3.0.1"], "routes": [{"destination": "default"}]},
+        "sysctl": {"parameters": {"interfaceSysctlIPv6": {"accept_ra": 1}}},
+    }
+    for index, (name, spec) in enumerate(specs.items()):
+        lan.network(name, LAN | {"ranges": [f"10.{index}.0.0/24"]} | spec)
+        lan.pod(name, name)
+    await lan.trial.running(*specs)
+
+    async def advertised_routes(pod):
+        async def has_address():
+            lan.advertise()
+            return "2001:db8:1:" in await lan.in_pod(pod, "ip", "-6", "address", "show", pod)
+
+        await eventually(has_address, f"{pod} has configured an address")
+        return await lan.in_pod(pod, "ip", "-6", "route", "show", "dev", pod)
+
+    routes = {pod: await advertised_routes(pod) for pod in specs if pod != "small"}
+    assert [pod for pod in routes if "default via fe80::1" not in routes[pod]] == ["plain"]
+    assert "2001:db8:1::/64" in routes["plain"]
+
+    # Below an MTU of 1280, the kernel forgets the link's IPv6 sysctls.
+    ip("link set data0 mtu 1200", "link set data0 mtu 1500")
+
+    async def is_restored():
+        sysctl = "/proc/sys/net/ipv6/conf/plain/accept_ra_defrtr"
+        return (await lan.in_pod("plain", "sh", "-c", f"cat {sysctl} || true")).strip() == "0"
+
+    await eventually(is_restored, "the sysctl is restored")
