@@ -40,7 +40,7 @@ _READ_COMPLETELY: Final = re.compile(
 """The collections that some controller reads whole: Dragoman's own kinds, and slices, claims and classes."""
 _EQUALITY: Final = re.compile(r"([\w./-]+)==?([\w.-]+)")
 """A selector's term of the form ``key=value`` or ``key==value``."""
-_DICTIONARY_BYTES: Final = 24_000
+_DICTIONARY_BYTES: Final = 16_000
 _GOOD_RATIO: Final = 10
 """An object that shrinks less than this is unlike those in the dictionary."""
 
