@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
 from dragoman_kit import generated
 from dragoman_kit.pools import ipset
-from dragoman_network import _edits
+from dragoman_network import _edits, _precedence
 from dragoman_network._stored import Stored
 from dragoman_network.translate import translate
 from tests.bench.scale import copies
@@ -77,7 +77,8 @@ def stored(site: Site, networks: Sequence[Network], like: Network) -> Iterator[O
             yield body
             continue
         yield body | {"status": real["status"]}
-        wanted = _edits._wanted(body, translate(body, DRIVER), Stored(network.name, {}))
+        translation, nothing = translate(body, DRIVER), Stored(network.name, {})
+        wanted = _edits._annotated(body, translation, nothing, _precedence.rank(body, translation, nothing), set())
         for (kind, _), manifest in wanted.items():
             is_pool = kind == "AddressPool"
             yield as_stored(generated.with_digest(manifest) | {"status": real_pool["status"]} if is_pool else manifest)
