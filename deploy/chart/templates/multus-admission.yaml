@@ -226,7 +226,8 @@ spec:
       message: >-
         the pod would start without the networks of its annotation k8s.v1.cni.cncf.io/networks, because Dragoman does
         not serve its namespace and multus.coexist says that Multus is gone; add the namespace to the chart value
-        multus.namespaces, or remove the annotation
+        multus.namespaces, or remove the annotation; to join a Network, write the limit
+        deviceclass.resource.kubernetes.io/NAME instead
 ---
 {{ include "dragoman.multusBinding" (list . "multus-unserved" "Validating") }}
 {{- end }}

@@ -17,6 +17,7 @@ from typing import Final
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, Reference, RegisterChecks
 from dragoman_hookspecs.rules import not_broadcast
+from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.schema import json_errors
@@ -28,7 +29,7 @@ from dragoman_multus._definition.network import Network, NetworkName
 from dragoman_multus._json.go_json import Unsupported, shown
 from dragoman_multus._json.syntax_faults import SyntaxFault
 from dragoman_multus._json.walk import nested_objects
-from dragoman_multus._pod import doubled, link_sysctls, mentions
+from dragoman_multus._pod import doubled, link_sysctls, mentions, named_networks
 from dragoman_multus._pod.annotation import Attachment, located, parse_annotation
 from dragoman_multus._pod.claims import claim_spec
 from dragoman_multus._pod.workloads import is_misspelt, misspellings
@@ -36,6 +37,7 @@ from dragoman_multus._rule_checks import Rules
 
 _CLAIMS_AND_CLASSES: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass)\b"""
 """Selects the documents of the kinds ResourceClaim, ResourceClaimTemplate and DeviceClass, in YAML or JSON."""
+_NETWORKS: Final = r"""\bkind["']?\s*:\s*["']?Network\b"""
 _SUGGESTIONS: Final = 20
 """How many missing networks get a "did you mean". Similar names are slow to find among many definitions."""
 
@@ -46,6 +48,7 @@ def register(request: RegisterChecks) -> None:
     request.add_settings("multus", checker.rules.add_settings)
     request.add("k8s.cni.cncf.io/v1", "NetworkAttachmentDefinition", checker.definitions)
     request.add_matching(_CLAIMS_AND_CLASSES, checker.claims)
+    request.add_matching(_NETWORKS, checker.pod_networks)
     request.add_matching(foreign_classes.KINDS, foreign_classes.check)
     request.add("*", "*", checker.workloads)
     request.add_matching(mentions.KEY_PATTERN, checker.other_documents)
@@ -64,6 +67,8 @@ class _Checker:
         """The definitions by name. None for one without a translation, or with several, as in Kustomize overlays."""
         self._without_namespace: set[str] = set()
         """The names of the definitions that have no namespace."""
+        self._pod_networks: set[str] = set()
+        """The names of the objects of the kind Network, which an annotation may name by mistake."""
         self._suggestions = 0
         """How many missing networks were reported so far."""
         self.rules = Rules()
@@ -99,6 +104,12 @@ class _Checker:
         self._other_drivers = doubled.OtherDrivers(bodies)
         return [[] for _ in bodies]
 
+    def pod_networks(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
+        """Remember the names of the Networks. Reports no faults."""
+        ours = (body for body in bodies if body.get("apiVersion") == NETWORKS.api_version)
+        self._pod_networks = {text_at(body, "metadata", "name") for body in ours if body.get("kind") == NETWORKS.kind}
+        return [[] for _ in bodies]
+
     def other_documents(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         """Check chart values, patches and the like. A chart may still change the text, so all findings are warnings."""
         return [
@@ -124,7 +135,10 @@ class _Checker:
                         name=attachment.network.name,
                         kinds=("NetworkAttachmentDefinition",),
                         namespace=attachment.network.namespace if mention.namespace else "",
-                        mistaken_for=(("DeviceClass", "give the pod a claim for it in resourceClaims"),),
+                        mistaken_for=(
+                            ("Network", named_networks.advice(attachment.network.name)),
+                            ("DeviceClass", "give the pod a claim for it in resourceClaims"),
+                        ),
                     )
 
     def _document(self, body: JsonObject) -> Iterator[Fault]:
@@ -244,6 +258,8 @@ class _Checker:
         return namesakes[0] if len(namesakes) == 1 else None
 
     def _why_missing(self, name: NetworkName, namespace: str) -> str:
+        if name.name in self._pod_networks and all(known.name != name.name for known in self._networks):
+            return f"{named_networks.cause(name.name)}; {named_networks.advice(name.name)}"
         is_ambiguous = not namespace and name.namespace == "default"
         if is_ambiguous and any(known.name == name.name for known in self._networks):
             return f"which {name.name} this is depends on the namespace; to check it, {mentions.RENDER_FIRST}"

@@ -51,6 +51,7 @@ def explained(explainer, subject, objects, **more):
         (pod({KEY: "lan"}), serving("*"), f"because its annotation {KEY} was added after"),
         (pod({KEY: "lan"}), [admit(pod({KEY: "lan"}), ())], f"because its annotation {KEY} was added after"),
         (pod({KEY: "lan"}), [], "does not cover namespace shop, or its annotation"),
+        (pod({KEY: "lan"}), [{"kind": "Network", "metadata": {"name": "lan"}}], "because lan is a Network"),
         (edited(KEY, "wan"), [], "changed from 'lan' to 'wan'"),
         (edited(CHANGE_ANNOTATION, "wan"), [], "changed from 'lan' to 'wan'"),
     ],

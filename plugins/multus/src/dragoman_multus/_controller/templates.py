@@ -7,13 +7,14 @@ definition changes, and deletes it once it is unused. It also writes the warning
 
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, replace
 from http import HTTPStatus
 
-from dragoman_hookspecs import ApiRefused, Cluster, Context, api_path
+from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, api_path
 from dragoman_kit.controllers import Notice, WorkQueue
-from dragoman_kit.generated import DRA_VERSION, annotation
+from dragoman_kit.generated import COLLECTIONS, DRA_VERSION, annotation
+from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_multus._controller import notices
 from dragoman_multus._controller.definitions import DRIVER_LABEL
 from dragoman_multus._controller.missing_claims import MissingClaims
@@ -32,8 +33,9 @@ from dragoman_multus._controller.watches import (
 )
 from dragoman_multus._definition.names import UNAVAILABLE
 from dragoman_multus._definition.network import NetworkName
+from dragoman_multus._pod import named_networks
 from dragoman_multus._pod.admission import MAX_LENGTH, template_name
-from dragoman_multus._pod.refusal import Refusal
+from dragoman_multus._pod.refusal import Refusal, RefusalCause
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -147,10 +149,21 @@ class Templates:
             try:
                 request = self._requests.of(text, name.namespace, for_guest=for_guest)
             except Unavailable as error:
-                refusal = error.refusal
+                refusal = self._with_advice(error.refusal)
 
         claims = [claim for pod in pods if not pod.has_node for claim in self._watches.pending_claims.get(pod.uid)]
         return _State(text=text, stored=stored, pods=pods, waiting_claims=claims, request=request, refusal=refusal)
+
+    def _with_advice(self, refusal: Refusal) -> Refusal:
+        """Add what to write if a missing definition has the name of a Network, whose classes are not watched here."""
+        if refusal.cause is not RefusalCause.MISSING_DEFINITION or refusal.network is None:
+            return refusal
+        name = refusal.network.name
+        with suppress(DragomanError):
+            if annotation(self._cluster.get(api_path(COLLECTIONS["DeviceClass"], name)), NETWORK_ANNOTATION):
+                message = f"{refusal.message}, and {name} is a Network; {named_networks.advice(name)}"
+                return replace(refusal, message=message)
+        return refusal
 
     def _reconcile(self, name: TemplateName) -> None:
         state = self._state(name)

@@ -22,7 +22,7 @@ from dragoman_multus._explain.unconverted import (
     multus_links,
     why_left_to_multus,
 )
-from dragoman_multus._pod import admission
+from dragoman_multus._pod import admission, named_networks
 from dragoman_multus._pod.annotation import differ
 from dragoman_multus._pod.workloads import is_misspelt
 
@@ -80,6 +80,9 @@ def _unconverted(request: ExplainSubject) -> Iterator[Cause | Fact]:
         )
     elif why:
         yield Fact(text=f"its networks stay with Multus: {why}")
+    elif lacks_links and (network := named_networks.first_in(request.subject, request.objects)):
+        text = f"it has no extra link, because {named_networks.cause(network)}"
+        yield Cause(text=text, advice=named_networks.advice(network))
     elif lacks_links:
         yield _not_converted(request)
 

@@ -19,7 +19,7 @@ from dragoman_multus._explain.events import own_events
 from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._explain.offers import missing_everywhere
 from dragoman_multus._explain.origins import classes, template_of
-from dragoman_multus._pod import admission
+from dragoman_multus._pod import admission, named_networks
 from dragoman_multus._pod.annotation import parse_annotation
 from dragoman_multus._pod.longhorn import is_longhorn_pod
 from dragoman_multus._pod.refusal import Refusal, RefusalCause
@@ -96,8 +96,10 @@ def _correct(request: ExplainSubject) -> str:
 
 def _of_definition(request: ExplainSubject, name: NetworkName) -> Iterator[Cause]:
     if (body := find_definition(request.objects, name)) is None:
+        if named_networks.is_network(request.objects, name):
+            yield Cause(text=named_networks.cause(name.name), advice=named_networks.advice(name.name))
         # Call it missing only if the user can list the namespace's definitions.
-        if request.objects.list(NETWORK_DEFINITIONS, name.namespace) is not None:
+        elif request.objects.list(NETWORK_DEFINITIONS, name.namespace) is not None:
             yield _missing(request, name)
         return
 

@@ -28,7 +28,7 @@ from dragoman_kit.wording import some
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._explain.origins import template_of
-from dragoman_multus._pod import admission
+from dragoman_multus._pod import admission, named_networks
 from dragoman_multus._pod.annotation import parse_annotation
 from dragoman_multus._pod.longhorn import NEEDS_MULTUS, is_longhorn_pod
 
@@ -46,12 +46,13 @@ def explain_unconverted(request: ExplainStatus) -> Iterator[Problem | Cause]:
         yield Cause(text="it was not checked whether annotated pods run without their links: you may not list pods")
         return
 
-    by_namespace = defaultdict(list)
+    by_cause = defaultdict(list)
     for pod in pods:
         if _lacks_links(pod, request.objects):
-            by_namespace[pod["metadata"]["namespace"]].append(pod["metadata"]["name"])
-    for namespace, names in sorted(by_namespace.items()):
-        yield _problem(namespace, sorted(names), admission_policies(request.objects))
+            network = named_networks.first_in(pod, request.objects)
+            by_cause[pod["metadata"]["namespace"], network].append(pod["metadata"]["name"])
+    for (namespace, network), names in sorted(by_cause.items()):
+        yield _problem(namespace, sorted(names), network, admission_policies(request.objects))
 
 
 def _lacks_links(pod: JsonObject, objects: ObjectReader) -> bool:
@@ -63,10 +64,14 @@ def _lacks_links(pod: JsonObject, objects: ObjectReader) -> bool:
     return not any(multus_links(annotations)) and not why_left_to_multus(pod, objects)
 
 
-def _problem(namespace: str, names: list[str], policies: list[JsonObject] | None) -> Problem:
+def _problem(namespace: str, names: list[str], network: str, policies: list[JsonObject] | None) -> Problem:
+    """Return the problem of some pods. ``network`` is the Network that their annotation names, or ""."""
     pods = some([f"{namespace}/{name}" for name in names])
     message = f"pod {pods}: running without the links that the annotation {NETWORKS_ANNOTATION} asks for"
-    if policies is None:
+    if network:
+        message += f"; {network} is a Network"
+        advice = named_networks.advice(network)
+    elif policies is None:
         advice = f"check that the chart value multus.namespaces covers namespace {namespace}, then recreate the pods"
     elif any(covers(policy, namespace) for policy in policies):
         advice = "recreate the pods: a pod gets its networks only when it is created"
