@@ -53,9 +53,12 @@ def network() -> str:
     """Return ``deploy/crds/networks.yaml``."""
     spec = _structural(schema_of(network_spec.NetworkSpec))
     spec["required"] = ["type"]
-    selector = spec["properties"]["nodeSelector"]["properties"]
-    selector["matchLabels"]["description"] = "The labels that a node must have."
-    selector["matchExpressions"]["description"] = "Further conditions on a node's labels, all of which must hold."
+    for kind in ("node", "namespace"):
+        selector = spec["properties"][f"{kind}Selector"]["properties"]
+        selector["matchLabels"]["description"] = f"The labels that a {kind} must have."
+        selector["matchExpressions"]["description"] = (
+            f"Further conditions on a {kind}'s labels, all of which must hold."
+        )
     meaning = "`Ready` says whether pods can use the Network, or else why not. `Stalled`: its spec is refused."
     conditions = _conditions() | {"description": meaning}
     counts = {

@@ -113,11 +113,16 @@ spec:
                         minimum: 1
                         maximum: 4294967295
                 namespaces:
-                  description: The namespaces whose claims may use this pool; all without this key.
+                  description: The namespaces whose claims may use this pool; all without this key and namespaceSelector.
                   nullable: true
                   type: array
                   maxItems: 1024
                   items: {type: string, maxLength: 63}
+                namespaceSelector:
+                  description: A label selector for further namespaces whose claims may use this pool.
+                  nullable: true
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
                 detectConflicts:
                   description: Probe for the address on the wire (ARP, DAD) before the pod starts.
                   x-kubernetes-preserve-unknown-fields: true

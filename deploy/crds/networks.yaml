@@ -194,9 +194,57 @@ spec:
                 nullable: true
               namespaces:
                 type: array
-                description: The namespaces whose pods may use the Network; by default all.
+                description: The namespaces whose pods may use the Network. Without this and `namespaceSelector`, all may.
                 items:
                   type: string
+                nullable: true
+              namespaceSelector:
+                type: object
+                description: Further namespaces that may use the Network, by their labels. Whoever can label a namespace can
+                  join.
+                x-kubernetes-preserve-unknown-fields: true
+                properties:
+                  matchLabels:
+                    type: object
+                    additionalProperties:
+                      type: string
+                    nullable: true
+                    description: The labels that a namespace must have.
+                  matchExpressions:
+                    type: array
+                    items:
+                      type: object
+                      description: A condition on one label. `In` and `NotIn` need values, the other operators take none.
+                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        key:
+                          type: string
+                          nullable: true
+                        operator:
+                          type: string
+                          enum:
+                          - In
+                          - NotIn
+                          - Exists
+                          - DoesNotExist
+                          - in
+                          - notin
+                          - exists
+                          - doesnotexist
+                          - IN
+                          - NOTIN
+                          - EXISTS
+                          - DOESNOTEXIST
+                          - Notin
+                          - Doesnotexist
+                          nullable: true
+                        values:
+                          type: array
+                          items:
+                            type: string
+                          nullable: true
+                    nullable: true
+                    description: Further conditions on a namespace's labels, all of which must hold.
                 nullable: true
               nodeSelector:
                 type: object

@@ -36,18 +36,19 @@ WAITS_FOR = {
     "static address": CLAIM | {("list", "addresspools"): 1},  # unless the class sets or allows the address
     "numbered name beside a named claim": CLAIM,
     "pool": CLAIM | FIRST_ADDRESS_OF_POOL,
+    "namespaceSelector": CLAIM | FIRST_ADDRESS_OF_POOL | {("get", "namespaces"): 1},
     "CNI plugin": CLAIM,
     "annotation": CLAIM | FIRST_ADDRESS_OF_POOL | WHEREABOUTS_RANGE | NETWORK_STATUS,
 }
 """For the first such pod on a node: how many requests of each verb and resource."""
 
-PATH_PARTS = {"pods/status": "/pods/web/status"}
+PATH_PARTS = {"namespaces": "/api/v1/namespaces/default", "pods/status": "/pods/web/status"}
 REQUEST_TIMEOUT = 10.0
 """The agent's timeout. A pod that takes this long may have waited for a request whose error is ignored."""
 IPAM_PLUGIN = """#!/bin/sh\ncat >/dev/null\necho '{"ips": [{"address": "192.0.2.9/24"}]}'\n"""
 
 
-def manifests(kind):
+def manifests(kind):  # noqa: PLR0911 - one for each row of the table
     """Return the objects of a network, and last the pod ``web`` that uses it."""
     match kind:
         case "no claim":
@@ -58,6 +59,15 @@ def manifests(kind):
             return [*neighbour(), *with_claim({"podIfName": "net{n}"})]
         case "pool":
             return [address_pool("lan", "192.0.2.0/24"), *with_claim({"addressFrom": {"pool": "lan"}})]
+        case "namespaceSelector":
+            selector = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "default"}}}
+            pool = address_pool("lan", "192.0.2.0/24")
+            pool["spec"] |= selector
+            device_class = objects.device_class("team", objects.manager_is("dummy"))
+            device_class["spec"]["config"] = [
+                {"opaque": objects.config(selector | {"addressFrom": {"pool": "lan"}})["opaque"]}
+            ]
+            return [pool, device_class, *with_claim({}, "team")]
         case "CNI plugin":
             return with_claim({"addressFrom": {"cni": "lan"}})
         case "annotation":

@@ -53,6 +53,10 @@ class MemoryClaims:
         """Return whether the name is in ``drivers``."""
         return name in self.drivers
 
+    async def namespace_labels(self, name: str) -> dict[str, str]:
+        """Return no labels."""
+        return {}
+
     async def of_node(self) -> NodeClaimsRead:
         """Read all claims: all of them are of pods of this node."""
         if self.away:

@@ -252,6 +252,17 @@ mtu:
   condition: p["mtu"] == null || ((type(p["mtu"]) == int || (type(p["mtu"]) == string || type(p["mtu"]) == double)
     && string(p["mtu"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && int(p["mtu"]) >= 68 && int(p["mtu"]) <= 65536
   expected: an integer from 68 to 65536
+namespaceSelector:
+  condition: p["namespaceSelector"] == null || type(p["namespaceSelector"]) == map && p["namespaceSelector"].all(k,
+    k in ["matchLabels", "matchExpressions"]) && (!("matchLabels" in p["namespaceSelector"]) || type(p["namespaceSelector"]["matchLabels"])
+    == map && p["namespaceSelector"]["matchLabels"].all(v0, type(p["namespaceSelector"]["matchLabels"][v0]) == string))
+    && (!("matchExpressions" in p["namespaceSelector"]) || type(p["namespaceSelector"]["matchExpressions"]) == list
+    && p["namespaceSelector"]["matchExpressions"].all(v0, type(v0) == map && v0.all(k, k in ["key", "operator",
+    "values"]) && "key" in v0 && (type(v0["key"]) == string) && "operator" in v0 && (type(v0["operator"]) == string
+    && ["In", "NotIn", "Exists", "DoesNotExist"].exists(c, c.lowerAscii() == v0["operator"].lowerAscii())) && (!("values"
+    in v0) || type(v0["values"]) == list && v0["values"].all(v1, type(v1) == string))))
+  expected: '{matchLabels: a map, each value a string; matchExpressions: a list, each item {key (required): a string;
+    operator (required): In or NotIn or Exists or DoesNotExist; values: a list, each item a string}}'
 namespaces:
   condition: p["namespaces"] == null || type(p["namespaces"]) == list && p["namespaces"].all(v0, (type(v0) == string)
     && v0.matches("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"))

@@ -100,8 +100,10 @@ spec:
         .filter(k, k in p && (p[k] == null || p[k] == []) && !p.?allowed[?k].?required.hasValue() &&
         !(k in ["addresses", "addressFrom", "dhcp"] &&
         ["addresses", "addressFrom", "dhcp"].exists(s, s in p && p[s] != null && p[s] != []))) +
-        {{- if not (has "namespaces" $extraParameters) }}
-        ["namespaces"].filter(k, k in p && p[k] == null) +
+        {{- range $key := list "namespaces" "namespaceSelector" }}
+        {{- if not (has $key $extraParameters) }}
+        [{{ quote $key }}].filter(k, k in p && p[k] == null) +
+        {{- end }}
         {{- end }}
         [["rateLimit", "ingress"], ["rateLimit", "egress"], ["linkPlugins", "sourceCheck"]]
         .filter(k, k[0] in p && type(p[k[0]]) == map && k[1] in p[k[0]] && p[k[0]][k[1]] == null &&
@@ -119,7 +121,7 @@ spec:
       message: a rule under allowed has a key without a value (null), which would widen it
     - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "locked" in p || "allowed" in p)
       message: locked and allowed belong to the parameters of a device class
-    {{- range $key := list "namespaces" "reportAs" }}
+    {{- range $key := list "namespaces" "namespaceSelector" "reportAs" }}
     {{- if not (has $key $extraParameters) }}
     - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, {{ quote $key }} in p)
       message: {{ $key }} belongs to the parameters of a device class

@@ -17,6 +17,10 @@ rules:
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims]
     verbs: [get]
+  # namespaceSelector: read the labels of a new claim's namespace.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   # Write device status: patch, or update before Kubernetes 1.34.
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims/status]

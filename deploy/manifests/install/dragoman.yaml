@@ -345,6 +345,7 @@ spec:
         !(k in ["addresses", "addressFrom", "dhcp"] &&
         ["addresses", "addressFrom", "dhcp"].exists(s, s in p && p[s] != null && p[s] != []))) +
         ["namespaces"].filter(k, k in p && p[k] == null) +
+        ["namespaceSelector"].filter(k, k in p && p[k] == null) +
         [["rateLimit", "ingress"], ["rateLimit", "egress"], ["linkPlugins", "sourceCheck"]]
         .filter(k, k[0] in p && type(p[k[0]]) == map && k[1] in p[k[0]] && p[k[0]][k[1]] == null &&
         !p.?allowed[?k[0]].?required.hasValue()).map(k, k.join("."))
@@ -363,6 +364,8 @@ spec:
       message: locked and allowed belong to the parameters of a device class
     - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "namespaces" in p)
       message: namespaces belongs to the parameters of a device class
+    - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "namespaceSelector" in p)
+      message: namespaceSelector belongs to the parameters of a device class
     - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "reportAs" in p)
       message: reportAs belongs to the parameters of a device class
     - expression: >-
@@ -714,6 +717,20 @@ spec:
       message: >-
         parameter mtu must be an integer from 68 to 65536
     - expression: >-
+        variables.parameters.all(p, !("namespaceSelector" in p) || p["namespaceSelector"] == null ||
+        type(p["namespaceSelector"]) == map && p["namespaceSelector"].all(k, k in ["matchLabels", "matchExpressions"])
+        && (!("matchLabels" in p["namespaceSelector"]) || type(p["namespaceSelector"]["matchLabels"]) == map &&
+        p["namespaceSelector"]["matchLabels"].all(v0, type(p["namespaceSelector"]["matchLabels"][v0]) == string)) &&
+        (!("matchExpressions" in p["namespaceSelector"]) || type(p["namespaceSelector"]["matchExpressions"]) == list
+        && p["namespaceSelector"]["matchExpressions"].all(v0, type(v0) == map && v0.all(k, k in ["key", "operator",
+        "values"]) && "key" in v0 && (type(v0["key"]) == string) && "operator" in v0 && (type(v0["operator"]) ==
+        string && ["In", "NotIn", "Exists", "DoesNotExist"].exists(c, c.lowerAscii() == v0["operator"].lowerAscii()))
+        && (!("values" in v0) || type(v0["values"]) == list && v0["values"].all(v1, type(v1) == string)))))
+      message: >-
+        parameter namespaceSelector must be {matchLabels: a map, each value a string; matchExpressions: a list, each
+        item {key (required): a string; operator (required): In or NotIn or Exists or DoesNotExist; values: a list,
+        each item a string}}
+    - expression: >-
         variables.parameters.all(p, !("namespaces" in p) || p["namespaces"] == null || type(p["namespaces"]) == list
         && p["namespaces"].all(v0, (type(v0) == string) && v0.matches("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$")))
       message: >-
@@ -1000,8 +1017,8 @@ spec:
         "driver", "ethtool", "failOverMac", "forwarding", "gatewayAddresses", "groIPv4MaxSize", "groMaxSize",
         "gsoIPv4MaxSize", "gsoMaxSize", "guid", "hairpin", "inherit", "interfaceSysctlIPv4", "interfaceSysctlIPv6",
         "ipamClaim", "keepClusterRoutes", "lacpRate", "leaveDown", "linkPlugins", "linkState", "locked", "mac",
-        "maxTxRate", "members", "miimon", "minTxRate", "mtu", "namespaces", "needVhostNet", "neighbours",
-        "parentRdma", "podIfName", "podSysctls", "portIsolation", "preserveDefaultVlan", "promiscuous",
+        "maxTxRate", "members", "miimon", "minTxRate", "mtu", "namespaceSelector", "namespaces", "needVhostNet",
+        "neighbours", "parentRdma", "podIfName", "podSysctls", "portIsolation", "preserveDefaultVlan", "promiscuous",
         "promiscuousBridge", "rateLimit", "removeDefaultRoute", "reportAs", "requestedAddresses", "resourceName",
         "routes", "rules", "sourceRouting", "spoofCheck", "tlbDynamicLb", "trust", "txQueueLength", "upDelay", "vlan",
         "vlanProtocol", "vlanQos", "vlanTrunk", "vrf", "xmitHashPolicy"]

@@ -15,6 +15,7 @@ from dataclasses import dataclass, field, replace
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route
 from dragoman_kit import generated, schema
 from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import FixedItem
@@ -39,8 +40,8 @@ class Pool:
     usable: Mapping[int, IpSet]
     """The addresses that it may assign, by IP family."""
     routes: tuple[Route, ...]
-    namespaces: tuple[str, ...]
-    """The namespaces that may use it. Empty means all."""
+    access: NamespaceAccess | None
+    """The namespaces that may use it. None means all."""
     gateways: frozenset[int]
     """The gateways of its ranges and routes."""
     detect_conflicts: bool
@@ -95,9 +96,11 @@ class Pool:
         """Return whether an address in use still belongs to the pool. Any other is an orphan, which pools avoid."""
         return not self.retired and self.contains(address)
 
-    def check_namespace(self, namespace: str) -> None:
-        """Raise ``DeviceError`` unless the claims of this namespace may use the pool."""
-        if self.namespaces and namespace not in self.namespaces:
+    def check_namespace(self, namespace: str, labels: Mapping[str, str] | None = None) -> None:
+        """Raise ``DeviceError`` unless the namespace may use the pool. Without ``labels``, a selector admits it."""
+        if self.access is None or (labels is None and self.access.needs_labels(namespace)):
+            return
+        if not self.access.admits(namespace, labels or {}):
             advice = "" if self.origin else "; add it to spec.namespaces"
             raise DeviceError(f"{self.title} does not allow namespace {namespace}{advice}")
 
@@ -271,13 +274,14 @@ def _pool(name: str, spec_json: str) -> Pool:
     for family in sorted({subnet.family for subnet in subnets}):
         usable[family] = IpSet(interval for interval in intervals if ipset.family(interval.start) == family)
 
+    access = NamespaceAccess(spec.namespaces, spec.namespace_selector)
     return Pool(
         name=name,
         network=spec.network,
         subnets=subnets,
         usable=usable,
         routes=routes,
-        namespaces=spec.namespaces,
+        access=None if access.is_closed else access,  # ``empty_values`` close a pool, but not to prepared claims
         gateways=gateways,
         detect_conflicts=spec.detect_conflicts,
         skips_probe=written.get("detectConflicts") is not None and not spec.detect_conflicts,

@@ -17,9 +17,10 @@ from dragoman_connectivity._api import MissingRight, Resource
 from dragoman_connectivity._reference import Kind, parse
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, merge_parameters
-from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NETWORK_DEFINITIONS, NETWORKS
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NAMESPACES, NETWORK_DEFINITIONS, NETWORKS
 from dragoman_kit.generated import annotation
-from dragoman_kit.json_access import objects_at, text_at
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import similar_names
 
@@ -135,10 +136,25 @@ def _of_network(
         raise DragomanError(f"network {name} is not ready: {message}")
 
     network = _of_class(cluster, name, device_class, driver)
-    if (allowed := network.parameters.get("namespaces")) and namespace not in allowed:
-        option = shlex.join(["-n", str(allowed[0])])
-        raise DragomanError(f"network {name} is not for namespace {namespace}; test it with {option}")
+    access = NamespaceAccess.of(network.parameters)
+    if access and _is_refused(cluster, access, namespace):
+        advice = f"its namespaces are: {access}"
+        if access.names:
+            advice = f"test it with {shlex.join(['-n', access.names[0]])}"
+        elif access.selector:
+            advice += "; name one with -n"
+        raise DragomanError(f"network {name} is not for namespace {namespace}; {advice}")
     return replace(network, status=message)
+
+
+def _is_refused(cluster: Cluster, access: NamespaceAccess, namespace: str) -> bool:
+    body = None
+    if access.needs_labels(namespace):
+        try:
+            body = Resource(cluster, NAMESPACES).get(namespace)
+        except MissingRight:
+            return False  # The nodes decide, and the probes show their verdict.
+    return not access.admits(namespace, object_at(body, "metadata", "labels"))
 
 
 def _of_definition(cluster: Cluster, definition: _definition.Definition, driver: str) -> Network:

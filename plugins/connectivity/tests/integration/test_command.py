@@ -167,6 +167,7 @@ def add_network(server, name, reason="Ready", message="", **parameters):
         ("typo", "network typo is not ready: no node has eht1"),
         ("invalid", "network invalid is not ready: spec.vlan: too large"),
         ("team", "network team is not for namespace default; test it with -n shop"),
+        ("blue", "not for namespace default; its namespaces are: those with the labels team=blue"),
     ],
 )
 async def test_a_network_is_known_by_its_name_and_a_namespace_may_be_called_network(server, words, expected):
@@ -174,6 +175,7 @@ async def test_a_network_is_known_by_its_name_and_a_namespace_may_be_called_netw
     add_network(server, "typo", "NotOffered", "no node has eht1")
     add_network(server, "invalid", "InvalidSpec", "spec.vlan: too large")
     add_network(server, "team", namespaces=["shop"])
+    add_network(server, "blue", namespaceSelector={"matchLabels": {"team": "blue"}})
     server.create(manifest("v1", "Namespace", "network"))
     server.create(definition("old") | {"metadata": {"name": "old", "namespace": "network"}})
     server.create(device_class("multus.network.old"))

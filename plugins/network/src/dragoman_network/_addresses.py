@@ -23,6 +23,7 @@ def pool_spec(spec: NetworkSpec) -> JsonObject:
         "ranges": list(_ranges(spec)),
         "routes": list(_pool_routes(spec)) if pool_has_routes(spec) else [],
         "namespaces": list(spec.namespaces),
+        "namespaceSelector": spec.namespace_selector and schema.encode(spec.namespace_selector),
         "stable": spec.stable,
         "fixed": [schema.encode(item) for item in spec.fixed],
     }

@@ -7,9 +7,10 @@ from typing import Final
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, Origin
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.claims import device_classes
-from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NETWORKS, NODE_REPORTS, NODES
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NAMESPACES, NETWORKS, NODE_REPORTS, NODES
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import similar_names, some
 from dragoman_network import _host_use
@@ -77,6 +78,7 @@ def _of_network(
     except InvalidConfig:
         return  # its class is from an earlier version, which is unknown
     yield from _of_subject(request.subject, network)
+    yield from _of_labels(request, network)
     if reason in _NOT_APPLIED:
         return  # The rest is about the written version, which new pods do not get.
     if any(name in device_classes(claim) and _has_parameters(claim, request.driver) for claim in request.claims):
@@ -97,7 +99,7 @@ def _is_pool_refused(request: ExplainSubject, name: str) -> bool:
 def _of_subject(subject: JsonObject, network: Translation) -> Iterator[Cause]:
     """Yield the reasons for which a node refuses the subject."""
     name, spec, namespace = network.name, network.spec, text_at(subject, "metadata", "namespace")
-    if spec.namespaces and namespace and namespace not in spec.namespaces:
+    if spec.namespaces and not spec.namespace_selector and namespace and namespace not in spec.namespaces:
         yield Cause(
             text=f"network {name} is only for the namespace {some(spec.namespaces)}, not for {namespace}",
             advice=f"use another network, or add {namespace} to its namespaces and recreate the pod",
@@ -112,6 +114,29 @@ def _of_subject(subject: JsonObject, network: Translation) -> Iterator[Cause]:
             text=f"{containers} containers have the limit of network {name}, so {containers} links would be "
             f"named {interface}",
             advice="keep the limit on one container, because all containers of a pod see its links",
+        )
+
+
+def _of_labels(request: ExplainSubject, network: Translation) -> Iterator[Cause | Fact]:
+    """Yield that the Network's selector keeps the subject's namespace out, or that this is unknown."""
+    name, namespace = network.name, text_at(request.subject, "metadata", "namespace")
+    access = NamespaceAccess(network.spec.namespaces, network.spec.namespace_selector)
+    is_prepared = any(
+        objects_at(claim, "status", "devices") for claim in request.claims if name in device_classes(claim)
+    )
+    if is_prepared or not access.needs_labels(namespace):
+        return
+
+    text = f"network {name} is only for these namespaces: {access}"
+    body = next(
+        (each for each in request.objects.list(NAMESPACES) or () if each["metadata"]["name"] == namespace), None
+    )
+    if body is None:
+        yield Fact(text=f"{text}; the labels of namespace {namespace} are unknown here")
+    elif not access.admits(namespace, object_at(body, "metadata", "labels")):
+        yield Cause(
+            text=f"{text}, and {namespace} is not one of them",
+            advice=f"use another network, or have namespace {namespace} labelled; the pod then starts by itself",
         )
 
 

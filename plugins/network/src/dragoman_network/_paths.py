@@ -8,7 +8,7 @@ from dragoman_hookspecs import Fault
 from dragoman_network import _addresses
 from dragoman_network.spec import NetworkSpec
 
-_SHORT_FORMS: Final = ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "allowed")
+_SHORT_FORMS: Final = ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "namespaceSelector", "allowed")
 """The parameters whose errors have the same path in the Network's ``spec``."""
 _ENTRY_PATH: Final = re.compile(r"spec\.spec\.deviceManagerConfigs\.[^.]+\.[^.\[]+(?:\[\d+\]\.?(?P<within>.*))?")
 _ENTRY_FIELDS: Final = {

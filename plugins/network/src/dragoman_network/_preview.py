@@ -12,7 +12,9 @@ from dragoman_kit import entries
 from dragoman_kit.causes import NodeCauses, link_hint
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.kinds import NETWORKS
-from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
+from dragoman_kit.commands.namespace_change import NamespaceChange
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
 from dragoman_network import _services
@@ -52,17 +54,21 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
                 continue
             yield from (Consequence(text=text) for text in cluster.rivals(network))
             if name in before:
-                yield from _edit(name, before[name], network.spec)
+                kept = "running pods keep their links and addresses"
+                yield Consequence(text=f"network {name} changes for new pods; {kept}")
             texts = (*cluster.withdrawals(name), *cluster.offers(network), *cluster.obstacles(name, network.spec))
             yield from (Consequence(text=text) for text in texts)
+    yield from _lost_namespaces(request, before, after)
 
 
-def _edit(name: str, old: JsonObject, spec: NetworkSpec) -> Iterator[Consequence]:
-    yield Consequence(text=f"network {name} changes for new pods; running pods keep their links and addresses")
-    served = list_at(old, "spec", "namespaces")
-    if spec.namespaces and (not served or any(namespace not in spec.namespaces for namespace in served)):
-        text = f"network {name} serves only these namespaces: {some(sorted(spec.namespaces), 6)}"
-        yield Consequence(text=text, device_class=name, except_namespaces=spec.namespaces)
+def _lost_namespaces(
+    request: PreviewChange, before: dict[str, JsonObject], after: dict[str, JsonObject]
+) -> Iterator[Consequence]:
+    """Yield the namespaces that lose a Network. One that is not edited can lose those whose labels are."""
+    namespaces = NamespaceChange(request.objects_before, request.objects_after)
+    for name in sorted(before.keys() & after.keys()):
+        old, new = (NamespaceAccess.of(object_at(networks[name], "spec")) for networks in (before, after))
+        yield from namespaces.losses("network", name, old, new)
 
 
 class _Cluster:

@@ -7,7 +7,7 @@ import json
 from typing import Final, NamedTuple
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit import schema
+from dragoman_kit import namespace_access, schema
 from dragoman_kit.generated import annotated, annotation
 from dragoman_kit.json_access import object_at
 from dragoman_kit.pools.versions import SUPERSEDED_ANNOTATION, class_digest, digest
@@ -57,7 +57,8 @@ def is_superseded(stored: Stored) -> bool:
 
 def _of_network(network: Translation) -> _Served:
     spec = network.spec
-    parameters = {key: value for key, value in network.parameters.items() if key not in ("namespaces", "routes")}
+    apart = (*namespace_access.KEYS, "routes")
+    parameters = {key: value for key, value in network.parameters.items() if key not in apart}
     selectors, routes = [dict(selector) for selector in spec.selectors], list(map(schema.encode, spec.routes))
     link = digest([spec.type, spec.parent, selectors, spec.vlan, dict(spec.entry), parameters, routes])
     return _Served(class_digest(network.entry, network.parameters), link, digest(network.parameters.get("routes")))
@@ -81,7 +82,7 @@ def _superseded(pool: JsonObject) -> list[str]:
 
 
 def _addressing(pool: JsonObject | None) -> JsonObject:
-    return {key: value for key, value in object_at(pool, "spec").items() if key != "namespaces"}
+    return {key: value for key, value in object_at(pool, "spec").items() if key not in namespace_access.KEYS}
 
 
 def _has_link_of(version: _Served, current: _Served, network: Translation) -> bool:

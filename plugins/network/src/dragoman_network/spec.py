@@ -6,7 +6,7 @@ from ipaddress import ip_address, ip_network
 from typing import Annotated, Any, Final
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Route, rules, values
-from dragoman_kit import schema
+from dragoman_kit import namespace_access, schema
 from dragoman_kit.json_access import list_at
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import fixed, ipset
@@ -40,11 +40,11 @@ MAX_POOL_ROUTES: Final = 32
 
 SHORT_FORMS: Final = {
     "parameters": {
-        **{key: key for key in ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "allowed")},
+        **{key: key for key in ("vlan", "mtu", "dhcp", "routes", "podIfName", *namespace_access.KEYS, "allowed")},
         "locked": "allowed",
     },
     "entry": {"parentIfName": "parent", "ifName": "parent", "pfs": "selectors", "vfCount": "vfCount", "mtu": "mtu"},
-    "addressPool": {key: key for key in ("ranges", "routes", "namespaces", "stable", "fixed")},
+    "addressPool": {key: key for key in ("ranges", "routes", *namespace_access.KEYS, "stable", "fixed")},
 }
 """For each field that is passed through: the keys that it cannot have, and the field to write instead."""
 
@@ -107,7 +107,9 @@ class NetworkSpec:
     pod_if_name: str = ""
     """The interface's name in the pod; by default the Network's name, if that has at most 15 characters."""
     namespaces: tuple[str, ...] = field(default=(), metadata=schema.NOT_EMPTY)
-    """The namespaces whose pods may use the Network; by default all."""
+    """The namespaces whose pods may use the Network. Without this and `namespaceSelector`, all may."""
+    namespace_selector: LabelSelector | None = field(default=None, metadata=schema.NOT_NULL)
+    """Further namespaces that may use the Network, by their labels. Whoever can label a namespace can join."""
     node_selector: LabelSelector | None = field(default=None, metadata=schema.NOT_NULL)
     """The nodes that offer the Network; by default all that have the parent."""
     allowed: Mapping[str, Any] = field(default_factory=dict)
@@ -209,6 +211,7 @@ class NetworkSpec:
             yield f"selectors[{index}]", None if selector else "is empty, which would match every link"
         for index, namespace in enumerate(self.namespaces):
             yield f"namespaces[{index}]", rules.dns_label(namespace)
+        yield "namespaceSelector", namespace_access.selector_error(self.namespace_selector)
 
     def _address_errors(self) -> Iterator[tuple[str, str | None]]:
         if not self.ranges:

@@ -155,6 +155,7 @@ def _parameters(name: str, spec: NetworkSpec) -> JsonObject:
         "dhcp": spec.dhcp,
         "routes": [route for _, route in _addresses.class_routes(spec)],
         "namespaces": list(spec.namespaces),
+        "namespaceSelector": spec.namespace_selector and schema.encode(spec.namespace_selector),
         "locked": ["*"],
         "allowed": dict(spec.allowed),
     }

@@ -59,7 +59,26 @@ def chart():
     return body
 
 
+def annotated():
+    return pod() | {"metadata": {"name": "web", "annotations": {"k8s.v1.cni.cncf.io/networks": "lan"}}}
+
+
+BLUE = {"namespaceSelector": {"matchLabels": {"team": "blue"}}}
+
+
+def namespace(name, **labels):
+    return named("v1", "Namespace", name, metadata={"name": name, "labels": labels})
+
+
+OTHER_DEFINITION = named(
+    "k8s.cni.cncf.io/v1",
+    "NetworkAttachmentDefinition",
+    "san",
+    spec={"config": json.dumps({"cniVersion": "1.0.0", "type": "macvlan", "master": "eth2"})},
+)
 MISTAKES = {
+    f"to use that, remove lan from the annotation, and give a container the limit {LIMIT}lan": [network(), annotated()],
+    "lan is a Network, which a pod cannot join by the annotation": [network(), annotated(), OTHER_DEFINITION],
     "requests app and reloader would both be lan": [network(type="sriov"), chart()],
     "Network lan: spec.rangs: is not a known key": [network(rangs=[])],
     "Network lan: sepc: is not a known key": [network() | {"sepc": {}}],
@@ -74,6 +93,8 @@ MISTAKES = {
     "Network two: spec.ranges: it overlaps network lan": [network(), network("two")],
     "Network lan: metadata.name: is taken by the hand-written DeviceClass": [network(), objects.device_class("lan")],
     "namespace team is not among": [network(namespaces=["default"]), pod(LIMIT + "lan", namespace="team")],
+    "namespace default may not use lan": [network(**BLUE), pod(LIMIT + "lan"), namespace("default", team="red")],
+    "Network lan: spec.namespaceSelector: is empty": [network(namespaceSelector={})],
     "would both be lan": [network(), network("two", ranges=[], podIfName="lan"), pod(LIMIT + "lan", LIMIT + "two")],
     "lna is not among the Networks or DeviceClasses; did you mean lan?": [network(), pod(LIMIT + "lna")],
     f"did you mean {LIMIT}lan?": [pod("deviceclass.resource.k8s.io/lan")],
@@ -176,6 +197,14 @@ async def test_a_stored_network_that_takes_the_traffic_to_dns_is_found(cluster):
     )
     _, output = await run("config diff -", network(ranges=["192.0.2.0/25"]))
     assert "network lan would be refused: spec.ranges[0]: 192.0.2.0/25 is in the range of Services" in output
+
+
+@pytest.mark.parametrize("change", [namespace("default", team="red"), network(namespaces=["team"])])
+async def test_a_diff_names_the_pods_whose_namespace_is_no_longer_selected(cluster, change):
+    run = cluster(*served(network(**BLUE)), namespace("default", team="blue"))
+    _, output = await run("config diff -", change)
+    assert "namespace default would lose it" in output
+    assert "could not get them again: default/web" in output
 
 
 CHANGES = {

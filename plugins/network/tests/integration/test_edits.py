@@ -8,6 +8,7 @@ import dragoman_macvlan
 from dragoman.kube.cluster import KubeCluster
 from dragoman_hookspecs import ApiRefused
 from dragoman_kit import generated
+from dragoman_kit.namespace_access import NamespaceAccess
 from plugins.network.tests.integration.world import LAN
 
 FIRST, SECOND = "192.0.2.0/24", "198.51.100.0/24"
@@ -181,6 +182,37 @@ async def test_a_removed_namespace_does_not_wait_for_the_rest_of_the_edit(world,
         world.define(LAN | edit)
         await world.until(lambda: world.find("addresspools")["spec"]["namespaces"] == remaining)
         assert world.parameters()["namespaces"] == remaining
+
+
+def team(*names):
+    return {"namespaceSelector": {"matchExpressions": [{"key": "team", "operator": "In", "values": list(names)}]}}
+
+
+@pytest.mark.parametrize(
+    ("before", "edit", "remaining"),
+    [
+        (team("a", "b"), team("a", "c") | {"vlna": 7}, ["a"]),
+        (team("a", "b"), {"namespaces": ["a", "c"], "parent": "eth2"}, ["a"]),
+        ({"namespaces": ["a", "b"]}, team("a", "c") | {"parent": "eth2"}, ["a"]),
+        ({}, team("a") | {"vlna": 7}, ["a"]),
+        (team("a", "b"), {"namespaces": ["b"], "namespaceSelector": {"matchLabel": {"team": "a"}}}, ["b"]),
+        (team("a", "b"), {"namespaceSelector": {}}, []),
+    ],
+)
+async def test_a_narrowed_selector_does_not_wait_for_the_rest_of_the_edit(world, before, edit, remaining):
+    def admitted():
+        # Each namespace has its name as the label team.
+        rules = [NamespaceAccess.of(fields) for fields in (world.parameters(), world.find("addresspools")["spec"])]
+        return [[name for name in "abc" if not rule or rule.admits(name, {"team": name})] for rule in rules]
+
+    async with world.controller():
+        await world.settle(LAN | before)
+    async with world.controller(grace_seconds=3600):
+        world.define(LAN | edit)
+        await world.until(lambda: admitted() == [remaining] * 2)
+    async with world.controller():
+        await world.settle(LAN | team("c"))
+        await world.until(lambda: admitted() == [["c"]] * 2)
 
 
 @pytest.mark.parametrize(("lost", "kind"), [("addresspools", "addresspool"), ("deviceclasses", "deviceclass")])

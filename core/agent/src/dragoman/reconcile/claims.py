@@ -20,7 +20,7 @@ from dragoman.model.allocations.records import AllocationRow, are_prepared
 from dragoman.model.claims.claim import Claim, ClaimRef, PrepareAnswer
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import Failure, Unavailable, summarize
-from dragoman.reconcile import describe
+from dragoman.reconcile import describe, namespace_labels
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Goal, Step
 from dragoman.reconcile.holders import Holders
@@ -154,6 +154,7 @@ class ClaimService:
             await self._rebuild.wait_for(ref)
         if self.before_prepare:
             await self.before_prepare(claim)
+        await namespace_labels.check(self._context, claim)
         return claim
 
     def _may_have_lost_addresses(self, row: AllocationRow) -> bool:

@@ -3,7 +3,7 @@
 The real implementations are in ``dragoman.kube``, ``dragoman.kubelet`` and ``dragoman.linux``. Tests use fakes.
 """
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Protocol
 
 from dragoman.model.allocations.records import AllocationKey
@@ -23,6 +23,9 @@ class ClaimSource(Protocol):
 
     async def has_driver(self, name: str) -> bool:
         """Return whether a driver of this name has a ResourceSlice in the cluster. Raises ``Unavailable``."""
+
+    async def namespace_labels(self, name: str) -> Mapping[str, str]:
+        """Read the labels of a claim's namespace. Raises ``Unavailable``."""
 
 
 class NodeClaims(Protocol):

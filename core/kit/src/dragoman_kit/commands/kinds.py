@@ -12,6 +12,7 @@ __all__ = [
     "DEVICE_CLASSES",
     "DRA_VERSIONS",
     "EVENTS",
+    "NAMESPACES",
     "NETWORKS",
     "NETWORK_DEFINITIONS",
     "NETWORK_POLICIES",
@@ -32,6 +33,7 @@ _DRA: Final = "resource.k8s.io/v1"
 _OWN: Final = "dragoman.dev/v1alpha1"
 
 PODS: Final = ObjectKind("v1", "Pod", "pods", namespaced=True)
+NAMESPACES: Final = ObjectKind("v1", "Namespace", "namespaces")
 NODES: Final = ObjectKind("v1", "Node", "nodes")
 EVENTS: Final = ObjectKind("v1", "Event", "events", namespaced=True)
 DAEMON_SETS: Final = ObjectKind("apps/v1", "DaemonSet", "daemonsets", namespaced=True)

@@ -7,6 +7,8 @@ from typing import Annotated, NamedTuple
 
 from dragoman_hookspecs import InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
+from dragoman_kit.labels import LabelSelector
+from dragoman_kit.namespace_access import selector_error
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import FixedItem, FixedSpec, read_items
 from dragoman_kit.pools.ipset import IpSet
@@ -126,6 +128,7 @@ class PoolSpec:
     ranges: tuple[RangeSpec, ...] = ()
     routes: tuple[RouteSpec, ...] = ()
     namespaces: tuple[str, ...] = field(default=(), metadata=schema.NOT_EMPTY)
+    namespace_selector: LabelSelector | None = field(default=None, metadata=schema.NOT_NULL)
     detect_conflicts: bool = False
     network: str = ""
     allow_overlap: bool = False
@@ -154,6 +157,8 @@ class PoolSpec:
         for index, name in enumerate(self.namespaces):
             if message := rules.dns_label(name):
                 raise InvalidConfig.at(f"namespaces[{index}]", message)
+        if message := selector_error(self.namespace_selector):
+            raise InvalidConfig.at("namespaceSelector", message)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

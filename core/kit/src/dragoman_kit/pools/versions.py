@@ -16,6 +16,7 @@ import json
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit import namespace_access
 
 __all__ = ["SUPERSEDED_ANNOTATION", "class_digest", "digest"]
 
@@ -26,7 +27,7 @@ SUPERSEDED_ANNOTATION: Final = "dragoman.dev/superseded-classes"
 def class_digest(entry: str, parameters: JsonObject) -> str:
     """Return the digest of a class that selects the devices of an entry, and has these parameters, such as ``vlan``."""
     # A removed namespace takes effect before the rest of an edit, and so is no part of a version.
-    return digest([entry, {key: value for key, value in parameters.items() if key != "namespaces"}])
+    return digest([entry, {key: value for key, value in parameters.items() if key not in namespace_access.KEYS}])
 
 
 def digest(value: object) -> str:

@@ -17,7 +17,7 @@ import time
 from collections.abc import Callable, Iterator
 from http import HTTPStatus
 
-from dragoman_addresses.pool import _fixed, _ipam_claims, _known, _version
+from dragoman_addresses.pool import _fixed, _ipam_claims, _known, _namespaces, _version
 from dragoman_addresses.pool._full_pool import FullPools
 from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
@@ -243,6 +243,7 @@ class _Session:
         pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace, all_pools)
         if pool.refusal and not request.was_prepared:
             raise DeviceError(f"{pool.title} cannot be used: {pool.refusal.message}")
+        _namespaces.check_labels(self._cluster, request, pool)
         _version.check(request, pool)
         if pool.renamed:  # The name of its layer 2 network has changed, and its old blocks do not count on the new one.
             raise AddressUnavailable(

@@ -28,6 +28,7 @@ from dragoman_check._diff.report import EmptiedClass, Group, Report
 from dragoman_check._diff.usage import Classes, Impact
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectGenerator, ObjectKind
 from dragoman_kit.commands import kinds
+from dragoman_kit.commands.namespace_change import NamespaceChange
 from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
@@ -78,7 +79,8 @@ class Forecast:
         previews = controllers.preview((old, new), (reader, regenerated), self._installed, self._driver)
         classes_before = by_name(reader, kinds.DEVICE_CLASSES)
         classes_after = by_name(proposed, kinds.DEVICE_CLASSES)
-        consequences = [*previews.consequences, *usage.barred_namespaces(classes_before, classes_after, self._driver)]
+        barred = usage.barred_namespaces(classes_before, classes_after, NamespaceChange(reader, proposed), self._driver)
+        consequences = [*previews.consequences, *barred]
         report.consequences += [redact_text(consequence.text) for consequence in consequences]
         lacks_controller = AGENT in new.parts and CONTROLLER not in new.parts
         if lacks_controller and previews != controllers.Previews():

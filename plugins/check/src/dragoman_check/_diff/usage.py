@@ -25,8 +25,11 @@ from dragoman_check._diff.devices import READ_ATTRIBUTES, Transition, attribute
 from dragoman_check._diff.nodes import Labels
 from dragoman_hookspecs import Consequence, InvalidConfig, JsonObject
 from dragoman_kit.commands import kinds
+from dragoman_kit.commands.namespace_change import NamespaceChange
+from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.wording import some
+from dragoman_kit.namespace_access import NamespaceAccess
+from dragoman_kit.networks import NETWORK_ANNOTATION
 
 type Shapes = Mapping[str, str]
 """The shape of each of a node's devices, by device name."""
@@ -147,26 +150,22 @@ def _impact(transition: Transition, shapes: Shapes, labels: Labels, before: Clas
 
 
 def barred_namespaces(
-    before: Mapping[str, JsonObject], after: Mapping[str, JsonObject], driver: str
+    before: Mapping[str, JsonObject], after: Mapping[str, JsonObject], namespaces: NamespaceChange, driver: str
 ) -> Iterator[Consequence]:
-    """Yield a consequence for each class that serves fewer namespaces afterwards."""
+    """Yield a consequence for each class that serves fewer namespaces afterwards. Networks report their own."""
     for name in sorted(before.keys() & after.keys()):
-        old, new = _namespaces(before[name], driver), _namespaces(after[name], driver)
-        if new is None:  # it serves all namespaces
-            continue
-        if old is None or old - new:
-            text = f"class {name} serves only these namespaces: {some(sorted(new), 6) or 'none'}"
-            yield Consequence(text=text, device_class=name, except_namespaces=sorted(new))
+        if before[name] != after[name] or not annotation(after[name], NETWORK_ANNOTATION):
+            yield from namespaces.losses("class", name, _access(before[name], driver), _access(after[name], driver))
 
 
-def _namespaces(device_class: JsonObject, driver: str) -> set[str] | None:
+def _access(device_class: JsonObject, driver: str) -> NamespaceAccess | None:
     """Return the namespaces that a class serves, or None for all."""
-    lists = []
+    served = None
     for entry in objects_at(device_class, "spec", "config"):
-        names = object_at(entry, "opaque", "parameters").get("namespaces")
-        if text_at(entry, "opaque", "driver") == driver and isinstance(names, list):
-            lists.append(set(map(str, names)))
-    return set.intersection(*lists) if lists else None
+        access = NamespaceAccess.of(object_at(entry, "opaque", "parameters"))
+        if access and text_at(entry, "opaque", "driver") == driver:
+            served = access.within(served)
+    return served
 
 
 def pods(

@@ -18,7 +18,7 @@ from dragoman_explain._waiting.parameter_check import managers_by_request
 from dragoman_explain._waiting.start_failures import NodeFailure
 from dragoman_hookspecs import Cause, CheckParameters, JsonObject, merge_parameters, select_parameters
 
-_RESTRICTIONS = ("locked", "allowed", "namespaces")
+_RESTRICTIONS = ("locked", "allowed", "namespaces", "namespaceSelector")
 """Parameters that only decide whether a claim may be prepared. Once it is prepared, a change of them has no effect."""
 
 

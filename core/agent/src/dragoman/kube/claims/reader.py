@@ -1,5 +1,7 @@
 """Reads single ResourceClaims from the API server."""
 
+from collections.abc import Mapping
+
 from dragoman.aio.clock import Clock
 from dragoman.kube.claims.decoding import ClaimObject, to_model
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
@@ -10,7 +12,7 @@ from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
 from dragoman_hookspecs import api_path, field_selector
-from dragoman_kit.json_access import list_at
+from dragoman_kit.json_access import list_at, object_at
 
 
 class ClaimReader:
@@ -57,6 +59,19 @@ class ClaimReader:
         except ApiError as error:
             raise ServerUnavailable(f"driver {name} cannot be looked up: {error}", status=error.status) from error
         return bool(list_at(decode(path, body, dict), "items"))
+
+    async def namespace_labels(self, name: str) -> Mapping[str, str]:
+        """Read the labels of a claim's namespace. Raises ``Unavailable``."""
+        path = api_path("/api/v1/namespaces", name)
+        try:
+            body = await with_retries(self._clock, lambda: self._client.get(path))
+        except ApiError as error:
+            if error.status == 404:  # In the sandbox, a pod needs no Namespace.
+                return {}
+            need = "; allow get on namespaces to the agent's account" if error.status == 403 else ""
+            message = f"namespace {name} cannot be read to check a namespaceSelector: {error}{need}"
+            raise ServerUnavailable(message, status=error.status) from error
+        return object_at(decode(path, body, dict), "metadata", "labels")
 
 
 async def get_claim(client: KubeClient, ref: ClaimRef) -> ClaimObject:

@@ -1,7 +1,7 @@
-"""Enforces what a DeviceClass lets a claim ask for: the class parameters ``locked``, ``allowed`` and ``namespaces``.
+"""Enforces what a DeviceClass lets a claim ask for: the class parameters in ``KEYS``.
 
 A claim cannot change a ``locked`` parameter. ``allowed`` limits the values that a claim can choose for a parameter.
-``namespaces`` lists the namespaces whose claims can use the class.
+``namespaces`` lists the namespaces whose claims can use the class, and ``namespaceSelector`` adds some by their labels.
 
 The rules are checked by comparing the merged parameters of class and claim with those of the class alone. So a claim
 cannot get around a rule with ``null`` or by replacing the enclosing object. A rule names a parameter by a dotted path,
@@ -25,12 +25,13 @@ from dragoman.model.claims import link_plugins
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, Route, json_key
 from dragoman_hookspecs.rules import dns_label
 from dragoman_hookspecs.values import IP_ADDRESS, Network
-from dragoman_kit import schema
+from dragoman_kit import namespace_access, schema
 from dragoman_kit.json_access import object_at
+from dragoman_kit.labels import LabelSelector
 from dragoman_kit.redaction import redact_fault
 from dragoman_kit.sysctl_rules import check_sysctl_name
 
-KEYS = frozenset({"locked", "allowed", "namespaces"})
+KEYS = frozenset({"locked", "allowed", *namespace_access.KEYS})
 """The keys of the rules."""
 CLASS_KEYS = KEYS | {"reportAs"}
 """Keys that only a class may have."""
@@ -116,12 +117,15 @@ class Policy:
     locked: tuple[str, ...] = ()
     allowed: Mapping[str, Limit] = field(default_factory=dict)
     namespaces: tuple[str, ...] | None = None
+    namespace_selector: LabelSelector | None = None
 
     def __post_init__(self) -> None:
         # ``dns_label`` returns an error text for an invalid name, and nothing for a valid one.
         errors = enumerate(map(dns_label, self.namespaces or ()))
         if faults := [Fault(f"namespaces[{index}]", message) for index, message in errors if message]:
             raise InvalidConfig(faults)
+        if message := namespace_access.selector_error(self.namespace_selector):
+            raise InvalidConfig.at("namespaceSelector", message)
 
 
 def parse(entries: Iterable[Mapping[str, Any]], schemas: Sequence[type], keys: Collection[str] = KEYS) -> list[Policy]:
@@ -139,9 +143,10 @@ def widening_nulls(entry: Mapping[str, Any], keys: Collection[str] = KEYS) -> It
     An empty template variable or a commented-out list leaves such a null. ``{min: 1280, max: null}`` has one, but
     ``{values: [1500], max: null}`` does not: a serializer writes that, and the list alone is a limit.
     """
-    if "namespaces" in keys and "namespaces" in entry and entry["namespaces"] is None:
-        advice = "list the namespaces, or remove the key to serve all"
-        yield Fault("namespaces", f"has no value (null), which would serve every namespace; {advice}")
+    for key, verb in zip(namespace_access.KEYS, ("list", "select"), strict=True):
+        if key in keys and key in entry and entry[key] is None:
+            advice = f"{verb} the namespaces, or remove the key to serve all"
+            yield Fault(key, f"has no value (null), which would serve every namespace; {advice}")
 
     for name in object_at(entry, "allowed") if "allowed" in keys else ():
         limit = object_at(entry, "allowed", name)
@@ -263,8 +268,9 @@ def link_plugin_violations(
 
 
 def namespace_violations(policies: Sequence[Policy], namespace: str) -> list[Fault]:
-    """Return an error if the class does not serve claims of this namespace."""
-    refused = any(policy.namespaces is not None and namespace not in policy.namespaces for policy in policies)
+    """Return an error if the class does not serve claims of this namespace. A selector is left to the caller."""
+    lists = (policy.namespaces for policy in policies if policy.namespace_selector is None)
+    refused = any(names is not None and namespace not in names for names in lists)
     return [Fault("", f"namespace {namespace} is not among the namespaces of the device class")] if refused else []
 
 
