@@ -15,6 +15,7 @@ from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import similar_names, some
 from dragoman_network import _host_use
 from dragoman_network._status import PROGRESSING, READY, why_withheld
+from dragoman_network._stored import Stored
 from dragoman_network.translate import DRIVER_LABEL, Translation, translate
 
 _LIMIT_PREFIX: Final = "deviceclass.resource.kubernetes.io/"
@@ -39,6 +40,7 @@ def explain(request: ExplainSubject) -> Iterator[Cause | Origin | Fact]:
                 continue
             advice = {"keepClusterRoutes": f"set parameters.keepClusterRoutes: true in network {name}"}
             yield Origin(kind="DeviceClass", name=name, text=f"network {name}", how_to_enable=advice)
+            yield from _of_labels(request, Stored(name, {("DeviceClass", name): classes[name]}))
         if request.stuck and (networks := request.objects.list(NETWORKS)) is not None:
             by_name = {body["metadata"]["name"]: body for body in networks}
             if name in by_name:
@@ -78,7 +80,6 @@ def _of_network(
     except InvalidConfig:
         return  # its class is from an earlier version, which is unknown
     yield from _of_subject(request.subject, network)
-    yield from _of_labels(request, network)
     if reason in _NOT_APPLIED:
         return  # The rest is about the written version, which new pods do not get.
     if any(name in device_classes(claim) and _has_parameters(claim, request.driver) for claim in request.claims):
@@ -117,14 +118,14 @@ def _of_subject(subject: JsonObject, network: Translation) -> Iterator[Cause]:
         )
 
 
-def _of_labels(request: ExplainSubject, network: Translation) -> Iterator[Cause | Fact]:
+def _of_labels(request: ExplainSubject, stored: Stored) -> Iterator[Cause | Fact]:
     """Yield that the Network's selector keeps the subject's namespace out, or that this is unknown."""
-    name, namespace = network.name, text_at(request.subject, "metadata", "namespace")
-    access = NamespaceAccess(network.spec.namespaces, network.spec.namespace_selector)
+    name, namespace = stored.name, text_at(request.subject, "metadata", "namespace")
+    access = NamespaceAccess.of(stored.parameters)
     is_prepared = any(
         objects_at(claim, "status", "devices") for claim in request.claims if name in device_classes(claim)
     )
-    if is_prepared or not access.needs_labels(namespace):
+    if is_prepared or access is None or not access.needs_labels(namespace):
         return
 
     text = f"network {name} is only for these namespaces: {access}"
