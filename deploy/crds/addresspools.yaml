@@ -81,6 +81,18 @@ spec:
                           x-kubernetes-validations:
                             - rule: isIP(self) || isCIDR(self) || self.contains('-')
                               message: must be an IP address, a network or a range
+                      group:
+                        description: The values of the label groupBy on the nodes that assign from this range. Without
+                          this key, the range is for the nodes that are in no group.
+                        nullable: true
+                        type: array
+                        maxItems: 1024
+                        items: {type: string, maxLength: 63}
+                groupBy:
+                  description: The key of the node label whose values the ranges list under group. A pod gets routes to
+                    the subnets of other groups, through its own gateway.
+                  type: string
+                  maxLength: 317
                 routes:
                   description: Routes that every device gets with its address.
                   type: array

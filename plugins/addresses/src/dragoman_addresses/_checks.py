@@ -31,7 +31,7 @@ from dragoman_kit.pools import fixed, ipset
 from dragoman_kit.pools.spec import is_on_link_default
 from dragoman_kit.schema import unknown_key
 
-LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024, "fixed": fixed.MAX_ITEMS}
+LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "group": 1024, "namespaces": 1024, "fixed": fixed.MAX_ITEMS}
 """The longest lists that the CRD accepts."""
 _OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec", "status")
 _NOT_CREATED = "9999-12-31T23:59:59Z"
@@ -241,6 +241,11 @@ def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
         path, network = f"spec.ranges[{index}]", subnet.network
         if not subnet.usable.intervals:
             yield ConfigWarning(path, "has no address left for pods; exclude less, or widen it")
+        is_routed = any(
+            other.gateway for other in pool.subnets if other.family == subnet.family and other.network != network
+        )
+        if pool.group_by and is_routed and not subnet.gateway:
+            yield ConfigWarning(path, "has no gateway, so its pods do not reach the other groups over the link")
         # Warn of a gateway that is the network or the broadcast address. A /31 has neither (RFC 3021). IPv6 is left
         # out, because there the first address is the routers' anycast address.
         has_broadcast_address = ipset.family(network.start) == 4 and len(network) > 2

@@ -22,7 +22,7 @@ from dragoman_kit.pools.fixed import FixedItem
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint, overlaps
 from dragoman_kit.pools.spec import PoolSpec, Subnet, WhereaboutsSpec, read_spec, routes_in, usable_ranges
-from dragoman_kit.pools.versions import SUPERSEDED_ANNOTATION
+from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION, SUPERSEDED_ANNOTATION
 
 API_VERSION = "dragoman.dev/v1alpha1"
 POOLS = f"/apis/{API_VERSION}/addresspools"
@@ -55,6 +55,12 @@ class Pool:
     fixed: tuple[FixedItem, ...] = ()
     fixed_addresses: IpSet = field(default_factory=IpSet)
     """The addresses of ``fixed``. They are not ``usable``."""
+    group_by: str = ""
+    """The key of the node label that decides from which subnets a node assigns."""
+    remote_subnets: tuple[range, ...] = ()
+    """Once the pool is narrowed to a node's group: the other groups' subnets, which lie behind the gateway."""
+    entry_nodes: str = ""
+    """The text of its ``ENTRY_NODES_ANNOTATION``."""
     empty_values: tuple[Fault, ...] = ()
     """The errors of keys that restrict something and have no value. The pool then serves only prepared claims."""
     skips_probe: bool = False
@@ -137,6 +143,7 @@ class Pool:
             if subnet.gateway:
                 gateways.append(subnet.gateway)
             routes += routes_in(subnet, self.routes, self.subnets)
+            routes += self._remote_routes(subnet, written=routes)
 
         # The ledger and the claim's status keep this, whatever becomes of the pool.
         state = {"pool": self.name} | ({"network": self.network} if self.network else {})
@@ -148,6 +155,14 @@ class Pool:
             skips_probe=self.skips_probe,
             state=state,
         )
+
+    def _remote_routes(self, subnet: Subnet, written: Iterable[Route]) -> list[Route]:
+        """Return a route to each remote subnet of this one's IP family, unless the pool has its own."""
+        remote = [ipset.cidr(each) for each in self.remote_subnets if ipset.family(each.start) == subnet.family]
+        if not (remote and subnet.gateway):
+            return []
+        covered = {str(route.network) for route in written if not route.normalised().table}
+        return [Route(destination=cidr, gateway=subnet.gateway) for cidr in remote if cidr not in covered]
 
 
 def addresses_of(assigned: AssignedAddresses) -> tuple[int, ...]:
@@ -250,6 +265,7 @@ def read_pool(body: JsonObject) -> Pool:
         origin=generated.annotation(body, generated.ORIGIN_ANNOTATION),
         of_network=NETWORK_ANNOTATION in object_at(body, "metadata", "annotations"),
         retired=generated.annotation(body, generated.RETIRED_ANNOTATION) == "true",
+        entry_nodes=generated.annotation(body, ENTRY_NODES_ANNOTATION),
         superseded=frozenset(generated.annotation(body, SUPERSEDED_ANNOTATION).split()),
     )
 
@@ -288,6 +304,7 @@ def _pool(name: str, spec_json: str) -> Pool:
         allow_overlap=spec.allow_overlap,
         stable=spec.stable,
         whereabouts=spec.whereabouts,
+        group_by=spec.group_by,
         fixed=fixed,
         fixed_addresses=fixed_addresses,
         empty_values=tuple(schema.empty_errors(PoolSpec, written, "spec")),

@@ -7,7 +7,7 @@ from typing import Annotated, NamedTuple
 
 from dragoman_hookspecs import InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
-from dragoman_kit.labels import LabelSelector
+from dragoman_kit.labels import LabelRequirement, LabelSelector
 from dragoman_kit.namespace_access import selector_error
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import FixedItem, FixedSpec, read_items
@@ -65,6 +65,8 @@ class RangeSpec:
     end: values.IpAddress | None = field(default=None, metadata=schema.NOT_NULL)
     gateway: values.IpAddress | None = field(default=None, metadata=schema.NOT_NULL)
     exclude: tuple[Annotated[str, _EXCLUSION], ...] = field(default=(), metadata=schema.NOT_EMPTY)
+    group: tuple[str, ...] = field(default=(), metadata=schema.NOT_EMPTY)
+    """The values of the label ``groupBy`` on the nodes that assign from it. Without any, all other nodes do."""
 
     @classmethod
     def if_empty(cls, rest: JsonObject) -> JsonObject:
@@ -126,6 +128,7 @@ class PoolSpec:
     """An AddressPool's ``spec``, as it is written."""
 
     ranges: tuple[RangeSpec, ...] = ()
+    group_by: str = ""
     routes: tuple[RouteSpec, ...] = ()
     namespaces: tuple[str, ...] = field(default=(), metadata=schema.NOT_EMPTY)
     namespace_selector: LabelSelector | None = field(default=None, metadata=schema.NOT_NULL)
@@ -157,6 +160,27 @@ class PoolSpec:
         for index, name in enumerate(self.namespaces):
             if message := rules.dns_label(name):
                 raise InvalidConfig.at(f"namespaces[{index}]", message)
+        self._check_groups()
+
+    def _check_groups(self) -> None:
+        grouped = [index for index, entry in enumerate(self.ranges) if entry.group]
+        if not grouped:
+            if self.group_by:
+                raise InvalidConfig.at("groupBy", "needs a range with a group")
+            return
+        if not self.group_by:
+            raise InvalidConfig.at("groupBy", f"is required for ranges[{grouped[0]}].group: the key of a node label")
+        if self.stable or self.fixed:
+            why = "cannot be combined with groups, because the scheduler may choose a node that lacks the address"
+            raise InvalidConfig.at("stable" if self.stable else "fixed", why)
+        for index in grouped:
+            try:
+                LabelRequirement(key=self.group_by, operator="In", values=self.ranges[index].group)
+            except InvalidConfig as error:
+                fault = error.faults[0]
+                raise InvalidConfig.at(
+                    "groupBy" if fault.path == "key" else f"ranges[{index}].group", fault.message
+                ) from None
         if message := selector_error(self.namespace_selector):
             raise InvalidConfig.at("namespaceSelector", message)
 
@@ -174,6 +198,8 @@ class Subnet:
     """``bounds`` without ``withheld``."""
     withheld: IpSet
     """The exclusions, gateways and fixed addresses, and the network and broadcast address."""
+    group: frozenset[str] = frozenset()
+    """The values of the pool's label ``groupBy`` on the nodes that assign from it."""
 
     @property
     def family(self) -> int:
@@ -284,7 +310,14 @@ def _subnet(entry: RangeSpec, network: str, taken: Iterable[range]) -> Subnet:
     ends = (range(subnet.start, hosts.start), range(hosts.stop, subnet.stop))
     withheld = IpSet((*(ipset.parse(text, network) for text in entry.exclude), *taken, *ends)).within(subnet)
     usable = IpSet([bounds]) - withheld
-    return Subnet(network=subnet, bounds=bounds, gateway=entry.gateway, usable=usable, withheld=withheld)
+    return Subnet(
+        network=subnet,
+        bounds=bounds,
+        gateway=entry.gateway,
+        usable=usable,
+        withheld=withheld,
+        group=frozenset(entry.group),
+    )
 
 
 def _hosts(subnet: range) -> range:

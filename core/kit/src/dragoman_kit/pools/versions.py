@@ -15,13 +15,27 @@ import hashlib
 import json
 from typing import Final
 
-from dragoman_hookspecs import JsonObject
-from dragoman_kit import namespace_access
+from dragoman_hookspecs import InvalidConfig, JsonObject
+from dragoman_kit import namespace_access, schema
+from dragoman_kit.json_access import object_at
+from dragoman_kit.labels import LabelRequirement
 
-__all__ = ["SUPERSEDED_ANNOTATION", "class_digest", "digest"]
+__all__ = ["ENTRY_NODES_ANNOTATION", "SUPERSEDED_ANNOTATION", "class_digest", "digest", "entry_nodes"]
 
 SUPERSEDED_ANNOTATION: Final = "dragoman.dev/superseded-classes"
 """On a pool: the ``class_digest`` of each superseded class, separated by spaces."""
+ENTRY_NODES_ANNOTATION: Final = "dragoman.dev/entry-nodes"
+"""On a pool with groups: a JSON object with the condition on the nodes of each entry of its Network, or null for all.
+
+A node that has been relabelled must not give the addresses of its new group to a link of the former one."""
+
+
+def entry_nodes(annotation: str, entry: str) -> LabelRequirement | None:
+    """Return the condition for an entry in the text of ``ENTRY_NODES_ANNOTATION``, or None if it has no valid one."""
+    try:
+        return schema.decode(LabelRequirement, object_at(json.loads(annotation), entry))
+    except ValueError, InvalidConfig:
+        return None
 
 
 def class_digest(entry: str, parameters: JsonObject) -> str:

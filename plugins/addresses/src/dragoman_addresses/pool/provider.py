@@ -14,10 +14,10 @@ import contextlib
 import functools
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from http import HTTPStatus
 
-from dragoman_addresses.pool import _fixed, _ipam_claims, _known, _namespaces, _version
+from dragoman_addresses.pool import _fixed, _groups, _ipam_claims, _known, _namespaces, _version
 from dragoman_addresses.pool._full_pool import FullPools
 from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
@@ -214,10 +214,11 @@ class _Session:
         self, request: AssignAddresses, guest: GuestLink | None, timeout: float
     ) -> AssignedAddresses:
         """Try to assign for ``timeout`` seconds, or longer if a node that is shut down has suitable addresses."""
-        # Both lookups ask the API server, so they run only when needed, and once for all attempts.
+        # These lookups ask the API server, so they run only when needed, and once for all attempts.
         identity = functools.cache(lambda: identify(self._cluster, self._pods, request, self._driver))
         all_pools = functools.cache(self._cache.all_pools)
-        attempt = functools.partial(self._assign, request, identity, guest, all_pools)
+        labels = functools.cache(lambda: _groups.node_labels(self._cluster, self._context.node_name))
+        attempt = functools.partial(self._assign, request, identity, guest, all_pools, labels)
 
         deadline = time.monotonic() + _SHUTDOWN_WAIT
         try:
@@ -236,6 +237,7 @@ class _Session:
         identity: Callable[[], Identity | None],
         guest: GuestLink | None,
         all_pools: Callable[[], list[StoredPool]],
+        labels: Callable[[], Mapping[str, str]],
     ) -> AssignedAddresses:
         """Make one attempt. If the pool is exhausted, ask other nodes to return their free addresses."""
         with self._locked():
@@ -251,6 +253,7 @@ class _Session:
                 "not reserved yet; check that dragoman controller runs"
             )
 
+        pool = _groups.on_node(pool, request, labels)
         is_accepted_by_controller = pool.other_gateways is not None
         orphans = IpSet()
         if not is_accepted_by_controller:
