@@ -1,9 +1,11 @@
 """A provider's routes and the written ones are compared by meaning."""
 
+from dataclasses import replace
+
 import pytest
 
-from dragoman.model.claims.addresses import with_addresses
-from dragoman_hookspecs import AssignedAddresses, Parameters, Route
+from dragoman.model.claims.addresses import with_addresses, without_own_hops
+from dragoman_hookspecs import AssignedAddresses, Parameters, ReportAs, Route
 
 ADDRESSES = ("192.0.2.9/24", "2001:db8::9/64")
 
@@ -49,3 +51,14 @@ def test_shared_addresses_are_neither_probed_nor_announced_whatever_the_claim_sa
     found = with_addresses(written, AssignedAddresses(addresses=ADDRESSES[:1], shared=True))
     assert (found.detect_conflicts, found.interface_sysctl_ipv6) == (False, {})
     assert found.interface_sysctl_ipv4 == {"arp_notify": "0", "arp_filter": "1"}
+
+
+def test_no_route_leads_through_the_links_own_address_except_under_multus():
+    own = (Route(destination="10.1.0.0/16", gateway="192.0.2.1"), Route(destination="default", gateway="2001:db8::1"))
+    others = (Route(destination="10.2.0.0/16", gateway="192.0.2.2"), Route(destination="10.3.0.0/16"))
+    written = Parameters(addresses=("192.0.2.1/24",), routes=(own[0], *others))
+    merged = with_addresses(written, AssignedAddresses(addresses=("2001:db8::1/64",), routes=own[1:]))
+
+    assert without_own_hops(merged).routes == others
+    of_multus = replace(merged, report_as=ReportAs(name="default/lan"))
+    assert without_own_hops(of_multus).routes == merged.routes

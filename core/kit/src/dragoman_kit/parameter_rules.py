@@ -346,5 +346,7 @@ def _route_error(route: Route, gateway: str | None, parameters: Parameters) -> s
         return "routes of a link in a VRF go into the VRF's table; remove table"
     if gateway and ":" in gateway:
         own_addresses = (ip_interface(address).ip for address in parameters.addresses)
-        return "the gateway is the link's own address" if ip_address(gateway) in own_addresses else _unicast(gateway)
+        # The routes of a pool's class are for all its pods, and the agent leaves them out for their router.
+        is_mistake = ip_address(gateway) in own_addresses and (parameters.report_as or not parameters.address_from)
+        return "the gateway is the link's own address" if is_mistake else _unicast(gateway)
     return None

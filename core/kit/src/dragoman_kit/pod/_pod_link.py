@@ -163,7 +163,7 @@ class PodLink:
             self._add_routes(_of_ipv6(self._routes((vrf and vrf.vrf_table) or numbers.MAIN_TABLE)))
             self._add_neighbours(_of_ipv6(self._permanent_neighbours()))
             hosts = [ip.partition("/")[0] for ip in ips]
-            changes.follow_ipv6(self.netlink, self.link.index, self._written_routes(), self.gateways, hosts)
+            changes.follow_ipv6(self.netlink, self.link.index, self._written_routes(), self._routers(), hosts)
 
     def _set_link(self) -> None:
         """Set the link's own attributes: MTU, MAC, queue length, flags and offload sizes."""
@@ -267,6 +267,11 @@ class PodLink:
         for entry in entries:
             with step(f"add address {entry['local']}/{entry['prefixlen']} to link {self.link.name}"):
                 _configure.add_address(self.netlink, self.link.index, entry, detect_duplicates=False)
+
+    def _routers(self) -> list[str]:
+        """Return the provider's gateways, except for those that the pod is itself."""
+        own = {address.partition("/")[0] for address in self.parameters.addresses}
+        return [gateway for gateway in self.gateways if gateway not in own]
 
     def _written_routes(self) -> list[Entry]:
         routes = [_configure.route_entry(route) for route in self.parameters.routes]
@@ -390,7 +395,7 @@ class PodLink:
                 link_tables.enable_after_main(self.netlink, self.link)
             if self.parameters.confine_routes:
                 confinement.enable(self.netlink, self.link, self.parameters.cluster_networks, self._ephemeral_ports())
-            changes.update(self.netlink, self.link.index, gateways=self.gateways, routes=self._written_routes())
+            changes.update(self.netlink, self.link.index, gateways=self._routers(), routes=self._written_routes())
 
     def _ephemeral_ports(self) -> range:
         with netns.entered(self.handle):

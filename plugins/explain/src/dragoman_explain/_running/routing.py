@@ -153,8 +153,9 @@ def _idle_gateways(link: Link) -> Iterator[Cause]:
     if link.source_routing or link.learns_routes:
         return  # the link has further routes, which may use the gateway
     used = {route.gateway for route in link.routes or ()}
+    own = {address.ip for address in parsed(link.addresses)}  # The pod may be the router itself.
     for gateway in parsed(link.gateways):
-        if not any(hop and ip_address(hop).version == gateway.version for hop in used):
+        if gateway.ip not in own and not any(hop and ip_address(hop).version == gateway.version for hop in used):
             yield Cause(
                 text=f"no route uses the gateway {gateway.ip} of {link.interface}, so the link reaches only its subnet",
                 advice=f"add routes to the networks behind the gateway, or set sourceRouting: true, {_RECREATE}",

@@ -17,7 +17,7 @@ import msgspec
 
 from dragoman.model.allocations.records import AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.claims import link_plugins, parameters
-from dragoman.model.claims.addresses import with_addresses
+from dragoman.model.claims.addresses import with_addresses, without_own_hops
 from dragoman_hookspecs import (
     Allocation,
     Attachment,
@@ -37,6 +37,7 @@ _SCALARS = (type(None), str, int, float)
 def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parameters.Kind | None) -> Record:
     """Return a record with copies of all JSON values, since a plugin may change them in place."""
     attached = attachment.attached if attachment else None
+    merged = with_addresses(_parameters(row.parameters, kind.own if kind else None), row.addresses)
     return Record(
         allocation=Allocation(
             claim_uid=row.claim.uid,
@@ -47,7 +48,7 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
             device=row.device,
             share_id=row.key.share_id or None,
             consumed_capacity=dict(row.consumed_capacity),
-            parameters=with_addresses(_parameters(row.parameters, kind.own if kind else None), row.addresses),
+            parameters=without_own_hops(merged),
             admin_access=row.admin_access,
             device_class=row.device_class,
         ),

@@ -48,6 +48,18 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
     return _silenced(merged) if assigned.shared else merged
 
 
+def without_own_hops(parameters: Parameters) -> Parameters:
+    """Drop the routes whose gateway is one of the link's addresses.
+
+    A pod that is its network's router has such routes, and they would take the packets that it is to forward.
+    """
+    if not parameters.routes or parameters.report_as:  # The link of a Multus definition keeps them, as under Multus.
+        return parameters
+    own = {address.partition("/")[0] for address in parameters.addresses}
+    routes = tuple(route for route in parameters.routes if route.gateway not in own)
+    return parameters if len(routes) == len(parameters.routes) else replace(parameters, routes=routes)
+
+
 def _silenced(parameters: Parameters) -> Parameters:
     """Turn off probes and announcements, for addresses that another link may still be serving.
 
