@@ -44,6 +44,12 @@ class Assignment(NamedTuple):
         own = self.footprint.name
         return {each.footprint.name for each in others if each.footprint.name != own and self.common_address(each)}
 
+    def on_vlan(self) -> Footprint:
+        """Return its spans with the VLAN in place of its network's name, so that those of rivals overlap."""
+        shift = ipset.on_network(0, str(self.vlan)) - ipset.on_network(0, self.network)
+        spans = (range(usable.span.start + shift, usable.span.stop + shift) for usable in self.footprint.ranges)
+        return self.footprint._replace(ranges=tuple(IpSet([span]) for span in spans))
+
     def _addresses(self) -> IpSet:
         offset = ipset.on_network(0, self.network)
         intervals = (interval for usable in self.footprint.ranges for interval in usable.intervals)
