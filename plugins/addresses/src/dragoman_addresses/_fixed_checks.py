@@ -128,7 +128,7 @@ def unreachable_items(pool: Pool) -> Iterator[ConfigWarning]:
     """Yield a warning for each item of ``fixed`` that no pod can match."""
     for index, item in enumerate(pool.fixed):
         spec = item.spec
-        if pool.namespaces and spec.namespace not in pool.namespaces:
+        if pool.access and not pool.access.selector and spec.namespace not in pool.access.names:
             text = f"no pod gets these addresses, because namespaces lacks {spec.namespace}"
             yield ConfigWarning(f"spec.fixed[{index}].namespace", text)
         elif earlier := first_match(pool.fixed[:index], spec.namespace, spec.pod_labels or {}, spec.stateful_set):
