@@ -34,6 +34,7 @@ OTHER_MEANINGS = {
 """Where a plugin's name stands for something else, by module and name."""
 
 FOR_GENERATED_FRAGMENTS = {
+    ("model/allocations/safeguards.py", KIT_MODULE_FOR_MULTUS),
     ("plugins/blocked.py", "Multus"),
     ("reload/fragments/fragment.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", KIT_MODULE_FOR_MULTUS),
