@@ -80,10 +80,12 @@ BAD = {
         {"mtu": {"min": 1280, "max": None}},
     ],
     "namespaces": ["red", ["Red"], None],
+    "namespaceSelector": ["team=red", {"matchLabel": {"team": "red"}}, None],
     "podIfname": ["net1"],
 }
 ONLY_IN_CLASSES = {
     "namespaces": [["red", "blue"]],
+    "namespaceSelector": [{"matchLabels": {"team": "red"}, "matchExpressions": [{"key": "a", "operator": "Exists"}]}],
     "reportAs": [{"name": "red/storage", "dns": {"search": ["example.com"]}}],
     "locked": [["*", "interfaceSysctlIPv4.forwarding"]],
     "allowed": [
