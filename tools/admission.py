@@ -4,7 +4,7 @@ Keys and types come from ``Parameters`` and from the managers and link plugins u
 The admission policy lets the API server refuse a class or claim with invalid parameters. In its CEL expressions, ``p``
 is the object of parameters.
 
-Each parameter's check is built from its type annotation, recursively: ``_check`` joins the alternatives of a union,
+Each parameter's check is built from its type annotation, recursively: ``check`` joins the alternatives of a union,
 ``_shape`` checks one type, and ``_object`` the fields of a dataclass. ``_VALUES`` adds limits, such as the MTU's range.
 
 The *spellings* of a value, such as ``100M`` for a rate, come from its ``Format`` in ``dragoman_hookspecs.values``.
@@ -98,14 +98,14 @@ def render() -> str:
     """Return the content of ``parameters.yaml``."""
     # The types that each parameter may have. Several managers may declare the same key.
     hints: dict[str, list[Any]] = {}
-    plugins = list(_standard_plugins())
+    plugins = list(standard_plugins())
     own = [plugin.parameters for plugin in plugins if isinstance(plugin, DeviceManager) and plugin.parameters]
     for schema in (Parameters, *own, Policy):
         for key, hint in field_types(schema).items():
             hints.setdefault(key, []).extend(annotations_at(hint))
     del hints["own"]  # this field of ``Parameters`` holds a manager's own parameters, and is not a key itself
 
-    checks = {key: _check(key_hints, path=key, value=f'p["{key}"]') for key, key_hints in hints.items()}
+    checks = {key: check(key_hints, path=key, value=f'p["{key}"]') for key, key_hints in hints.items()}
     checks[link_plugins.KEY] = link_plugins_check(plugin for plugin in plugins if isinstance(plugin, LinkPlugin))
     content: dict[str, JsonObject] = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
     for key in binding.names(*own):  # A class must not leave these empty.
@@ -117,22 +117,23 @@ def link_plugins_check(plugins: Iterable[LinkPlugin]) -> Check:
     """Return the check of ``linkPlugins``. Other names than these pass, because nodes may have further plugins."""
     key = link_plugins.KEY
     value = f'p["{key}"]'
-    condition, text = _check([Mapping[str, Mapping[str, Any] | None] | None], key, value)
+    condition, text = check([Mapping[str, Mapping[str, Any] | None] | None], key, value)
     for plugin in plugins:
-        own, expected = _check([plugin.parameters, type(None)], f"{key}.{plugin.type}", f'{value}["{plugin.type}"]')
+        own, expected = check([plugin.parameters, type(None)], f"{key}.{plugin.type}", f'{value}["{plugin.type}"]')
         condition = f'({condition}) && (type({value}) != map || !("{plugin.type}" in {value}) || {own})'
         text += f"; {plugin.type}: {expected}"
     return condition, text
 
 
-def _standard_plugins() -> Iterator[Descriptor]:
+def standard_plugins() -> Iterator[Descriptor]:
+    """Yield the descriptors of the plugins under plugins/."""
     installed = entry_points(group="dragoman.plugins")
     for project in sorted(WORKSPACE.glob("plugins/*/pyproject.toml")):
         loaded = installed[project.parent.name].load()
         yield from loaded if isinstance(loaded, tuple) else [loaded]
 
 
-def _check(hints: list[Any], path: str, value: str) -> Check:
+def check(hints: list[Any], path: str, value: str) -> Check:
     """Return the check of the CEL expression ``value``, which may have any of the types in ``hints``.
 
     ``path`` is the parameter's path as in ``_VALUES``, with ``[]`` for an item of a list and ``*`` for a map's value.
@@ -167,10 +168,10 @@ def _shape(annotation: Any, path: str, value: str) -> Check:
     # The variable of a CEL loop is numbered by its depth, so that a nested loop does not hide the outer one.
     variable = f"v{path.count('[') + path.count('*')}"
     if origin in {tuple, list, frozenset}:
-        condition, text = _check([arguments[0]], f"{path}[]", variable)
+        condition, text = check([arguments[0]], f"{path}[]", variable)
         return f"type(@) == list && @.all({variable}, {condition})", f"a list, each item {text}"
     if origin in {Mapping, dict}:
-        condition, text = _check([arguments[1]], f"{path}.*", f"{value}[{variable}]")
+        condition, text = check([arguments[1]], f"{path}.*", f"{value}[{variable}]")
         return f"type(@) == map && @.all({variable}, {condition})", f"a map, each value {text}"
     if isinstance(hint, type) and dataclasses.is_dataclass(hint):
         return _object(hint, path, value)
@@ -212,7 +213,7 @@ def _object(cls: type, path: str, value: str) -> Check:
     texts = []
     for field in dataclasses.fields(cls):
         key = json_key(field.name)
-        condition, text = _check([hints[key]], f"{path}.{key}", f'{value}["{key}"]')
+        condition, text = check([hints[key]], f"{path}.{key}", f'{value}["{key}"]')
         has_default = field.default is not dataclasses.MISSING or field.default_factory is not dataclasses.MISSING
         # Objects outside lists are merged key by key, so the class may supply what a claim leaves out.
         is_in_list = "[]" in path

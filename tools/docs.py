@@ -23,6 +23,7 @@ from typing import Any
 import chart_files
 import config_crds
 import field_tables
+import network_admission
 import screenshot
 import settings_schema
 import workspace_files
@@ -226,6 +227,7 @@ FILES: Mapping[str, Callable[[], str]] = {
     "deploy/crds/clusterconfigs.yaml": config_crds.cluster_config,
     "deploy/crds/configfragments.yaml": config_crds.config_fragment,
     "deploy/crds/networks.yaml": config_crds.network,
+    "deploy/chart/files/network-checks.yaml": network_admission.render,
     "deploy/settings.schema.json": settings_schema.editor_schema,
     "docs/images/explain.svg": screenshot.explain,
 }

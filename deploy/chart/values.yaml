@@ -160,7 +160,7 @@ crds:
   # Install the CRD of IPAMClaims, for virtual machines, if the cluster lacks it. The chart never changes or removes it.
   ipamClaims: false
 
-# Checks the parameters of claims, templates and classes when they are created.
+# Checks Networks, and the parameters of claims, templates and classes, when they are applied.
 admission:
   enabled: true
   actions: [Deny]

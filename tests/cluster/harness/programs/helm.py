@@ -31,7 +31,15 @@ metadata:
 _MANIFESTS = {
     "agent-access.yaml": ["agent-access"],
     "controller-access.yaml": ["controller-access", "network-controller"],
-    "install/dragoman.yaml": ["settings", "agent", "controller", "admission", "pool-protection", "vf-count-admission"],
+    "install/dragoman.yaml": [
+        "settings",
+        "agent",
+        "controller",
+        "admission",
+        "network-admission",
+        "pool-protection",
+        "vf-count-admission",
+    ],
 }
 """Files under deploy/manifests and their templates. Agents that run on the host need only those at the top."""
 _OVERRIDES = re.compile(r'^ *- \{name: (DRAGOMAN_PATHS__\w+|AGENT_REQUIRED_IMPORTS), value: ".*"\}\n', re.MULTILINE)
