@@ -58,6 +58,7 @@ async def test_the_containers_share_one_link_through_restarts_a_lost_ledger_and_
     trial = await start_chart(make_trial)
     ((address,),) = reported(trial)
     await assert_one_link(trial, address)
+    assert "would both be" not in str(await trial.run("config", "check", "--cluster"))
 
     await trial.agent.kill()
     shutil.rmtree(trial.node.state_dir)
