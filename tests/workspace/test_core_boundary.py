@@ -35,12 +35,15 @@ OTHER_MEANINGS = {
 
 FOR_GENERATED_FRAGMENTS = {
     ("model/allocations/safeguards.py", KIT_MODULE_FOR_MULTUS),
+    ("model/allocations/shared_links.py", KIT_MODULE_FOR_MULTUS),
     ("plugins/blocked.py", "Multus"),
     ("reload/fragments/fragment.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", "Multus"),
+    ("reload/fragments/rivals.py", KIT_MODULE_FOR_MULTUS),
 }
-"""The exception: the agent keeps other classes from the devices of generated ConfigFragments, and says so."""
+"""The exception: the agent knows the devices of generated ConfigFragments. It keeps other classes from them, decides
+between rival Networks, and gives the link of a Network its defaults."""
 
 
 def named_plugins(source):
