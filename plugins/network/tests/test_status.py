@@ -7,7 +7,7 @@ from dragoman_network.translate import translate
 
 
 def network(**spec):
-    return translate({"metadata": {"name": "lan"}, "spec": {"type": "macvlan", "parent": "eth1"} | spec}, "d")
+    return translate({"metadata": {"name": "lan"}, "spec": {"type": "macvlan", "parent": "eth1"} | spec}, "d").links[0]
 
 
 def offer(node="a", **fields):
@@ -53,6 +53,14 @@ def test_a_missing_plugin_matters_more_than_a_missing_link():
     lan = network()
     missing = Problem(reason="PluginMissing", message="install dragoman-macvlan")
     assert "install dragoman-macvlan" in _status.of_devices(lan, [], reports([], {lan.entry: missing})).message
+
+
+def test_a_network_is_ready_if_one_group_is_and_names_the_others():
+    spec = {"type": "macvlan", "parent": "eth1", "groupBy": "rack", "groups": [{"values": ["a"], "parent": "eht2"}]}
+    own, of_group = translate({"metadata": {"name": "lan"}, "spec": spec}, "d").links
+    nodes = reports(["eth1", "eth2"])
+    verdicts = [(own, _status.of_devices(own, [offer()], nodes)), (of_group, _status.of_devices(of_group, [], nodes))]
+    assert _status.of_links(verdicts) == ("Ready", "where rack is a: no node has eht2; did you mean eth2?")
 
 
 def test_the_transition_time_changes_only_with_the_condition():

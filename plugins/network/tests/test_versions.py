@@ -19,7 +19,7 @@ def is_first_superseded(*edits, is_of_0_1_8=False):
     stored = Stored("lan", by_key(*versions[0].objects) if is_of_0_1_8 else {})
     for version in versions[is_of_0_1_8:]:
         stored = Stored("lan", by_key(marked_pool(version.pool, version, stored), version.device_class))
-    first = class_digest(versions[0].entry, versions[0].parameters)
+    first = class_digest(versions[0].entries[0], versions[0].parameters)
     return first in annotation(stored.pool, SUPERSEDED_ANNOTATION).split()
 
 
@@ -52,4 +52,4 @@ def test_the_class_in_force_is_superseded_by_a_pool_that_replaces_a_missing_one(
     specs = (LAN, LAN | OTHER | {"parent": "eth2"})
     old, new = (translate({"metadata": {"name": "lan"}, "spec": spec}, "d") for spec in specs)
     pool = marked_pool(new.pool, new, Stored("lan", by_key(old.device_class)))
-    assert annotation(pool, SUPERSEDED_ANNOTATION) == class_digest(old.entry, old.parameters)
+    assert annotation(pool, SUPERSEDED_ANNOTATION) == class_digest(old.entries[0], old.parameters)

@@ -50,7 +50,9 @@ def test_another_plugin_keeps_the_writes_that_its_rules_grant(verb, is_exempt):
 def test_a_class_without_a_pool_leaves_out_the_devices_of_networks():
     selectors = render({"deviceClasses": {"any": {"selectors": ["true"]}}})["DeviceClass/any"]["spec"]["selectors"]
     programs = [Environment().compile(each["cel"]["expression"]) for each in selectors]
-    of_network = translate({"metadata": {"name": "lan"}, "spec": {"type": "macvlan", "parent": "eth1"}}, DRIVER).entry
+    of_network = translate(
+        {"metadata": {"name": "lan"}, "spec": {"type": "macvlan", "parent": "eth1"}}, DRIVER
+    ).entries[0]
 
     def selects(attributes):
         device = decode(Device, {"name": "link", "attributes": attributes})

@@ -31,4 +31,4 @@ async def test_a_networks_mtu_raises_a_pf_only_once_the_node_stops_using_it(lab)
         await lab.running("app")
         assert (await mtu(), (await lab.ip("link show jumbo", "app"))[0]["mtu"]) == (4000, 4000)
     finally:
-        lab.api.delete("configfragments", network.fragment["metadata"]["name"])
+        lab.api.delete("configfragments", network.links[0].fragment["metadata"]["name"])

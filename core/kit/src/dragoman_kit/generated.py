@@ -7,7 +7,7 @@ its parameters. Nothing here talks to a cluster; ``dragoman_kit.controllers.Gene
 import hashlib
 import json
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
@@ -100,17 +100,23 @@ def device_class(name: str, spec: JsonObject) -> JsonObject:
 
 
 def selectors(
-    required: Mapping[str, str], optional: Mapping[str, str], driver: str, *, at_least: Iterable[tuple[str, int]] = ()
+    required: Mapping[str, str | Sequence[str]],
+    optional: Mapping[str, str],
+    driver: str,
+    *,
+    at_least: Iterable[tuple[str, int]] = (),
 ) -> list[JsonObject]:
-    """Return a class's CEL selector for devices with these attributes.
+    """Return a class's CEL selector for devices with these attributes. A list has alternative values.
 
     A device may lack the ``optional`` ones, and the numbers that ``at_least`` sets a minimum for. The scheduler runs
     the selector on every device, so the first term rejects nearly all of them with one lookup.
     """
     domain = json.dumps(driver)  # A JSON string is a CEL string with the same text.
 
-    def equals(key: str, text: str, default: str = "") -> str:
-        return f"device.attributes[{domain}].?{key}.orValue({json.dumps(default)}) == {json.dumps(text)}"
+    def equals(key: str, wanted: str | Sequence[str], default: str = "") -> str:
+        texts = [wanted] if isinstance(wanted, str) else list(wanted)
+        test = f"== {json.dumps(texts[0])}" if len(texts) == 1 else f"in {json.dumps(texts)}"
+        return f"device.attributes[{domain}].?{key}.orValue({json.dumps(default)}) {test}"
 
     # ``deviceManager`` is sorted last, because it rejects fewer devices than the other attributes.
     terms = [equals(key, required[key]) for key in sorted(required, key=lambda key: key == "deviceManager")]

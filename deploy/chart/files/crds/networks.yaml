@@ -293,6 +293,42 @@ spec:
                     nullable: true
                     description: Further conditions on a node's labels, all of which must hold.
                 nullable: true
+              groupBy:
+                type: string
+                description: The key of the node label whose values `groups` lists, such as `example.com/rack`.
+                nullable: true
+              groups:
+                type: array
+                description: Nodes with their own parent, ranges and gateways. The other nodes use the Network's fields. If
+                  the Network has no parent, or only groups have ranges, those nodes do not offer it.
+                items:
+                  type: object
+                  description: Nodes on which the Network has another parent, or other addresses.
+                  x-kubernetes-preserve-unknown-fields: true
+                  properties:
+                    values:
+                      type: array
+                      description: The values that the label `groupBy` has on these nodes.
+                      items:
+                        type: string
+                      nullable: true
+                    parent:
+                      type: string
+                      description: Replaces the Network's `parent` or `selectors`.
+                      nullable: true
+                    ranges:
+                      type: array
+                      description: Replaces the Network's `ranges`.
+                      items:
+                        type: string
+                      nullable: true
+                    gateways:
+                      type: array
+                      description: The routers of these ranges. Pods reach the subnets of other groups through them.
+                      items:
+                        type: string
+                      nullable: true
+                nullable: true
               allowed:
                 type: object
                 description: 'The parameters that a claim may set, such as `{mac: {}, mtu: {max: 1500}}`; by default none.'

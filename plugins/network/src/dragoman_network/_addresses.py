@@ -11,7 +11,6 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
 from dragoman_network import _default_routes
-from dragoman_network._formats import Range
 from dragoman_network.spec import NetworkRoute, NetworkSpec
 
 _DEFAULT: Final = {4: "0.0.0.0/0", 6: "::/0"}
@@ -21,7 +20,8 @@ def pool_spec(spec: NetworkSpec) -> JsonObject:
     """Return the ``spec`` of the AddressPool of a Network with ranges."""
     pool: JsonObject = {
         "ranges": list(_ranges(spec)),
-        "routes": list(_pool_routes(spec)) if pool_has_routes(spec) else [],
+        "groupBy": spec.group_by if spec.groups_have_ranges else "",
+        "routes": [route for _, route in pool_routes(spec)],
         "namespaces": list(spec.namespaces),
         "namespaceSelector": spec.namespace_selector and schema.encode(spec.namespace_selector),
         "stable": spec.stable,
@@ -40,8 +40,8 @@ def class_routes(spec: NetworkSpec) -> list[tuple[int, JsonObject]]:
 
 
 def pool_has_routes(spec: NetworkSpec) -> bool:
-    """Return whether the routes are in the pool, because an IP family has several subnets."""
-    return len(_versions(spec)) < len(spec.subnets)
+    """Return whether the routes are in the pool, because an IP family has several subnets, or groups have their own."""
+    return spec.groups_have_ranges or len(_versions(spec)) < len(spec.subnets)
 
 
 def _versions(spec: NetworkSpec) -> list[int]:
@@ -50,26 +50,31 @@ def _versions(spec: NetworkSpec) -> list[int]:
 
 def _ranges(spec: NetworkSpec) -> Iterator[JsonObject]:
     """Yield the ranges of the pool, which also exclude the routers that only ``routes`` names."""
-    gateways = dict(zip(spec.ranges_of_gateways(), spec.gateways, strict=True))
     routers = {route.gateway: ip_address(route.gateway) for route in spec.routes if route.gateway}
     exclusions = spec.exclusions_by_range()
-    for subnet, start, end in map(Range.of, spec.ranges):
+    for _, (subnet, start, end), gateway, group in spec.placed_ranges():
         cidr = str(subnet)
-        gateway = gateways.get(cidr)
         others = (router for router, address in routers.items() if router != gateway and address in subnet)
         excluded = list(dict.fromkeys((*exclusions[cidr], *others)))
-        fields = {"cidr": cidr, "start": start, "end": end, "gateway": gateway, "exclude": excluded}
+        fields = {
+            "cidr": cidr,
+            "start": start,
+            "end": end,
+            "gateway": gateway,
+            "exclude": excluded,
+            "group": list(group),
+        }
         yield {key: value for key, value in fields.items() if value}
 
 
-def _pool_routes(spec: NetworkSpec) -> Iterator[JsonObject]:
-    """Yield the routes that depend on the pod's subnet. In a pool, ``default`` covers all of its IP families."""
-    for route in spec.routes:
+def pool_routes(spec: NetworkSpec) -> Iterator[tuple[int, JsonObject]]:
+    """Like ``class_routes``, for those that depend on the pod's subnet. In a pool, ``default`` covers all families."""
+    for index, route in enumerate(spec.routes if pool_has_routes(spec) else ()):
         versions = _default_routes.versions(spec, route)
         if route.version is None and versions != _versions(spec):
-            yield from (_written(route) | {"destination": _DEFAULT[version]} for version in versions)
+            yield from ((index, _written(route) | {"destination": _DEFAULT[version]}) for version in versions)
         elif versions and not _default_routes.is_on_link(route):
-            yield _written(route)
+            yield index, _written(route)
 
 
 def _with_gateways(spec: NetworkSpec, route: NetworkRoute) -> Iterator[JsonObject]:

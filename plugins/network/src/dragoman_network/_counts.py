@@ -56,7 +56,7 @@ class Counts:
         self.queues: list[controllers.WorkQueue[Any]] = [self._entry_queue, self._write_queue]
 
         self._networks: dict[str, Translation] = {}
-        self._by_entry = controllers.Index[str, Translation](lambda _, network: [network.entry])
+        self._by_entry = controllers.Index[str, Translation](lambda _, network: network.entries)
         self._ready: dict[str, dict[object, Availability]] = {}
         """For each entry, what its devices mean for the ready Networks. Thousands of Networks may share one."""
         self._lagging: OrderedDict[str, None] = OrderedDict()
@@ -89,12 +89,13 @@ class Counts:
 
     def _of_devices(self, network: Translation) -> Availability:
         # For most Networks, the reports only say why they are not ready.
-        if _host_use.may_spare_links(network) or self._watches.stored(network.name).rivals:
+        if len(network.links) > 1 or _host_use.may_spare_links(network) or self._watches.stored(network.name).rivals:
             return self._count(network, self._reports())
 
         # Taken before the slices are read, so that a change meanwhile discards the result.
-        known = self._ready.setdefault(network.entry, {})
-        needs = network.spec.mtu, network.is_shared
+        (link,) = network.links
+        known = self._ready.setdefault(link.entry, {})
+        needs = network.spec.mtu, link.is_shared
         if availability := known.get(needs):
             return availability
 
@@ -102,15 +103,18 @@ class Counts:
         if availability.verdict.reason == READY:
             return known.setdefault(needs, availability)
         if not known:
-            self._ready.pop(network.entry, None)
+            self._ready.pop(link.entry, None)
         return self._count(network, self._reports())
 
     def _count(self, network: Translation, reports: Mapping[str, NodeCauses]) -> Availability:
-        slices = self._watches.offers.get(network.entry)
-        offers = [offer for published in slices for offer in published.offers if offer.entry == network.entry]
-        offers = _status.without_refused(network, offers, reports)
-        counts = {"nodes": _status.usable_nodes(network, offers)}
-        return Availability(_status.of_devices(network, offers, reports), counts)
+        verdicts, nodes = [], 0
+        for link in network.links:
+            slices = self._watches.offers.get(link.entry)
+            offers = [offer for published in slices for offer in published.offers if offer.entry == link.entry]
+            offers = _status.without_refused(link, offers, reports)
+            verdicts.append((link, _status.of_devices(link, offers, reports)))
+            nodes += _status.usable_nodes(link, offers)
+        return Availability(_status.of_links(verdicts), {"nodes": nodes})
 
     def _reports(self) -> dict[str, NodeCauses]:
         return {report.name: report for report in self._watches.reports.get(None)}

@@ -33,7 +33,7 @@ def versions(spec: NetworkSpec, route: NetworkRoute) -> list[int]:
     """Return the IP versions that a route covers without DHCP. ``default`` covers each one that has a router."""
     if route.version:
         return [] if is_leased(spec, route) else [route.version]
-    routed = sorted({ip_address(gateway).version for gateway in spec.gateways})
+    routed = sorted({each.part.subnet.version for each in spec.placed_ranges() if each.gateway})
     if spec.dhcp:
         return routed
     return routed or sorted({ip_network(cidr).version for cidr in spec.subnets}) or [4]
@@ -83,15 +83,15 @@ def _needs_router(spec: NetworkSpec) -> bool:
 def _without_router(spec: NetworkSpec, version: int) -> Iterator[str]:
     """Yield a message if some pod would have no router of this IP version."""
     on_link = f"if the wire answers for every address, write gateway: {_NO_ROUTER[version]} in the route"
-    subnets = [cidr for cidr in spec.subnets if ip_network(cidr).version == version]
-    if not subnets:
+    ranges = [each for each in spec.placed_ranges() if each.part.subnet.version == version]
+    if not ranges:
         yield f"this default route has no IPv{version} router; write it as the route's gateway; {on_link}"
 
     # A further default route may name the router of one subnet.
     named = [ip_address(route.gateway) for route in spec.routes if route.gateway and is_default(route)]
-    routed = set(spec.ranges_of_gateways())
-    lacking = [cidr for cidr in subnets if cidr not in routed]
-    if lacking != subnets:
-        lacking = [cidr for cidr in lacking if not any(router in ip_network(cidr) for router in named)]
+    lacking = [each for each in ranges if not each.gateway]
+    if lacking != ranges:
+        lacking = [each for each in lacking if not any(router in each.part.subnet for router in named)]
     if lacking:
-        yield f"this default route has no router in {lacking[0]}; add that router to gateways; {on_link}"
+        gateways = f"{lacking[0].path.rpartition('ranges')[0]}gateways"
+        yield f"this default route has no router in {lacking[0].part.subnet}; add that router to {gateways}; {on_link}"

@@ -3,7 +3,7 @@
 An edit has three steps:
 
 1. **Check.** Its ranges must be free, or about to be, and the API server must accept a dry run of each write.
-2. **Stage.** The new fragment is stored beside the old one, and the nodes get time to offer its devices. New pods
+2. **Stage.** New fragments are stored beside the old ones, and the nodes get time to offer its devices. New pods
    still get the version in force.
 3. **Commit.** The pool is written, and then the class. If the API server refuses one after all, the other is restored.
    A pod that is placed between the two writes has a superseded class, and gets no address.
@@ -116,8 +116,9 @@ class Edits:
         new_rivals = rivals - stored.rivals
         if new_rivals:
             new_rivals -= self._watches.rivals(self._watches.assignment(network.name))
-        rank = _precedence.rank(body, network, stored, has_new_rival=bool(new_rivals and stored.device_class))
-        return _annotated(body, network, stored, rank, rivals)
+        asks_again = bool(new_rivals and stored.device_class)
+        ranks = [_precedence.rank(body, link, stored, has_new_rival=asks_again) for link in network.links]
+        return _annotated(body, network, stored, ranks, rivals)
 
     def _with_uncached_pool(self, network: Translation, stored: Stored) -> Stored:
         """Add a pool whose label has only just returned. It would be overwritten as a first one, ahead of its class."""
@@ -163,7 +164,7 @@ class Edits:
 
         selectors = network.device_class["spec"]["selectors"]
         is_same_link = selectors == object_at(stored.device_class, "spec").get("selectors")
-        if not is_same_link and (delay := self._class_delay.delay(name, selectors, [network.entry], is_edit=False)):
+        if not is_same_link and (delay := self._class_delay.delay(name, selectors, network.entries, is_edit=False)):
             raise Waiting("waiting for the nodes to offer it", delay)
 
         edit.is_ready = True
@@ -219,13 +220,17 @@ def is_conflict(error: DragomanError) -> bool:
     return isinstance(error, ApiRefused) and error.status == HTTPStatus.CONFLICT
 
 
-def _annotated(body: JsonObject, network: Translation, stored: Stored, rank: str, rivals: set[str]) -> Objects:
+def _annotated(
+    body: JsonObject, network: Translation, stored: Stored, ranks: Sequence[str], rivals: set[str]
+) -> Objects:
     """Return a Network's objects, with the annotations that depend on its earlier versions and on other Networks."""
-    fragment = _precedence.ranked(body, network, rank)
-    fragment["metadata"]["annotations"][RIVALS_ANNOTATION] = ",".join(sorted(rivals))
+    annotations = {RIVALS_ANNOTATION: ",".join(sorted(rivals))}
     # A fragment may stand in for a class that cannot be written. It does so until the class has lost the namespace.
     if stored.device_class and not loses_namespace(stored, body):
-        fragment["metadata"]["annotations"][NAMESPACES_ANNOTATION] = ""
-    device_class = annotated(network.device_class, PRECEDENCE_ANNOTATION, rank)
+        annotations[NAMESPACES_ANNOTATION] = ""
+    fragments = [_precedence.ranked(body, link, rank) for link, rank in zip(network.links, ranks, strict=True)]
+    for fragment in fragments:
+        fragment["metadata"]["annotations"] |= annotations
+    device_class = annotated(network.device_class, PRECEDENCE_ANNOTATION, max(ranks))
     device_class = annotated(device_class, UID_ANNOTATION, body["metadata"]["uid"])
-    return by_key(network.pool and _versions.marked_pool(network.pool, network, stored), fragment, device_class)
+    return by_key(network.pool and _versions.marked_pool(network.pool, network, stored), *fragments, device_class)

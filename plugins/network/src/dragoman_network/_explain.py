@@ -109,7 +109,7 @@ def _of_subject(subject: JsonObject, network: Translation) -> Iterator[Cause]:
     # On a shared parent, the containers get one link. A device for vfio has no interface whose name could collide.
     is_vfio = "vfio-pci" in (spec.parameters.get("driver"), spec.entry.get("driver"))
     has_names_apart = is_vfio or "{n}" in spec.pod_if_name
-    if not (network.is_shared or has_names_apart) and (containers := _limits(subject)[name]) > 1:
+    if not (network.links[0].is_shared or has_names_apart) and (containers := _limits(subject)[name]) > 1:
         interface = spec.pod_if_name or name
         yield Cause(
             text=f"{containers} containers have the limit of network {name}, so {containers} links would be "
@@ -146,7 +146,7 @@ def _not_offered(request: ExplainSubject, network: Translation, nodes: Sequence[
     spec = network.spec
     reports = (NodeCauses.of(body, request.driver) for body in request.nearby.list(NODE_REPORTS) or ())
     by_node = {report.name: report for report in reports if report}
-    bodies = request.nearby.list(NODES) if spec.node_selector else ()
+    bodies = request.nearby.list(NODES) if spec.node_selector or spec.groups else ()
     labels = {body["metadata"]["name"]: object_at(body, "metadata", "labels") for body in bodies or ()}
 
     nodes_by_cause = defaultdict(list)
@@ -154,12 +154,10 @@ def _not_offered(request: ExplainSubject, network: Translation, nodes: Sequence[
         report = by_node.get(node)
         if spec.node_selector and node in labels and not spec.node_selector.matches(labels[node]):
             nodes_by_cause["its nodeSelector does not match"].append(node)
-        elif report and network.entry in report.left_to_host:
+        elif report and not report.left_to_host.keys().isdisjoint(network.entries):
             continue  # ``_host_use`` explains it.
-        elif report and (cause := why_withheld(network, report)):
-            nodes_by_cause[cause.evidence or cause.message].append(node)
-        elif report and spec.parent and report.links is not None and spec.parent not in report.links:
-            nodes_by_cause[f"there is no link {spec.parent}"].append(node)
+        elif why := _why_no_link(network, labels.get(node), report):
+            nodes_by_cause[why].append(node)
 
     for why, names in nodes_by_cause.items():
         yield Cause(
@@ -167,6 +165,22 @@ def _not_offered(request: ExplainSubject, network: Translation, nodes: Sequence[
             advice="correct that, or let the pod run on a node that offers it",
             nodes=names,
         )
+
+
+def _why_no_link(network: Translation, labels: JsonObject | None, report: NodeCauses | None) -> str:
+    """Return why a node lacks the device of its group, or "". Its labels and its report may be unknown."""
+    links = [link for link in network.links if labels is None or not link.nodes or link.nodes.matches(labels)]
+    if not links:
+        key = network.spec.group_by
+        value = (labels or {}).get(key)
+        return f"it lacks the label {key}" if value is None else f"its label {key}={value} is in none of the groups"
+    if report is None:
+        return ""
+    if cause := next(filter(None, (why_withheld(link, report) for link in links)), None):
+        return cause.evidence or cause.message
+    parents = [link.spec.parent for link in links]
+    is_missing = all(parents) and report.links is not None and report.links.isdisjoint(parents)
+    return f"there is no link {' or '.join(parents)}" if is_missing else ""
 
 
 def _missing(

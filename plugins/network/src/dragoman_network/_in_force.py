@@ -20,6 +20,6 @@ def versions_in_force(objects: ObjectReader, driver: str) -> dict[str, Stored]:
 
 
 def entries_in_force(objects: ObjectReader, driver: str) -> defaultdict[str, set[str]]:
-    """Return the entry whose devices each Network's class selects."""
+    """Return the entries whose devices each Network's class selects."""
     versions = versions_in_force(objects, driver)
-    return defaultdict(set, {name: {stored.entry} for name, stored in versions.items() if stored.entry})
+    return defaultdict(set, {name: set(stored.entries) for name, stored in versions.items()})

@@ -30,7 +30,8 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem 
     for network in networks:
         name = network["metadata"]["name"]
         in_force = versions.get(name) or Stored(name, {})
-        mtu, offered = in_force.parameters.get("mtu") or 0, devices[in_force.entry] if in_force.entry else ()
+        mtu = in_force.parameters.get("mtu") or 0
+        offered = (device for entry in in_force.entries for device in devices[entry])
         usable = [(node, device) for node, device, parent_mtu in offered if not parent_mtu or parent_mtu >= mtu]
         if usable or not request.node:
             pool = object_at(in_force.pool, "status")

@@ -37,8 +37,8 @@ def parameter_path(spec: NetworkSpec, path: str) -> str:
         f"routes[{made}]": f"routes[{written}]" for made, (written, _) in enumerate(_addresses.class_routes(spec))
     }
     key, dot, rest = path.partition(".")
-    if key == "addressFrom" and spec.ranges:
-        return "spec.ranges"
+    if key == "addressFrom" and spec.has_ranges:
+        return "spec.ranges" if spec.ranges else "spec.groups"
     if key == "locked":
         return "spec.allowed"
     where = routes.get(key) or (key if key.partition("[")[0] in _SHORT_FORMS else f"parameters.{key}")
@@ -59,10 +59,17 @@ def _pool_path(spec: NetworkSpec, path: str) -> str:
     within = path.removeprefix("spec.")
     if _first_key(within) in spec.address_pool:
         return f"spec.addressPool.{within}"
+    item, dot, field = within.partition(".")
+    routes = {f"routes[{made}]": written for made, (written, _) in enumerate(_addresses.pool_routes(spec))}
+    if item in routes:
+        return f"spec.routes[{routes[item]}]{dot}{field}"
     if _first_key(within) != "ranges":
         return path
-    one_range, _, field = within.partition(".")
-    return {"gateway": "spec.gateways", "exclude": "spec.exclude"}.get(_first_key(field), f"spec.{one_range}")
+
+    ranges = {f"ranges[{index}]": each.path for index, each in enumerate(spec.placed_ranges())}
+    one_range = f"spec.{ranges.get(item, item if spec.ranges else 'groups')}"
+    gateways = f"{one_range.rpartition('ranges')[0]}gateways"
+    return {"gateway": gateways, "exclude": "spec.exclude"}.get(_first_key(field), one_range)
 
 
 def _fragment_path(spec: NetworkSpec, path: str) -> str:

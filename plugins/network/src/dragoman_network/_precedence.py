@@ -11,11 +11,12 @@ from typing import Final
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.generated import PRECEDENCE_ANNOTATION, annotated, annotation, fragment_entries
-from dragoman_kit.json_access import list_at, object_at
+from dragoman_kit.json_access import list_at, object_at, objects_at
 from dragoman_kit.timestamps import format_time
 from dragoman_network._entries import HARDWARE
+from dragoman_network._links import Link
 from dragoman_network._stored import Objects, Stored
-from dragoman_network.translate import KEPT_ANNOTATION, Translation
+from dragoman_network.translate import KEPT_ANNOTATION
 
 _RANK: Final = re.compile(r"\S+ (~\d+ )?\S+")
 """A timestamp, the microseconds unless it is the time of the Network's creation, and the Network's name."""
@@ -26,13 +27,13 @@ _TAKE_NOTHING: Final = frozenset(
 """The keys of an entry that cannot take a link or a VF from another Network."""
 
 
-def rank(body: JsonObject, network: Translation, stored: Stored, *, has_new_rival: bool = False) -> str:
-    """Return the rank of the fragment of the Network ``body``. ``has_new_rival``: its edit brings a rival."""
+def rank(body: JsonObject, link: Link, stored: Stored, *, has_new_rival: bool = False) -> str:
+    """Return the rank of a fragment of the Network ``body``. ``has_new_rival``: its edit brings a rival."""
     # A fragment keeps its rank for as long as all of its nodes have it.
-    same = stored.objects.get(("ConfigFragment", network.fragment["metadata"]["name"]))
+    same = stored.objects.get(("ConfigFragment", link.fragment["metadata"]["name"]))
     earlier = [same] if same and not annotation(same, KEPT_ANNOTATION) else []
-    earlier += [fragment for fragment in stored.in_force().fragments if _covers(fragment, network.fragment)]
-    if stored.device_class and stored.entry == network.entry:
+    earlier += [fragment for fragment in stored.in_force().fragments if _covers(fragment, link.fragment)]
+    if stored.device_class and link.entry in stored.entries:
         earlier.append(stored.device_class)  # in case somebody has deleted the fragment
     for holder in () if has_new_rival else earlier:
         if found := _RANK.match(annotation(holder, PRECEDENCE_ANNOTATION)):
@@ -40,26 +41,27 @@ def rank(body: JsonObject, network: Translation, stored: Stored, *, has_new_riva
 
     # Networks that the controller sees for the first time, as after a restore, keep the order of their creation.
     if body["metadata"].get("generation") == 1 and not object_at(body, "status").get("observedGeneration"):
-        return f"{body['metadata']['creationTimestamp']} {network.name}"
+        return f"{body['metadata']['creationTimestamp']} {link.name}"
     seconds, microseconds = divmod(time.time_ns() // 1000, 10**6)
-    return f"{format_time(seconds)} ~{microseconds:06} {network.name}"
+    return f"{format_time(seconds)} ~{microseconds:06} {link.name}"
 
 
-def ranked(body: JsonObject, network: Translation, own_rank: str) -> JsonObject:
-    """Return the Network's fragment with its precedence."""
-    if network.spec.type in HARDWARE:
+def ranked(body: JsonObject, link: Link, own_rank: str) -> JsonObject:
+    """Return a link's fragment with its precedence."""
+    if link.spec.type in HARDWARE:
         # Among fragments of one rank the newest comes first, or the one kept for running pods would hold all VFs.
         own_rank += f" {_LAST_GENERATION - body['metadata'].get('generation', 0)}"
-    return annotated(network.fragment, PRECEDENCE_ANNOTATION, own_rank)
+    return annotated(link.fragment, PRECEDENCE_ANNOTATION, own_rank)
 
 
-def outranked(fragment: JsonObject, stored: Stored) -> Objects:
-    """Return the Network's other fragments of hardware that come before ``fragment``, each moved behind it."""
+def outranked(wanted: Objects, stored: Stored) -> Objects:
+    """Return the Network's old fragments of hardware that come before a wanted one, each moved behind them all."""
+    fragment = max(Stored(stored.name, wanted).fragments, key=lambda each: annotation(each, PRECEDENCE_ANNOTATION))
     precedence = annotation(fragment, PRECEDENCE_ANNOTATION)
     return {
         ("ConfigFragment", old["metadata"]["name"]): annotated(old, PRECEDENCE_ANNOTATION, f"{precedence} ~")
         for old in stored.fragments
-        if old["metadata"]["name"] != fragment["metadata"]["name"]
+        if ("ConfigFragment", old["metadata"]["name"]) not in wanted
         and fragment_entries(old).keys() & fragment_entries(fragment).keys() & set(HARDWARE)
         and annotation(old, PRECEDENCE_ANNOTATION) < precedence
     }
@@ -69,7 +71,11 @@ def _covers(old: JsonObject, new: JsonObject) -> bool:
     """Return whether the fragment ``new`` asks for nothing that ``old`` has not asked for."""
     before, after = _request(old), _request(new)
     has_fewer_vfs = _within(after.pop("indexes", ()), before.pop("indexes", ()))
-    return before == after and has_fewer_vfs and all(term in _node_terms(new) for term in _node_terms(old))
+    return (
+        before == after
+        and has_fewer_vfs
+        and all(any(_implies(term, earlier) for term in _node_terms(new)) for earlier in _node_terms(old))
+    )
 
 
 def _request(fragment: JsonObject) -> JsonObject:
@@ -79,9 +85,19 @@ def _request(fragment: JsonObject) -> JsonObject:
     return {key: value for key, value in first.items() if key not in _TAKE_NOTHING} | {"": list(managers)}
 
 
-def _node_terms(fragment: JsonObject) -> list[object]:
+def _node_terms(fragment: JsonObject) -> list[JsonObject]:
     selector = object_at(fragment, "spec", "nodeSelector")
-    return [*object_at(selector, "matchLabels").items(), *list_at(selector, "matchExpressions")]
+    labels = object_at(selector, "matchLabels")
+    equal = ({"key": key, "operator": "In", "values": [value]} for key, value in labels.items())
+    return [*equal, *objects_at(selector, "matchExpressions")]
+
+
+def _implies(term: JsonObject, earlier: JsonObject) -> bool:
+    """Return whether a term of a node selector matches no node that the earlier one does not."""
+    if (term.get("key"), term.get("operator")) != (earlier.get("key"), earlier.get("operator")):
+        return False
+    now, before = set(list_at(term, "values")), set(list_at(earlier, "values"))
+    return now >= before if term.get("operator") == "NotIn" else now <= before
 
 
 def _within(indexes: list[int | str], earlier: list[int | str]) -> bool:

@@ -3,6 +3,7 @@
 The preview of the address provider adds what concerns its ranges.
 """
 
+import contextlib
 from collections import defaultdict
 from collections.abc import Collection, Iterator
 from functools import cached_property
@@ -19,6 +20,7 @@ from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
 from dragoman_network import _services
 from dragoman_network._in_force import entries_in_force
+from dragoman_network._links import Link
 from dragoman_network._ranges import PoolInUse
 from dragoman_network._rivals import Assignment
 from dragoman_network.spec import NetworkSpec
@@ -39,7 +41,7 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     cluster = _Cluster(request)
     for name in changed:
         if name not in after:
-            kept = "devices and addresses" if object_at(before[name], "spec").get("ranges") else "devices"
+            kept = "devices and addresses" if _has_ranges(before[name]) else "devices"
             text = f"new pods of network {name} could not start; running pods hold their {kept} until they end"
             yield Consequence(text=text, device_class=name)
             yield from (Consequence(text=text) for text in cluster.withdrawals(name))
@@ -56,7 +58,9 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
             if name in before:
                 kept = "running pods keep their links and addresses"
                 yield Consequence(text=f"network {name} changes for new pods; {kept}")
-            texts = (*cluster.withdrawals(name), *cluster.offers(network), *cluster.obstacles(name, network.spec))
+            obstacles = (text for link in network.links for text in cluster.obstacles(link))
+            grouping = cluster.grouping(network, before.get(name))
+            texts = (*cluster.withdrawals(name), *cluster.offers(network), *obstacles, *grouping)
             yield from (Consequence(text=text) for text in texts)
     yield from _lost_namespaces(request, before, after)
 
@@ -83,7 +87,7 @@ class _Cluster:
     def taken_by(self, network: JsonObject) -> str:
         """Return the kind of the hand-written object that has the Network's name, or ""."""
         name = network["metadata"]["name"]
-        pools = [kinds.ADDRESS_POOLS] if object_at(network, "spec").get("ranges") else []
+        pools = [kinds.ADDRESS_POOLS] if _has_ranges(network) else []
         for kind in (kinds.DEVICE_CLASSES, *pools):
             other = _by_name(self._objects, kind).get(name)
             if other and text_at(other, "metadata", "annotations", NETWORK_ANNOTATION) != name:
@@ -105,33 +109,49 @@ class _Cluster:
 
     def offers(self, network: Translation) -> Iterator[str]:
         """Yield where a Network would get new devices, and which nodes would stop offering it."""
-        name, spec = network.name, network.spec
-        if network.entry in self._entries_before[name]:
-            return
-        nodes = self._selected(spec)
-        if self._reports:  # A node without one has no agent.
-            link_needed = "" if spec.entry.get("create") else spec.parent
-            nodes &= {report.name for report in self._reports if _may_have(report, link_needed)}
-        if not nodes:
-            return  # an obstacle
+        name, before = network.name, self._entries_before[network.name]
+        new_links = [link for link in network.links if link.entry not in before]
+        for link in new_links:
+            if nodes := self._candidates(link.spec):  # Otherwise there is an obstacle.
+                devices = f"{link.spec.type} devices of {link.spec.parent or 'the links that it selects'}"
+                yield f"network {name} asks for {devices} on {_nodes(nodes)}, which may still refuse them"
 
-        link = spec.parent or "the links that it selects"
-        yield f"network {name} asks for {spec.type} devices of {link} on {_nodes(nodes)}, which may still refuse them"
-        present = {node for entry in self._entries_before[name] for node, _ in self._devices[entry]}
-        if lost := present - nodes:
+        remaining = {node for link in network.links for node in self._candidates(link.spec)}
+        present = {node for entry in before.difference(network.entries) for node, _ in self._devices[entry]}
+        if remaining and (lost := present - remaining):
             yield f"network {name} is left without devices on {_nodes(lost)}"
 
-    def obstacles(self, name: str, spec: NetworkSpec) -> Iterator[str]:
-        """Yield why the nodes would not offer the Network."""
-        stuck = f"new pods of network {name} could not start"
-        selector, nodes = spec.node_selector, self._selected(spec)
+    def grouping(self, network: Translation, old: JsonObject | None) -> Iterator[str]:
+        """Yield the groups without nodes, the nodes without a group, and the nodes that get other ranges."""
+        name, spec = network.name, network.spec
+        nodes = self._selected(spec)
+        present = {self._labels[node].get(spec.group_by) for node in nodes}
+        if unused := [value for group in spec.groups for value in group.values if value not in present]:
+            yield f"network {name} has no node where {spec.group_by} is {some(unused)}"
+        if left_out := nodes.difference(*(self._selected(link.spec) for link in network.links)):
+            yield f"network {name} is not offered on {_nodes(left_out)}: {spec.group_by} is in none of its groups"
+
+        with contextlib.suppress(InvalidConfig):
+            earlier = NetworkSpec.of(old) if old else spec
+            by_ranges = defaultdict(list)
+            for node in nodes - left_out if spec.groups_have_ranges or earlier.groups_have_ranges else ():
+                if (ranges := _ranges_on(spec, self._labels[node])) != _ranges_on(earlier, self._labels[node]):
+                    by_ranges[ranges].append(node)
+            for ranges, moved in sorted(by_ranges.items()):
+                yield f"new pods of network {name} on {_nodes(moved)} get addresses from {some(ranges) or 'no range'}"
+
+    def obstacles(self, link: Link) -> Iterator[str]:
+        """Yield why the nodes would not offer a link of a Network."""
+        spec, stuck = link.spec, f"new pods of network {link.name} could not start"
+        selector, nodes = spec.node_selector and not link.nodes, self._selected(spec)
         if selector and not nodes:
             yield f"{stuck}: nodeSelector matches no node"
         reports = [report for report in self._reports if report.name in nodes]
         has_parent = any(_may_have(report, spec.parent) for report in reports)
         if spec.parent and reports and not has_parent and not spec.entry.get("create"):
             lacking = "no node that nodeSelector matches" if selector else "no node"
-            yield "; ".join(filter(None, (f"{stuck}: {lacking} has {spec.parent}", link_hint(spec.parent, reports))))
+            text = f"{stuck} {link.where}".rstrip() + f": {lacking} has {spec.parent}"
+            yield "; ".join(filter(None, (text, link_hint(spec.parent, reports))))
 
         # A PF is raised to the Network's MTU, unless its node uses it. Only that node knows.
         if spec.mtu and spec.type != "sriov":
@@ -139,6 +159,14 @@ class _Cluster:
                 if mtu < spec.mtu and (short := sorted(owners & nodes)):
                     why = f"mtu {spec.mtu} is above the {mtu} of parent {spec.parent}"
                     yield f"{stuck} on node {some(short)}: {why}; raise the MTU of {spec.parent} first"
+
+    def _candidates(self, spec: NetworkSpec) -> set[str]:
+        """Return the selected nodes that may have the parent."""
+        nodes = self._selected(spec)
+        if self._reports:  # A node without one has no agent.
+            link_needed = "" if spec.entry.get("create") else spec.parent
+            nodes &= {report.name for report in self._reports if _may_have(report, link_needed)}
+        return nodes
 
     def _selected(self, spec: NetworkSpec) -> set[str]:
         selector = spec.node_selector
@@ -188,6 +216,15 @@ class _Cluster:
         for body in self._objects.list(kinds.RESOURCE_SLICES) or ():
             if body["spec"]["driver"] == self._driver:
                 yield from ((body["spec"]["pool"]["name"], device) for device in objects_at(body, "spec", "devices"))
+
+
+def _has_ranges(network: JsonObject) -> bool:
+    return any(part.get("ranges") for part in (object_at(network, "spec"), *objects_at(network, "spec", "groups")))
+
+
+def _ranges_on(spec: NetworkSpec, labels: JsonObject) -> tuple[str, ...]:
+    groups = (group for group in spec.groups if labels.get(spec.group_by) in group.values)
+    return next((group.ranges for group in groups), ()) or spec.ranges
 
 
 def _may_have(report: NodeCauses, link: str) -> bool:

@@ -71,7 +71,7 @@ def _lost_default_route(network: Translation, links: Sequence[_Link]) -> Iterato
         replace(parameters, addresses=(*parameters.addresses, *network.spec.subnets))
     ):
         yield ConfigWarning(
-            "spec.dhcp" if network.spec.dhcp else "spec.ranges" if network.spec.ranges else "spec.parameters",
+            "spec.dhcp" if network.spec.dhcp else "spec.ranges" if network.pool else "spec.parameters",
             f"an IPv6 router advertises itself to pod {some(pods)}; after the upgrade, new pods take no default route "
             "from it; if they need that, set parameters.interfaceSysctlIPv6.accept_ra_defrtr to 1, and otherwise to 0",
         )

@@ -12,7 +12,6 @@ from typing import Final
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.json_access import list_at
 from dragoman_network import _default_routes
-from dragoman_network._formats import Range
 from dragoman_network.spec import NetworkSpec
 
 type Subnet = IPv4Network | IPv6Network
@@ -44,8 +43,7 @@ def faults(spec: NetworkSpec, service_ranges: Iterable[Subnet]) -> Iterator[Faul
 
 def _destinations(spec: NetworkSpec) -> Iterator[tuple[str, Subnet]]:
     """Yield the path and the subnet of all that gives a pod a route in its main table."""
-    for index, text in enumerate(spec.ranges):
-        yield f"spec.ranges[{index}]", Range.of(text).subnet
+    yield from ((f"spec.{each.path}", each.part.subnet) for each in spec.placed_ranges())
     for index, route in enumerate(spec.routes):
         if route.table in _MAIN_TABLES:
             yield from ((f"spec.routes[{index}]", subnet) for subnet in _subnets([route.destination]))

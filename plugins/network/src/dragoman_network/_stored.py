@@ -1,6 +1,6 @@
 """Reads the objects that are stored for one Network.
 
-The class decides which version is *in force*: the one that new pods get. It selects the entry of a fragment, and names
+The class decides which version is *in force*: the one that new pods get. It selects the entries of fragments, and names
 the pool. Other fragments belong to an edit that is not complete, or are kept for running pods.
 """
 
@@ -51,11 +51,11 @@ class Stored:
         return object_at(config, "opaque", "parameters")
 
     @property
-    def entry(self) -> str:
-        """The entry that its class selects, or ""."""
+    def entries(self) -> list[str]:
+        """The entries that its class selects: one for each parent."""
         selector = next(iter(objects_at(self.device_class, "spec", "selectors")), None)
         quoted = text_at(selector, "cel", "expression").split('"')
-        return next(filter(NETWORK_ENTRY.fullmatch, quoted), "")
+        return list(filter(NETWORK_ENTRY.fullmatch, quoted))
 
     @property
     def rivals(self) -> set[str]:
@@ -65,11 +65,11 @@ class Stored:
 
     def in_force(self) -> Stored:
         """Return the objects that new pods get."""
-        entry, has_pool = self.entry, text_at(self.parameters, "addressFrom", "pool") == self.name
+        entries, has_pool = self.entries, text_at(self.parameters, "addressFrom", "pool") == self.name
 
         def is_in_force(kind: str, body: JsonObject) -> bool:
             if kind == "ConfigFragment":
-                return entry in entry_names(body) and not annotation(body, KEPT_ANNOTATION)
+                return not entry_names(body).isdisjoint(entries) and not annotation(body, KEPT_ANNOTATION)
             return kind == "DeviceClass" or has_pool
 
         return Stored(self.name, {key: body for key, body in self.objects.items() if is_in_force(key[0], body)})

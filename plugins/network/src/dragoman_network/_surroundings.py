@@ -10,6 +10,7 @@ from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import text_at
 from dragoman_kit.labels import LabelRequirement, LabelSelector
 from dragoman_network import _services
+from dragoman_network._links import Link
 from dragoman_network._rivals import Assignment
 from dragoman_network.translate import Translation, translate
 
@@ -57,18 +58,28 @@ def _rivalry(earlier: _Given, later: _Given) -> Iterator[Fault]:
     """Yield an error if some node refuses the later Network, or a warning if only the nodes can tell."""
     if not (address := later.assignment.common_address(earlier.assignment)):
         return
-    first, second = (given.network.spec.node_selector or LabelSelector() for given in (earlier, later))
-    if _exclude_each_other(first, second):
+    links = itertools.product(earlier.network.links, later.network.links)
+    if not (meetings := [pair for pair in links if _may_meet(*pair)]):
         return
 
     clash = f"network {earlier.network.name} assigns {address} too"
     advice = "change a range, the parent or the VLAN, or set addressPool.allowOverlap in both"
-    selectors = earlier.network.spec.selectors, later.network.spec.selectors
-    has_same_link = (earlier.assignment.parent and later.assignment.parent) or (selectors[0] == selectors[1] != ())
-    if has_same_link and (first == second or LabelSelector() in (first, second)):
+    if any(itertools.starmap(_do_meet, meetings)):
         yield Fault("spec.ranges", f"{clash}, on the same parent and VLAN; {advice}")
     else:
         yield ConfigWarning("spec.ranges", f"{clash}, so a node that has both on one parent refuses one; {advice}")
+
+
+def _may_meet(one: Link, other: Link) -> bool:
+    is_elsewhere = one.spec.parent and other.spec.parent and one.wire != other.wire
+    return not (is_elsewhere or _exclude_each_other(*filter(None, (one.spec.node_selector, other.spec.node_selector))))
+
+
+def _do_meet(one: Link, other: Link) -> bool:
+    """Return whether two links that may meet do so on every node of one of them."""
+    first, second = one.spec, other.spec
+    has_same_link = bool(first.parent and second.parent) or first.selectors == second.selectors != ()
+    return has_same_link and (first.node_selector in (None, second.node_selector) or second.node_selector is None)
 
 
 def _exclude_each_other(*selectors: LabelSelector) -> bool:

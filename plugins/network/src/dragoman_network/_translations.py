@@ -55,7 +55,8 @@ class Translations:
             return InvalidConfig(error.faults)  # without the traceback, whose frames would stay in memory
 
         spec = network.spec
-        faults = _paths.in_network(spec, "ConfigFragment", self._request.check_settings(network.fragment))
+        in_settings = (fault for link in network.links for fault in self._request.check_settings(link.fragment))
+        faults = _paths.in_network(spec, "ConfigFragment", in_settings)
         for fault in self._request.check_class(spec.type, network.parameters):
             is_left_to_claims = fault.message == schema.MISSING_KEY and any(
                 f"{fault.path}.".startswith(f"{key}.") for key in spec.allowed

@@ -66,7 +66,8 @@ class _Check:
         except InvalidConfig:  # The check of its generated objects reports that.
             return
 
-        spec, devices = network.spec, sorted(self._devices.get(network.entry, ()))
+        # Agents up to 0.1.8 have only seen Networks without groups.
+        spec, devices = network.spec, sorted(self._devices.get(network.links[0].entry, ()))
         if skips_addressed_nics(spec):
             yield from _nics([device for device in devices if not _is_named(network, device)])
         elif spec.type == "sriov" and spec.mtu and spec.mtu > _ETHERNET_MTU:
@@ -96,7 +97,7 @@ def _read(node: str, attributes: JsonObject) -> Iterator[_Device]:
 
 
 def _is_named(network: Translation, nic: _Device) -> bool:
-    selector = fragment_entries(network.fragment)["netdev"][0]
+    selector = fragment_entries(network.links[0].fragment)["netdev"][0]
     return (
         nic.link in list_at(selector, "ifNames")
         or nic.mac in map(values.MAC.normalise, list_at(selector, "macs"))

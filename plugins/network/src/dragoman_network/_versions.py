@@ -4,6 +4,7 @@
 """
 
 import json
+from collections.abc import Iterable
 from typing import Final, NamedTuple
 
 from dragoman_hookspecs import JsonObject
@@ -26,6 +27,7 @@ class _Served(NamedTuple):
     """A version of the class whose pods may have the pool's addresses."""
 
     digest: str
+    """The ``class_digest`` of each of its entries, separated by spaces."""
     link: str = ""
     """A digest of all that the Network says about a pod's link and routes, except for its gateways."""
     routes: str = ""
@@ -42,26 +44,39 @@ def marked_pool(pool: JsonObject, network: Translation, stored: Stored) -> JsonO
     served = [*served, current][-_MOST_SERVED:]
 
     before = _superseded(stored.pool) if stored.pool else []
-    superseded = dict.fromkeys([*before, *(version.digest for version in earlier)])
-    for version in served:
-        superseded.pop(version.digest, None)
+    superseded = dict.fromkeys([*before, *_digests(earlier)])
+    for each in _digests(served):
+        superseded.pop(each, None)
+    most_superseded = _MOST_SUPERSEDED * max(len(version.digest.split()) for version in (current, *earlier))
     marked = annotated(pool, _SERVED_ANNOTATION, json.dumps(served))
-    marked["metadata"]["annotations"][SUPERSEDED_ANNOTATION] = " ".join(list(superseded)[-_MOST_SUPERSEDED:])
+    marked["metadata"]["annotations"][SUPERSEDED_ANNOTATION] = " ".join(list(superseded)[-most_superseded:])
     return marked
 
 
 def is_superseded(stored: Stored) -> bool:
     """Return whether the pool refuses the pods of the stored class, as it does between the two writes of an edit."""
-    return stored.pool is not None and class_digest(stored.entry, stored.parameters) in _superseded(stored.pool)
+    return stored.pool is not None and not set(_superseded(stored.pool)).isdisjoint(
+        _of_class(stored.entries, stored.parameters).split()
+    )
 
 
 def _of_network(network: Translation) -> _Served:
-    spec = network.spec
+    spec = network.links[0].spec
     apart = (*namespace_access.KEYS, "routes")
     parameters = {key: value for key, value in network.parameters.items() if key not in apart}
     selectors, routes = [dict(selector) for selector in spec.selectors], list(map(schema.encode, spec.routes))
-    link = digest([spec.type, spec.parent, selectors, spec.vlan, dict(spec.entry), parameters, routes])
-    return _Served(class_digest(network.entry, network.parameters), link, digest(network.parameters.get("routes")))
+    # With several parents, it also matters which nodes have which. The entries' names cover that.
+    parent = spec.parent if len(network.links) == 1 else network.entries
+    link = digest([spec.type, parent, selectors, spec.vlan, dict(spec.entry), parameters, routes])
+    return _Served(_of_class(network.entries, network.parameters), link, digest(network.parameters.get("routes")))
+
+
+def _of_class(entries: Iterable[str], parameters: JsonObject) -> str:
+    return " ".join(class_digest(entry, parameters) for entry in entries)
+
+
+def _digests(versions: Iterable[_Served]) -> list[str]:
+    return [each for version in versions for each in version.digest.split()]
 
 
 def _served(stored: Stored) -> list[_Served]:
@@ -72,8 +87,8 @@ def _served(stored: Stored) -> list[_Served]:
     except ValueError, TypeError:  # A pool of 0.1.8 has no such annotation.
         versions = []
 
-    in_force = class_digest(stored.entry, stored.parameters)
-    is_known = in_force in (*(version.digest for version in versions), *_superseded(pool))
+    in_force = _of_class(stored.entries, stored.parameters)
+    is_known = {*_digests(versions), *_superseded(pool)}.issuperset(in_force.split())
     return versions if is_known or not stored.device_class else [*versions, _Served(in_force)]
 
 

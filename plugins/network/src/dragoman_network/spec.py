@@ -1,9 +1,9 @@
 """A Network's ``spec``. The docstrings of the fields are what ``kubectl explain`` shows."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from ipaddress import ip_address, ip_network
-from typing import Annotated, Any, Final
+from typing import Annotated, Any, Final, NamedTuple
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import namespace_access, schema
@@ -12,7 +12,7 @@ from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import fixed, ipset
 from dragoman_kit.pools.fixed import FixedSpec
 from dragoman_kit.wording import similar_names
-from dragoman_network import _formats
+from dragoman_network import _formats, _groups
 
 KIND: Final = "Network"
 ENTRY_LISTS: Final = {
@@ -31,6 +31,7 @@ MAX_ITEMS: Final = {
     "ranges": 64,
     "gateways": 64,
     "exclude": 64 * _MAX_EXCLUSIONS,
+    "groups": _groups.MAX_GROUPS,
     "routes": 256,
     "namespaces": 1024,
     "fixed": fixed.MAX_ITEMS,
@@ -44,7 +45,7 @@ SHORT_FORMS: Final = {
         "locked": "allowed",
     },
     "entry": {"parentIfName": "parent", "ifName": "parent", "pfs": "selectors", "vfCount": "vfCount", "mtu": "mtu"},
-    "addressPool": {key: key for key in ("ranges", "routes", *namespace_access.KEYS, "stable", "fixed")},
+    "addressPool": {key: key for key in ("ranges", "groupBy", "routes", *namespace_access.KEYS, "stable", "fixed")},
 }
 """For each field that is passed through: the keys that it cannot have, and the field to write instead."""
 
@@ -69,6 +70,17 @@ class NetworkRoute:
         if self.destination == "default" and not self.gateway:
             return None
         return Route(destination=self.destination, gateway=self.gateway).network.version
+
+
+class PlacedRange(NamedTuple):
+    """A range of a Network or of one of its groups."""
+
+    path: str
+    """Where it is written, such as ``groups[1].ranges[0]``."""
+    part: _formats.Range
+    gateway: str | None
+    group: tuple[str, ...]
+    """The values of its group. Empty for a range of the Network itself."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,6 +124,11 @@ class NetworkSpec:
     """Further namespaces that may use the Network, by their labels. Whoever can label a namespace can join."""
     node_selector: LabelSelector | None = field(default=None, metadata=schema.NOT_NULL)
     """The nodes that offer the Network; by default all that have the parent."""
+    group_by: str = ""
+    """The key of the node label whose values `groups` lists, such as `example.com/rack`."""
+    groups: tuple[_groups.NodeGroup, ...] = ()
+    """Nodes with their own parent, ranges and gateways. The other nodes use the Network's fields. If the Network has no
+    parent, or only groups have ranges, those nodes do not offer it."""
     allowed: Mapping[str, Any] = field(default_factory=dict)
     """The parameters that a claim may set, such as `{mac: {}, mtu: {max: 1500}}`; by default none."""
     parameters: Mapping[str, Any] = field(default_factory=dict)
@@ -132,7 +149,7 @@ class NetworkSpec:
                 Fault(f"spec.{key}", f"can have at most {MAX_ITEMS[key]} items, not {counts[key]}") for key in too_long
             )
         spec = schema.decode(cls, network.get("spec") or {}, "spec")
-        if network["spec"].get("ranges") == [] and not spec.has_other_addresses:
+        if network["spec"].get("ranges") == [] and not (spec.has_other_addresses or spec.has_ranges):
             advice = "list a subnet, or remove the key if none is meant"
             raise InvalidConfig.at("spec.ranges", f"is empty, so pods would get no address; {advice}")
         return spec
@@ -144,24 +161,42 @@ class NetworkSpec:
         return self.dhcp or bool(keys & {"addressFrom", "addresses", "dhcp", "inherit", "*"})
 
     def __post_init__(self) -> None:
-        findings = (*self._type_errors(), *self._value_errors(), *self._address_errors(), *self._passed_through())
-        if faults := [Fault(path, message) for path, message in findings if message]:
-            raise InvalidConfig(faults)
+        _raise_if_any(_groups.size_errors(self))
+        own = (*self._type_errors(), *self._value_errors(), *self._address_errors(), *self._passed_through())
+        _raise_if_any((*own, *_groups.errors(self)))
+
+    @property
+    def has_own_link(self) -> bool:
+        """Whether it has a link on the nodes that are in no group. Another manager may need no parent."""
+        return bool(self.parent or self.selectors) or self.type not in ENTRY_LISTS
+
+    @property
+    def groups_have_ranges(self) -> bool:
+        """Whether a pod's addresses depend on its node."""
+        return any(group.ranges for group in self.groups)
+
+    @property
+    def has_ranges(self) -> bool:
+        """Whether it or a group has ranges, so that it has a pool."""
+        return bool(self.ranges) or self.groups_have_ranges
 
     @property
     def subnets(self) -> list[str]:
-        """The subnets of ``ranges``. Several ranges may be parts of one."""
-        return list(dict.fromkeys(str(_formats.Range.of(text).subnet) for text in self.ranges))
+        """The subnets of its own ranges and those of its groups. Several ranges may be parts of one."""
+        return _subnets((*self.ranges, *(text for group in self.groups for text in group.ranges)))
 
-    def ranges_of_gateways(self) -> list[str | None]:
-        """Return the first subnet in which each of ``gateways`` can be. A link-local address fits any IPv6 range."""
-        subnets = {cidr: ip_network(cidr) for cidr in self.subnets}
-        homes = []
-        for address in map(ip_address, self.gateways):
-            is_anywhere = address.version == 6 and address.is_link_local
-            fitting = (cidr for cidr, subnet in subnets.items() if address in subnet or (is_anywhere and ":" in cidr))
-            homes.append(next(fitting, None))
-        return homes
+    def placed_ranges(self) -> list[PlacedRange]:
+        """Return all ranges in the order of the pool. A group's gateway replaces the Network's in the same subnet."""
+        own = _groups.NodeGroup(values=(), ranges=self.ranges)
+        placed = []
+        for prefix, group in (("", own), *((f"groups[{index}].", each) for index, each in enumerate(self.groups))):
+            candidates = (*self.gateways, *group.gateways) if group.ranges else ()
+            gateways = dict(zip(_homes(candidates, _subnets(group.ranges)), candidates, strict=True))
+            for index, part in enumerate(map(_formats.Range.of, group.ranges)):
+                placed.append(
+                    PlacedRange(f"{prefix}ranges[{index}]", part, gateways.get(str(part.subnet)), group.values)
+                )
+        return placed
 
     def exclusions_by_range(self) -> dict[str, list[str]]:
         """Return the items of ``exclude`` that overlap each subnet."""
@@ -188,7 +223,7 @@ class NetworkSpec:
     def _standard_type_errors(self) -> Iterator[tuple[str, str | None]]:
         if self.entry_list:
             yield "entryList", f"is only for other managers than {self.type}; remove it"
-        if not (self.parent or self.selectors):
+        if not (self.has_own_link or any(group.parent for group in self.groups)):
             yield "parent", "is required: the name of a link on the nodes"
         if self.type == "bridge" and self.selectors:
             yield "selectors", "cannot choose a bridge; write its name as parent"
@@ -201,8 +236,7 @@ class NetworkSpec:
 
     def _value_errors(self) -> Iterator[tuple[str, str | None]]:
         if self.parent:
-            is_pattern = any(character in self.parent for character in "*?[")
-            yield "parent", "takes no wildcards; use selectors" if is_pattern else rules.interface_name(self.parent)
+            yield "parent", _groups.parent_error(self.parent)
         if self.vlan is not None and not 1 <= self.vlan <= 4094:
             yield "vlan", f"must be between 1 and 4094, not {self.vlan}; for the untagged network, remove the key"
         if self.vf_count is not None and not 1 <= self.vf_count <= 65535:
@@ -214,22 +248,23 @@ class NetworkSpec:
         yield "namespaceSelector", namespace_access.selector_error(self.namespace_selector)
 
     def _address_errors(self) -> Iterator[tuple[str, str | None]]:
-        if not self.ranges:
+        if not self.has_ranges:
             needs_ranges = {"gateways": self.gateways, "exclude": self.exclude, "stable": self.stable}
             for key, value in (needs_ranges | {"fixed": self.fixed, "addressPool": self.address_pool}).items():
                 yield key, "needs ranges" if value else None
             return
 
-        ranges = list(map(_formats.Range.of, self.ranges))
-        for index, part in enumerate(ranges):
+        placed = self.placed_ranges()
+        ranges = [each.part for each in placed]
+        for index, (path, part, _, _) in enumerate(placed):
             subnet = part.subnet
             neighbours = [other for other in ranges[:index] if other.subnet.overlaps(subnet)]
             if earlier := next((other for other in neighbours if ipset.overlap(other.span, part.span)), None):
-                yield f"ranges[{index}]", f"overlaps {earlier}"
+                yield path, f"overlaps {earlier}"
             elif earlier := next((other for other in neighbours if other.subnet != subnet), None):
-                yield f"ranges[{index}]", f"its subnet overlaps {earlier.subnet}; give both the same prefix length"
+                yield path, f"its subnet overlaps {earlier.subnet}; give both the same prefix length"
             if subnet.version == 4 and self.dhcp:
-                yield f"ranges[{index}]", "an IPv4 range cannot be combined with dhcp; remove one of them"
+                yield path, "an IPv4 range cannot be combined with dhcp; remove one of them"
             if subnet.version == 6 and self.mtu is not None and self.mtu < rules.MTU_MIN_IPV6:
                 yield "mtu", f"IPv6 needs {rules.MTU_MIN_IPV6} or more, not {self.mtu}"
         yield from self._outside_ranges()
@@ -244,12 +279,10 @@ class NetworkSpec:
         return None
 
     def _outside_ranges(self) -> Iterator[tuple[str, str | None]]:
-        homes = self.ranges_of_gateways()
-        for index, (gateway, cidr) in enumerate(zip(self.gateways, homes, strict=True)):
-            if cidr is None:
-                yield f"gateways[{index}]", f"{gateway} is in none of the ranges"
-            elif cidr in homes[:index]:
-                yield f"gateways[{index}]", f"{cidr} has a gateway already; name further ones in routes"
+        yield from _gateway_errors("gateways", self.gateways, self.subnets)
+        for index, group in enumerate(self.groups):
+            if group.ranges:
+                yield from _gateway_errors(f"groups[{index}].gateways", group.gateways, _subnets(group.ranges))
         by_range = self.exclusions_by_range()
         for cidr, exclusions in by_range.items():
             if len(exclusions) > _MAX_EXCLUSIONS:
@@ -267,5 +300,34 @@ class NetworkSpec:
                 yield f"{part}.{key}", f"write spec.{short_forms[key]} instead"
         if "name" in self.entry:
             yield "entry.name", "is generated; remove it"
-        if self.ranges and "addressFrom" in self.parameters:
+        if self.has_ranges and "addressFrom" in self.parameters:
             yield "parameters.addressFrom", "cannot be combined with ranges; remove one of them"
+
+
+def _raise_if_any(findings: Iterable[tuple[str, str | None]]) -> None:
+    if faults := [Fault(path, message) for path, message in findings if message]:
+        raise InvalidConfig(faults)
+
+
+def _subnets(ranges: Iterable[str]) -> list[str]:
+    return list(dict.fromkeys(str(_formats.Range.of(text).subnet) for text in ranges))
+
+
+def _homes(gateways: Iterable[str], cidrs: Iterable[str]) -> list[str | None]:
+    """Return the first of these subnets in which each gateway can be. A link-local address fits any IPv6 subnet."""
+    subnets = {cidr: ip_network(cidr) for cidr in cidrs}
+    homes = []
+    for address in map(ip_address, gateways):
+        is_anywhere = address.version == 6 and address.is_link_local
+        fitting = (cidr for cidr, subnet in subnets.items() if address in subnet or (is_anywhere and ":" in cidr))
+        homes.append(next(fitting, None))
+    return homes
+
+
+def _gateway_errors(path: str, gateways: Sequence[str], cidrs: Iterable[str]) -> Iterator[tuple[str, str]]:
+    homes = _homes(gateways, cidrs)
+    for index, (gateway, cidr) in enumerate(zip(gateways, homes, strict=True)):
+        if cidr is None:
+            yield f"{path}[{index}]", f"{gateway} is in none of the ranges"
+        elif cidr in homes[:index]:
+            yield f"{path}[{index}]", f"{cidr} has a gateway already; name further ones in routes"

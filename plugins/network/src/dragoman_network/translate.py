@@ -1,23 +1,24 @@
 """Translates a Network into its AddressPool, ConfigFragment and DeviceClass, without reading a cluster.
 
-The Network ``lan`` yields the pool ``lan``, the class ``lan``, and a fragment such as ``network.lan.3f2a9c01d4``.
-Each has the label ``DRIVER_LABEL`` and the annotations ``network.dragoman.dev/network: lan`` and
-``dragoman.dev/origin: network lan``.
+The Network ``lan`` yields the pool ``lan``, the class ``lan``, and for each parent a fragment such as
+``network.lan.3f2a9c01d4``. Each has the label ``DRIVER_LABEL`` and the annotations
+``network.dragoman.dev/network: lan`` and ``dragoman.dev/origin: network lan``.
 """
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules
 from dragoman_kit import entries, generated, parameter_rules, schema
 from dragoman_kit.json_access import text_at
-from dragoman_kit.link_names import NUMBER, ONE_LINK_ANNOTATION, split_vlan_link
-from dragoman_kit.networks import HOST_ADDRESS, NETWORK_ANNOTATION, network_fragment_name
+from dragoman_kit.link_names import NUMBER, ONE_LINK_ANNOTATION
+from dragoman_kit.networks import HOST_ADDRESS, NETWORK_ANNOTATION
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import PoolSpec, read_spec
-from dragoman_network import _addresses, _default_routes, _entries, _entry_conflicts, _paths
+from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
+from dragoman_network import _addresses, _default_routes, _entries, _entry_conflicts, _links, _paths
 from dragoman_network._rivals import Assignment
 from dragoman_network.spec import MAX_POOL_ROUTES, NetworkSpec
 
@@ -39,17 +40,19 @@ class Translation:
 
     name: str
     spec: NetworkSpec
-    entry: str
-    """The attribute ``entry`` of its devices."""
-    is_shared: bool
-    """Whether many claims share one of its devices."""
+    links: tuple[_links.Link, ...]
+    """One for each parent. Without groups, there is just one."""
     parameters: JsonObject
     """Those of its class."""
     footprint: Footprint | None
     """The addresses of its pool."""
     pool: JsonObject | None
-    fragment: JsonObject
     device_class: JsonObject
+
+    @property
+    def entries(self) -> list[str]:
+        """The attributes ``entry`` of its devices."""
+        return [link.entry for link in self.links]
 
     @property
     def assignment(self) -> Assignment | None:
@@ -59,7 +62,7 @@ class Translation:
     @property
     def objects(self) -> list[JsonObject]:
         """In the order of creation. The class is last, since it allocates only once its devices and addresses exist."""
-        return [body for body in (self.pool, self.fragment, self.device_class) if body]
+        return [body for body in (self.pool, *(link.fragment for link in self.links), self.device_class) if body]
 
 
 def translate(body: JsonObject, driver: str) -> Translation:
@@ -71,22 +74,24 @@ def translate(body: JsonObject, driver: str) -> Translation:
     parameters = _parameters(name, spec)
     if faults := [*_name_faults(name, spec), *_size_faults(parameters, spec)] or _parameter_faults(parameters, spec):
         raise InvalidConfig(faults)
-    if faults := [*_entry_conflicts.faults(spec), *_default_routes.faults(spec)]:
+    links = _links.build(name, spec)
+    conflicts = dict.fromkeys(fault for link in links for fault in _entry_conflicts.faults(link.spec))
+    if faults := [*conflicts, *_default_routes.faults(spec)]:
         raise InvalidConfig(faults)
 
-    entry = _entries.build(name, spec)
+    offered = {entries.ATTRIBUTE: [link.entry for link in links]}
     least_mtu = [("parentMtu", spec.mtu)] if spec.mtu else []
     # A Network that shares the entry may ask for NICs that this one skips.
-    unaddressed = {HOST_ADDRESS: ""} if _entries.skips_addressed_nics(spec) else {}
+    unaddressed = {HOST_ADDRESS: ""} if _entries.skips_addressed_nics(links[0].spec) else {}
     class_spec = {
-        "selectors": generated.selectors({entries.ATTRIBUTE: entry.name}, unaddressed, driver, at_least=least_mtu),
+        "selectors": generated.selectors(offered, unaddressed, driver, at_least=least_mtu),
         "config": [{"opaque": {"driver": driver, "parameters": parameters}}],
     }
-    pool = generated.with_link(generated.address_pool(name, _addresses.pool_spec(spec)), *_link(spec))
-    fragment, device_class = _fragment(body["metadata"], spec, entry), generated.device_class(name, class_spec)
-    if entry.is_shared and NUMBER not in spec.pod_if_name:
+    pool = _pool(name, spec, links)
+    device_class = generated.device_class(name, class_spec)
+    if links[0].is_shared and NUMBER not in spec.pod_if_name:
         device_class = generated.annotated(device_class, ONE_LINK_ANNOTATION, "true")
-    for manifest in (pool, fragment, device_class):
+    for manifest in (pool, *(link.fragment for link in links), device_class):
         metadata = manifest["metadata"]
         metadata["labels"] = {DRIVER_LABEL: driver}
         origin = {NETWORK_ANNOTATION: name, generated.ORIGIN_ANNOTATION: f"network {name}", DRIVER_LABEL: driver}
@@ -95,21 +100,22 @@ def translate(body: JsonObject, driver: str) -> Translation:
     return Translation(
         name=name,
         spec=spec,
-        entry=entry.name,
-        is_shared=entry.is_shared,
+        links=links,
         parameters=parameters,
-        footprint=_footprint(name, spec, pool["spec"]) if spec.ranges else None,
-        pool=pool if spec.ranges else None,
-        fragment=fragment,
+        footprint=_footprint(name, spec, pool["spec"]) if spec.has_ranges else None,
+        pool=pool if spec.has_ranges else None,
         device_class=device_class,
     )
 
 
-def _link(spec: NetworkSpec) -> tuple[str, int]:
-    """Return the parent and the VLAN as a node reports them for the Network's pods."""
-    if spec.type in ("macvlan", "ipvlan") and not spec.vlan:
-        return split_vlan_link(spec.parent)
-    return spec.parent, spec.vlan or 0
+def _pool(name: str, spec: NetworkSpec, links: Sequence[_links.Link]) -> JsonObject:
+    parents, vlans = (set(column) for column in zip(*(link.wire for link in links), strict=True))
+    wire = (min(parents) if len(parents) == 1 else "", min(vlans) if len(vlans) == 1 else 0)
+    pool = generated.with_link(generated.address_pool(name, _addresses.pool_spec(spec)), *wire)
+    if not spec.groups_have_ranges:
+        return pool
+    nodes = {link.entry: link.nodes and schema.encode(link.nodes) for link in links}
+    return generated.annotated(pool, ENTRY_NODES_ANNOTATION, json.dumps(nodes, separators=(",", ":")))
 
 
 def _footprint(name: str, spec: NetworkSpec, pool_spec: JsonObject) -> Footprint:
@@ -123,18 +129,9 @@ def _footprint(name: str, spec: NetworkSpec, pool_spec: JsonObject) -> Footprint
     return footprint
 
 
-def _fragment(metadata: JsonObject, spec: NetworkSpec, entry: _entries.Entry) -> JsonObject:
-    """Return the fragment. Running pods need their devices after a reboot, so a changed one has another name."""
-    nodes = schema.encode(spec.node_selector) if spec.node_selector else None
-    fragment = generated.config_fragment("", {"deviceManagerConfigs": entry.settings}, nodes)
-    revision = generated.label(json.dumps(fragment["spec"], sort_keys=True), shown=0)
-    fragment["metadata"]["name"] = network_fragment_name(metadata["name"], revision)
-    return fragment
-
-
 def _size_faults(parameters: JsonObject, spec: NetworkSpec) -> Iterator[Fault]:
     if _addresses.pool_has_routes(spec) and len(spec.routes) > MAX_POOL_ROUTES:
-        limit = f"at most {MAX_POOL_ROUTES} items if an IP family has several ranges"
+        limit = f"at most {MAX_POOL_ROUTES} items if an IP family has several subnets, or groups have ranges"
         yield Fault("spec.routes", f"can have {limit}, not {len(spec.routes)}")
     if (size := _json_bytes(parameters)) > _MAX_PARAMETER_BYTES:
         largest = max(parameters, key=lambda key: _json_bytes(parameters[key]))
@@ -151,7 +148,7 @@ def _parameters(name: str, spec: NetworkSpec) -> JsonObject:
     short_forms = {
         "podIfName": spec.pod_if_name or name,
         "vlan": None if spec.type == "vlan" and "shared" not in spec.entry else spec.vlan,  # the device is the VLAN
-        "addressFrom": {"pool": name} if spec.ranges else None,
+        "addressFrom": {"pool": name} if spec.has_ranges else None,
         "dhcp": spec.dhcp,
         "routes": [route for _, route in _addresses.class_routes(spec)],
         "namespaces": list(spec.namespaces),

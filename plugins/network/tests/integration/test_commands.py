@@ -141,7 +141,7 @@ def served(body):
     yield named("v1", "Node", "a")
     report = {"spec": {"nodeName": "a", "driver": DRIVER}, "status": {"links": ["eth1", "uplink0"]}}
     yield named("dragoman.dev/v1alpha1", "NodeReport", "a", **report)
-    texts = {"deviceManager": "macvlan", "entry": translation.entry, "parentIfName": "eth1"}
+    texts = {"deviceManager": "macvlan", "entry": translation.entries[0], "parentIfName": "eth1"}
     attributes = {key: {"string": text} for key, text in texts.items()} | {"parentMtu": {"int": 1500}}
     pool = {"name": "a", "generation": 1, "resourceSliceCount": 1}
     spec = {"driver": DRIVER, "nodeName": "a", "pool": pool, "devices": [{"name": "mv", "attributes": attributes}]}
@@ -247,6 +247,21 @@ async def test_a_preview_names_the_nodes_that_would_lose_a_network(cluster):
     settings = {"deviceManagerConfigs": {"macvlan": {"enabled": False}}}
     _, output = await run("config diff -", named("dragoman.dev/v1alpha1", "NodeConfig", "a", spec=settings))
     assert "network lan is left without devices on node a" in output
+
+
+async def test_a_preview_shows_what_each_node_gets_of_the_groups(cluster):
+    nodes = [named("v1", "Node", name, metadata={"name": name, "labels": {"rack": name}}) for name in ("a", "b")]
+    run = cluster(*served(network()), *nodes)
+    groups = [{"values": ["a", "z"], "parent": "uplink0", "ranges": ["10.1.0.0/24"]}]
+
+    _, output = await run("config diff -", network(ranges=[], groupBy="rack", groups=groups))
+    assert "network lan asks for macvlan devices of uplink0 on node a" in output
+    assert "new pods of network lan on node a get addresses from 10.1.0.0/24" in output
+    assert "network lan has no node where rack is z" in output
+    assert "network lan is not offered on node b: rack is in none of its groups" in output
+
+    _, output = await run("config diff -", network(groupBy="rack", groups=[groups[0] | {"parent": "uplnk0"}]))
+    assert "could not start where rack is a, z: no node has uplnk0; did you mean uplink0?" in output
 
 
 async def test_a_deletion_is_previewed_and_frees_a_name(cluster):

@@ -17,7 +17,7 @@ def named(api_version, kind, name, spec, **metadata):
 def explained(limit, amount, *, is_shared=True):
     network = named("dragoman.dev/v1alpha1", "Network", "lan", {"type": "macvlan", "parent": "eth1"})
     translation = translate(network, DRIVER)
-    device = {"name": "mv", "attributes": {"entry": {"string": translation.entry}}}
+    device = {"name": "mv", "attributes": {"entry": {"string": translation.entries[0]}}}
     pool = {"name": "a", "generation": 1, "resourceSliceCount": 1}
     devices = [device | {"allowMultipleAllocations": is_shared}]
     published = {"driver": DRIVER, "nodeName": "a", "pool": pool, "devices": devices}

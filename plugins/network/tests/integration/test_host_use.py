@@ -25,7 +25,7 @@ def network(spec):
 
 def published(spec, attributes, node="a"):
     types = {str: "string", int: "int", bool: "bool"}
-    attributes = attributes | {"entry": translate(network(spec), DRIVER).entry}
+    attributes = attributes | {"entry": translate(network(spec), DRIVER).entries[0]}
     device = {"name": "device", "attributes": {key: {types[type(each)]: each} for key, each in attributes.items()}}
     pool = {"name": node, "generation": 1, "resourceSliceCount": 1}
     body = {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceSlice", "metadata": {"name": node}}
@@ -55,15 +55,15 @@ def test_the_check_names_the_links_that_an_upgrade_may_take_away(spec, attribute
 
 def test_the_status_says_why_a_pf_is_not_raised():
     translation = translate(network(VFS), DRIVER)
-    needs = fragment_entries(translation.fragment)["sriov"][1]["name"]
+    needs = fragment_entries(translation.links[0].fragment)["sriov"][1]["name"]
     withheld = [{"cause": "the node uses pf0", "facts": {"reason": "HostUsesLink"}, "entries": [needs]}]
     report = {"spec": {"driver": DRIVER, "nodeName": "a"}, "status": {"withheld": withheld}}
     reports = {"a": NodeCauses.of(report, DRIVER)}
 
     offers = _status.Offer.all_in(published(VFS, VF | {"parentMtu": 1500}))
-    reason, message = _status.of_devices(translation, offers, reports)
+    reason, message = _status.of_devices(translation.links[0], offers, reports)
     assert (reason, "on node a, the node uses pf0" in message) == ("MtuTooLarge", True)
 
     offers += _status.Offer.all_in(published(VFS, VF | {"parentMtu": 9000}, node="b"))
-    assert _status.of_devices(translation, offers, reports) == ("Ready", "on node a, the node uses pf0")
-    assert _status.usable_nodes(translation, offers) == 1
+    assert _status.of_devices(translation.links[0], offers, reports) == ("Ready", "on node a, the node uses pf0")
+    assert _status.usable_nodes(translation.links[0], offers) == 1

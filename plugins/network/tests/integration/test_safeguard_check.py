@@ -21,7 +21,7 @@ def running(network, pod, attached, **data):
     device = {"driver": DRIVER, "pool": "node", "device": "eth1-mv"}
     data |= {
         "apiVersion": "status.dragoman.dev/v1",
-        "advertised": {"attributes": {"entry": {"string": translate(network, DRIVER).entry}}},
+        "advertised": {"attributes": {"entry": {"string": translate(network, DRIVER).entries[0]}}},
         "attachment": {"podName": pod, "attached": {"ips": ["192.0.2.9/24"], **attached}},
     }
     allocation = {"devices": {"results": [device | {"request": "net"}]}}

@@ -21,4 +21,4 @@ def test_each_network_of_a_pf_selects_all_its_vfs_whatever_it_asks_of_the_pf(tmp
     settings = schema.decode(SriovSettings, {"groups": list(groups.values())})
     devices = Bench.of(plugin, settings, tree.root, 60, host=HostPaths(sys=tree.root)).scan().devices
     for network in networks:
-        assert [device.attributes["entry"] for device in devices] == [network.entry] * 4
+        assert [device.attributes["entry"] for device in devices] == network.entries * 4
