@@ -104,6 +104,7 @@ def test_the_gateway_of_one_family_does_not_remove_the_written_default_route_of_
         (body(STORAGE, routes=[{"destination": "2001:db8::/32"}]), "spec.routes[0]"),
         (body(STORAGE, namespaces="team-a"), "spec.namespaces"),
         (body(STORAGE, namespaces=["Team A"]), "spec.namespaces[0]"),
+        (body(STORAGE, namespaceSelector={}), "spec.namespaceSelector"),
         (body(STORAGE, routes=[{"destination": "default", "table": 0}]), "spec.routes[0].table"),
         (body(STORAGE, routes=[{"destination": "default", "scope": "link"}]), "spec.routes[0].scope"),
     ],

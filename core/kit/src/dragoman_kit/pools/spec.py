@@ -160,6 +160,8 @@ class PoolSpec:
         for index, name in enumerate(self.namespaces):
             if message := rules.dns_label(name):
                 raise InvalidConfig.at(f"namespaces[{index}]", message)
+        if message := selector_error(self.namespace_selector):
+            raise InvalidConfig.at("namespaceSelector", message)
         self._check_groups()
 
     def _check_groups(self) -> None:
@@ -181,8 +183,6 @@ class PoolSpec:
                 raise InvalidConfig.at(
                     "groupBy" if fault.path == "key" else f"ranges[{index}].group", fault.message
                 ) from None
-        if message := selector_error(self.namespace_selector):
-            raise InvalidConfig.at("namespaceSelector", message)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
