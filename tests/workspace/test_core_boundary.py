@@ -36,7 +36,6 @@ OTHER_MEANINGS = {
 FOR_GENERATED_FRAGMENTS = {
     ("model/allocations/safeguards.py", KIT_MODULE_FOR_MULTUS),
     ("model/allocations/shared_links.py", KIT_MODULE_FOR_MULTUS),
-    ("model/allocations/safeguards.py", KIT_MODULE_FOR_MULTUS),
     ("plugins/blocked.py", "Multus"),
     ("reload/fragments/fragment.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", KIT_MODULE_FOR_MULTUS),
