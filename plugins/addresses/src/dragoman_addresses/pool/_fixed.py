@@ -65,7 +65,7 @@ def identify(
     namespace, machine = request.allocation.claim_namespace, machine_instance(pod)
     identities = [
         Identity(
-            blank_reservation(driver, pool.name, namespace, owner_of(slot), device=""),
+            _blank(driver, pool, namespace, slot),
             instance=machine.uid if machine else "",
             fixed=slot,
         )
@@ -83,6 +83,11 @@ def identify(
     free = [identity for identity in identities if not stored[identity.blank.name].holders]
     ready = [identity for identity in free if stored[identity.blank.name].addresses]
     return secrets.choice(ready or free or identities[:1])
+
+
+def _blank(driver: str, pool: Pool, namespace: str, slot: Slot) -> Reservation:
+    blank = blank_reservation(driver, pool.name, namespace, owner_of(slot), device="")
+    return Reservation(blank.body | {"spec": blank.body["spec"] | {"mac": slot.mac or blank.mac}})
 
 
 def _stored(cluster: Cluster, identities: Sequence[Identity]) -> dict[str, Reservation]:
