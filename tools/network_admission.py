@@ -50,13 +50,16 @@ _IN_RANGES: Final = (
     '[r.find("[^ -]+$")].all(c, !isCIDR(c) || cidr(c).containsIP(g))))'
 )
 """Whether the gateway ``g`` may be in a subnet of ``ranges``."""
+_GROUPS_HAVE_RANGES: Final = (
+    f'({_has("groups")} && s.groups.exists(r, "ranges" in r && !(r["ranges"] in [dyn(null), dyn([])])))'
+)
 _INTERFACE: Final = f"must be an interface name of at most {rules.INTERFACE_NAME_BYTES} characters"
 _RULES: Final = (
     ("type", f"!({_STANDARD}) && !{_has('entryList')}", f"must be one of {', '.join(ENTRY_LISTS)}, or set entryList"),
     ("entryList", f"{_STANDARD} && {_has('entryList')}", "is only for other managers; remove it"),
     (
         "parent",
-        f"{_STANDARD} && !{_has('parent')} && !{_has('selectors')}",
+        f"{_STANDARD} && !{_has('parent')} && !{_has('selectors')} && !{_has('groups')}",
         "is required: the name of a link on the nodes",
     ),
     ("parent", _is_bad_name("parent"), _INTERFACE),
@@ -67,6 +70,10 @@ _RULES: Final = (
     ("vlan", 's.type == "vlan" && !("vlan" in s)', "is required with type vlan"),
     ("vlan", f'{_has("vlan")} && string(s.vlan) == "0"', "cannot be 0; for the untagged network, remove the key"),
     ("vfCount", f's.type != "sriov" && {_has("vfCount")}', "needs type: sriov"),
+    ("groupBy", f"{_has('groups')} && !{_has('groupBy')}", "is required with groups: the key of a node label"),
+    ("groupBy", f"{_has('groupBy')} && !{_has('groups')}", "needs groups"),
+    ("stable", f"{_is_true('stable')} && {_GROUPS_HAVE_RANGES}", "cannot be combined with ranges in groups"),
+    ("fixed", f"{_has('fixed')} && {_GROUPS_HAVE_RANGES}", "cannot be combined with ranges in groups"),
     ("podIfName", f'{_has("podIfName")} && s.podIfName == "eth0"', "every pod has eth0 already; choose another name"),
     (
         "podIfName",
@@ -76,7 +83,8 @@ _RULES: Final = (
     ),
     (
         "ranges",
-        f'"ranges" in s && s.ranges == [] && !{_is_true("dhcp")} && !{_has("parameters")} && !{_has("allowed")}',
+        f'"ranges" in s && s.ranges == [] && !{_is_true("dhcp")} && !{_has("parameters")} && !{_has("allowed")} && '
+        f"!{_has('groups')}",
         "is empty, so pods would get no address; list a subnet, or remove the key if none is meant",
     ),
     (
@@ -134,7 +142,8 @@ def _checks() -> Iterator[str]:
 
     yield joined(when(wrong, _SPEC.field(key).line(message)) for key, wrong, message in _RULES)
     gateway = _SPEC.field("gateways").line("%s is in none of the ranges", "g")
-    yield when(_has("gateways"), f's.gateways.map(g, !{_IN_RANGES}, {gateway}).join("")')
+    # A gateway may also serve the range of a group. The controller checks that.
+    yield when(f"{_has('gateways')} && !{_GROUPS_HAVE_RANGES}", f's.gateways.map(g, !{_IN_RANGES}, {gateway}).join("")')
 
 
 def _restricting_keys() -> Iterator[tuple[str, list[Any]]]:

@@ -7,10 +7,11 @@ variables:
 - name: added0
   expression: '[variables.specs.map(s, [["type", "parent", "selectors", "vlan", "mtu", "vfCount", "ranges", "gateways",
     "exclude", "stable", "fixed", "dhcp", "routes", "podIfName", "namespaces", "namespaceSelector", "nodeSelector",
-    "allowed", "parameters", "entry", "entryList", "addressPool"]].map(known, s.map(key, !(key in known), "spec.%s:
-    is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
-    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0].split("\n"))].map(m,
-    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+    "groupBy", "groups", "allowed", "parameters", "entry", "entryList", "addressPool"]].map(known, s.map(key, !(key
+    in known), "spec.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
+    == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
+    : "; known are " + known.join(", "))[0])])).join(""))[0].split("\n"))].map(m, m[0].filter(line, line != "" &&
+    !(size(m) > 1 && line in m[1])))[0]'
 - name: added1
   expression: '[variables.specs.map(s, [("selectors" in s && s["selectors"] == null ? "spec.selectors: has no value
     (null), which would lift a restriction; give it a value, or remove the key if none is meant\n" : ""), ("selectors"
@@ -202,26 +203,54 @@ variables:
     : "")].join("") : "spec.nodeSelector: must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m,
     m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
 - name: added19
+  expression: '[variables.specs.map(s, ("groupBy" in s && s["groupBy"] != "" ? [s["groupBy"]].map(x0, ((type(x0)
+    == string ? "" : "spec.groupBy: must be a string, not %s\n".format([x0]))))[0] : "").split("\n"))].map(m, m[0].filter(line,
+    line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added20
+  expression: '[variables.specs.map(s, (variables.specs.all(t, ("groups" in t && t["groups"] != null ? size(t["groups"])
+    : 0) <= 64) ? ("groups" in s ? [s["groups"]].map(x0, (type(x0) == list ? x0.map(v1, (type(v1) == map ? [[["values",
+    "parent", "ranges", "gateways"]].map(known, v1.map(key, !(key in known), "spec.groups.%s: is not a known key%s\n".format([key,
+    dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near)
+    > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
+    ("values" in v1 ? [v1["values"]].map(x2, (type(x2) == list ? x2.map(v3, ((type(v3) == string ? "" : "spec.groups.values:
+    must be a string, not %s\n".format([v3])))).join("") : "spec.groups.values: must be a list, not %s\n".format([x2])))[0]
+    : "spec.groups.values: is missing\n"), ("parent" in v1 && v1["parent"] != "" ? [v1["parent"]].map(x2, ((type(x2)
+    == string ? "" : "spec.groups.parent: must be a string, not %s\n".format([x2]))))[0] : ""), ("ranges" in v1
+    ? [v1["ranges"]].map(x2, (type(x2) == list ? x2.map(v3, ((type(v3) == string && (isCIDR(v3) && cidr(v3) == cidr(v3).masked()
+    || v3.matches("^(([0-9a-fA-F:.]+ ?- ?)?[0-9a-fA-F:.]+/[0-9]+)$") && (v3.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]")
+    || [v3.findAll("[^ /-]+")].all(e, v3.contains("-") && isIP(e[0]) && isIP(e[1]) && ip(e[0]).family() == ip(e[1]).family()
+    && (size(e) == 2 || isCIDR(e[1] + "/" + e[2]) && cidr(e[1] + "/" + e[2]).containsIP(e[0])) && (e[0].contains(":")
+    || [e[0].split(".")].all(a, [e[1].split(".")].all(b, [[0, 1, 2, 3].filter(i, a[i] != b[i])].all(d, size(d) ==
+    0 || int(a[d[0]]) < int(b[d[0]])))))))) ? "" : type(v3) == string && isCIDR(v3) ? "spec.groups.ranges: %s has
+    host bits; its whole subnet is %s\n".format([v3, dyn(string(cidr(v3).masked()))]) : "spec.groups.ranges: must
+    be a subnet such as 192.0.2.0/24, or a part of one such as 192.0.2.200-192.0.2.250/24, not %s\n".format([v3])))).join("")
+    : "spec.groups.ranges: must be a list, not %s\n".format([x2])))[0] : ""), ("gateways" in v1 ? [v1["gateways"]].map(x2,
+    (type(x2) == list ? x2.map(v3, ((type(v3) == string && (isIP(v3) || v3.matches("^([0-9a-fA-F:.]+)$") && (v3.matches("(?i)[^0-9a-f:./
+    -]|^[0:]+ffff:|/0[0-9]"))) ? "" : "spec.groups.gateways: must be an IP address, not %s\n".format([v3])))).join("")
+    : "spec.groups.gateways: must be a list, not %s\n".format([x2])))[0] : "")].join("") : "spec.groups: must be
+    an object, not %s\n".format([v1]))).join("") : "spec.groups: must be a list, not %s\n".format([x0])))[0] : "")
+    : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added21
   expression: '[variables.specs.map(s, ("allowed" in s ? [s["allowed"]].map(x0, (type(x0) == map ? "" : "spec.allowed:
     must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m)
     > 1 && line in m[1])))[0]'
-- name: added20
+- name: added22
   expression: '[variables.specs.map(s, ("parameters" in s ? [s["parameters"]].map(x0, (type(x0) == map ? "" : "spec.parameters:
     must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m)
     > 1 && line in m[1])))[0]'
-- name: added21
+- name: added23
   expression: '[variables.specs.map(s, ("entry" in s ? [s["entry"]].map(x0, (type(x0) == map ? "" : "spec.entry:
     must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m)
     > 1 && line in m[1])))[0]'
-- name: added22
+- name: added24
   expression: '[variables.specs.map(s, ("entryList" in s && s["entryList"] != "" ? [s["entryList"]].map(x0, ((type(x0)
     == string ? "" : "spec.entryList: must be a string, not %s\n".format([x0]))))[0] : "").split("\n"))].map(m,
     m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added23
+- name: added25
   expression: '[variables.specs.map(s, ("addressPool" in s ? [s["addressPool"]].map(x0, (type(x0) == map ? "" :
     "spec.addressPool: must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line,
     line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added24
+- name: added26
   expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["macvlan"] ? [("parentIfName"
     in s["entry"] ? "spec.entry.parentIfName: write spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
     (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ?
@@ -280,7 +309,7 @@ variables:
     key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" :
     "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m, m[0].filter(line,
     line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added25
+- name: added27
   expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["ipvlan"] ? [("parentIfName"
     in s["entry"] ? "spec.entry.parentIfName: write spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
     (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ?
@@ -338,7 +367,7 @@ variables:
     k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
     " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
     m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added26
+- name: added28
   expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["vlan"] ? [("parentIfName"
     in s["entry"] ? "spec.entry.parentIfName: write spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
     (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ?
@@ -391,7 +420,7 @@ variables:
     k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
     " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
     m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added27
+- name: added29
   expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["bridge"] ? [("name" in
     s["entry"] ? [s["entry"]["name"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name:
     must be a string, not %s\n".format([x0]))))[0] : ""), ("ifName" in s["entry"] ? "spec.entry.ifName: write spec.parent
@@ -412,7 +441,7 @@ variables:
     k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
     " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
     m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added28
+- name: added30
   expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["sriov"] ? [("name" in
     s["entry"] ? [s["entry"]["name"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name:
     must be a string, not %s\n".format([x0]))))[0] : ""), ("pfs" in s["entry"] ? "spec.entry.pfs: write spec.selectors
@@ -471,7 +500,7 @@ variables:
     == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
     : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m, m[0].filter(line,
     line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added29
+- name: added31
   expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["netdev"] ? [("ifNames"
     in s["entry"] ? [s["entry"]["ifNames"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1,
     (type(v1) == null_type ? "" : (type(v1) == string ? "" : "spec.entry.ifNames: must be a string, not %s\n".format([v1])))).join("")
@@ -513,7 +542,7 @@ variables:
     k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
     " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
     m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added30
+- name: added32
   expression: '[variables.specs.map(s, ("selectors" in s && s["selectors"] != null ? (s.type in ["macvlan", "ipvlan",
     "vlan", "sriov"] ? [s["selectors"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1)
     == null_type ? "" : type(v1) == map ? [[["ifNames", "drivers", "vendorIDs", "deviceIDs", "pciAddrs", "macs",
@@ -544,7 +573,7 @@ variables:
     ? "" : "spec.selectors.defaultRoute: must be true or false, not %s\n".format([x2]))))[0] : "")].join("") : "spec.selectors:
     must be an object, not %s\n".format([v1]))).join("") : "spec.selectors: must be a list, not %s\n".format([x0])))[0]
     : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added31
+- name: added33
   expression: '[variables.specs.map(s, ("selectors" in s && s["selectors"] != null ? (s.type in ["netdev"] ? [s["selectors"]].map(x0,
     (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ?
     [[["ifNames", "drivers", "vendorIDs", "deviceIDs", "pciAddrs", "macs", "defaultRoute", "name", "standalone",
@@ -585,15 +614,14 @@ variables:
     : "")].join("") : "spec.selectors: must be an object, not %s\n".format([v1]))).join("") : "spec.selectors: must
     be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m)
     > 1 && line in m[1])))[0]'
-- name: added32
+- name: added34
   expression: '[variables.specs.map(s, ("addressPool" in s && s["addressPool"] != null ? [("ranges" in s["addressPool"]
-    ? "spec.addressPool.ranges: write spec.ranges instead\n" : ""), ("groupBy" in s["addressPool"] ? [s["addressPool"]["groupBy"]].map(x0,
-    (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.addressPool.groupBy: must be a string, not %s\n".format([x0]))))[0]
-    : ""), ("routes" in s["addressPool"] ? "spec.addressPool.routes: write spec.routes instead\n" : ""), ("namespaces"
-    in s["addressPool"] ? "spec.addressPool.namespaces: write spec.namespaces instead\n" : ""), ("namespaceSelector"
-    in s["addressPool"] ? "spec.addressPool.namespaceSelector: write spec.namespaceSelector instead\n" : ""), ("detectConflicts"
-    in s["addressPool"] ? [s["addressPool"]["detectConflicts"]].map(x0, (type(x0) == null_type ? "" : ((type(x0)
-    == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "spec.addressPool.ranges: write spec.ranges instead\n" : ""), ("groupBy" in s["addressPool"] ? "spec.addressPool.groupBy:
+    write spec.groupBy instead\n" : ""), ("routes" in s["addressPool"] ? "spec.addressPool.routes: write spec.routes
+    instead\n" : ""), ("namespaces" in s["addressPool"] ? "spec.addressPool.namespaces: write spec.namespaces instead\n"
+    : ""), ("namespaceSelector" in s["addressPool"] ? "spec.addressPool.namespaceSelector: write spec.namespaceSelector
+    instead\n" : ""), ("detectConflicts" in s["addressPool"] ? [s["addressPool"]["detectConflicts"]].map(x0, (type(x0)
+    == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.addressPool.detectConflicts: must be true or false, not %s\n".format([x0]))))[0] : ""), ("network"
     in s["addressPool"] ? [s["addressPool"]["network"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string
     ? "" : "spec.addressPool.network: must be a string, not %s\n".format([x0]))))[0] : ""), ("allowOverlap" in s["addressPool"]
@@ -616,7 +644,7 @@ variables:
     is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
     size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("")
     : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added33
+- name: added35
   expression: '[variables.specs.map(s, ("allowed" in s && s["allowed"] != null ? [s["allowed"]].map(x0, (type(x0)
     == null_type ? "" : type(x0) == map ? x0.map(k1, [x0[k1]].map(x2, (type(x2) == null_type ? "" : type(x2) ==
     map ? [[["values", "min", "max", "within", "required"]].map(known, x2.map(key, !(key in known) && x2[key] !=
@@ -642,7 +670,7 @@ variables:
     "spec.allowed.%s: must be an object, not %s\n".format([k1, x2])))[0]).join("") : "spec.allowed: must be an object,
     not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
     in m[1])))[0]'
-- name: added34
+- name: added36
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? [("podIfName" in s["parameters"]
     ? "spec.parameters.podIfName: write spec.podIfName instead\n" : ""), ("vlan" in s["parameters"] ? "spec.parameters.vlan:
     write spec.vlan instead\n" : ""), ("mtu" in s["parameters"] ? "spec.parameters.mtu: write spec.mtu instead\n"
@@ -878,7 +906,7 @@ variables:
     in s["parameters"] ? "spec.parameters.allowed: write spec.allowed instead\n" : ""), ("locked" in s["parameters"]
     ? "spec.parameters.locked: write spec.allowed instead\n" : "")].join("") : "").split("\n"))].map(m, m[0].filter(line,
     line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added35
+- name: added37
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["macvlan", "ipvlan",
     "vlan"] ? [[["podIfName", "vlan", "mtu", "mac", "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6",
     "inherit", "addressFrom", "rules", "sourceRouting", "keepClusterRoutes", "confineRoutes", "removeDefaultRoute",
@@ -892,7 +920,7 @@ variables:
     (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.parameters.parentRdma: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") : "")
     : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added36
+- name: added38
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["bridge"] ? [[["podIfName",
     "vlan", "mtu", "mac", "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom",
     "rules", "sourceRouting", "keepClusterRoutes", "confineRoutes", "removeDefaultRoute", "clusterNetworks", "vrf",
@@ -932,7 +960,7 @@ variables:
     (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.parameters.leaveDown: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") : "")
     : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added37
+- name: added39
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["sriov"] ? [[["podIfName",
     "vlan", "mtu", "mac", "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom",
     "rules", "sourceRouting", "keepClusterRoutes", "confineRoutes", "removeDefaultRoute", "clusterNetworks", "vrf",
@@ -974,7 +1002,7 @@ variables:
     s["parameters"] ? [s["parameters"]["guid"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == string) && string(x0).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){7}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){3}|(0x)?[0-9a-fA-F]{16})$")
     ? "" : "spec.parameters.guid: must be a GUID of eight bytes such as 02:00:00:00:00:00:00:01, not %s\n".format([x0]))))[0]
     : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added38
+- name: added40
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["netdev"] ? [[["podIfName",
     "vlan", "mtu", "mac", "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom",
     "rules", "sourceRouting", "keepClusterRoutes", "confineRoutes", "removeDefaultRoute", "clusterNetworks", "vrf",
@@ -993,7 +1021,7 @@ variables:
     || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.parameters.needVhostNet: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") :
     "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added39
+- name: added41
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["macvlan", "ipvlan",
     "vlan", "bridge", "sriov", "netdev"] && "linkPlugins" in s["parameters"] && type(s["parameters"]["linkPlugins"])
     == map ? [("nodeAccess" in s["parameters"]["linkPlugins"] ? [s["parameters"]["linkPlugins"]["nodeAccess"]].map(x0,
@@ -1055,16 +1083,17 @@ variables:
     ? "" : "spec.parameters.linkPlugins.rdma.trafficClass: must be a whole number, not %s\n".format([x1]))))[0]
     : "")].join("") : "spec.parameters.linkPlugins.rdma: must be an object, not %s\n".format([x0])))[0] : "")].join("")
     : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added40
+- name: added42
   expression: '[variables.specs.map(s, [(!(s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev"])
     && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.type: must be
     one of macvlan, ipvlan, vlan, bridge, sriov, netdev, or set entryList\n" : ""), (s.type in ["macvlan", "ipvlan",
     "vlan", "bridge", "sriov", "netdev"] && ("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]),
     dyn({})])) ? "spec.entryList: is only for other managers; remove it\n" : ""), (s.type in ["macvlan", "ipvlan",
     "vlan", "bridge", "sriov", "netdev"] && !("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
-    && !("selectors" in s && !(s["selectors"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.parent: is required:
-    the name of a link on the nodes\n" : ""), (("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]),
-    dyn({})])) && !((type(s["parent"]) == string) && s["parent"].matches("^[!-~]{1,15}$") && !s["parent"].matches("[/:%]|^(lo|all|default|[.][.]?)$"))
+    && !("selectors" in s && !(s["selectors"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groups" in s &&
+    !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.parent: is required: the name of a link on
+    the nodes\n" : ""), (("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !((type(s["parent"])
+    == string) && s["parent"].matches("^[!-~]{1,15}$") && !s["parent"].matches("[/:%]|^(lo|all|default|[.][.]?)$"))
     ? "spec.parent: must be an interface name of at most 15 characters\n" : ""), (("parent" in s && !(s["parent"]
     in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.parent.matches("[*?[]") ? "spec.parent: takes no wildcards;
     use selectors\n" : ""), (("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && ("selectors"
@@ -1076,23 +1105,36 @@ variables:
     with type vlan\n" : ""), (("vlan" in s && !(s["vlan"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s.vlan)
     == "0" ? "spec.vlan: cannot be 0; for the untagged network, remove the key\n" : ""), (s.type != "sriov" && ("vfCount"
     in s && !(s["vfCount"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.vfCount: needs type: sriov\n" : ""),
-    (("podIfName" in s && !(s["podIfName"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.podIfName == "eth0"
-    ? "spec.podIfName: every pod has eth0 already; choose another name\n" : ""), (!("podIfName" in s && !(s["podIfName"]
-    in [dyn(null), dyn(""), dyn([]), dyn({})])) && (size(variables.name) > 15 || variables.name in ["eth0", "lo",
-    "all", "default"]) ? "spec.podIfName: is required, because the Network''s name is reserved or has more than
-    15 characters\n" : ""), ("ranges" in s && s.ranges == [] && !(("dhcp" in s && !(s["dhcp"] in [dyn(null), dyn(""),
-    dyn([]), dyn({})])) && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$")) && !("parameters" in s && !(s["parameters"]
-    in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("allowed" in s && !(s["allowed"] in [dyn(null), dyn(""), dyn([]),
-    dyn({})])) ? "spec.ranges: is empty, so pods would get no address; list a subnet, or remove the key if none
-    is meant\n" : ""), ((("dhcp" in s && !(s["dhcp"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$"))
-    && ("ranges" in s && !(s["ranges"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.ranges.exists(r, !r.contains(":"))
-    ? "spec.ranges: an IPv4 range cannot be combined with dhcp; remove one of them\n" : "")].join("").split("\n"))].map(m,
-    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added41
+    (("groups" in s && !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groupBy" in s && !(s["groupBy"]
+    in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.groupBy: is required with groups: the key of a node label\n"
+    : ""), (("groupBy" in s && !(s["groupBy"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groups" in s &&
+    !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.groupBy: needs groups\n" : ""), ((("stable"
+    in s && !(s["stable"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s["stable"]).matches("(?i)^(true|yes|on|1)$"))
+    && (("groups" in s && !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges"
+    in r && !(r["ranges"] in [dyn(null), dyn([])]))) ? "spec.stable: cannot be combined with ranges in groups\n"
+    : ""), (("fixed" in s && !(s["fixed"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && (("groups" in s && !(s["groups"]
+    in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges" in r && !(r["ranges"] in [dyn(null),
+    dyn([])]))) ? "spec.fixed: cannot be combined with ranges in groups\n" : ""), (("podIfName" in s && !(s["podIfName"]
+    in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.podIfName == "eth0" ? "spec.podIfName: every pod has eth0 already;
+    choose another name\n" : ""), (!("podIfName" in s && !(s["podIfName"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+    && (size(variables.name) > 15 || variables.name in ["eth0", "lo", "all", "default"]) ? "spec.podIfName: is required,
+    because the Network''s name is reserved or has more than 15 characters\n" : ""), ("ranges" in s && s.ranges
+    == [] && !(("dhcp" in s && !(s["dhcp"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$"))
+    && !("parameters" in s && !(s["parameters"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("allowed" in s
+    && !(s["allowed"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groups" in s && !(s["groups"] in [dyn(null),
+    dyn(""), dyn([]), dyn({})])) ? "spec.ranges: is empty, so pods would get no address; list a subnet, or remove
+    the key if none is meant\n" : ""), ((("dhcp" in s && !(s["dhcp"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+    && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$")) && ("ranges" in s && !(s["ranges"] in [dyn(null), dyn(""),
+    dyn([]), dyn({})])) && s.ranges.exists(r, !r.contains(":")) ? "spec.ranges: an IPv4 range cannot be combined
+    with dhcp; remove one of them\n" : "")].join("").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m)
+    > 1 && line in m[1])))[0]'
+- name: added43
   expression: '[variables.specs.map(s, (("gateways" in s && !(s["gateways"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
-    ? s.gateways.map(g, !(g.matches("(?i)^fe[89ab]") || !isIP(g) || s.?ranges.orValue([]).exists(r, [r.find("[^
-    -]+$")].all(c, !isCIDR(c) || cidr(c).containsIP(g)))), "spec.gateways: %s is in none of the ranges\n".format([g])).join("")
-    : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+    && !(("groups" in s && !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges"
+    in r && !(r["ranges"] in [dyn(null), dyn([])]))) ? s.gateways.map(g, !(g.matches("(?i)^fe[89ab]") || !isIP(g)
+    || s.?ranges.orValue([]).exists(r, [r.find("[^ -]+$")].all(c, !isCIDR(c) || cidr(c).containsIP(g)))), "spec.gateways:
+    %s is in none of the ranges\n".format([g])).join("") : "").split("\n"))].map(m, m[0].filter(line, line != ""
+    && !(size(m) > 1 && line in m[1])))[0]'
 validations:
 - expression: '("ranges" in variables.specs[0] && variables.specs[0]["ranges"] != null ? size(variables.specs[0]["ranges"])
     : 0) <= 64 || oldObject != null && ("ranges" in variables.specs[0] && variables.specs[0]["ranges"] != null ?
@@ -1112,6 +1154,12 @@ validations:
     != null ? size(variables.specs[1]["exclude"]) : 0)'
   messageExpression: '"spec.exclude: can have at most 16384 items, not " + string(("exclude" in variables.specs[0]
     && variables.specs[0]["exclude"] != null ? size(variables.specs[0]["exclude"]) : 0))'
+- expression: '("groups" in variables.specs[0] && variables.specs[0]["groups"] != null ? size(variables.specs[0]["groups"])
+    : 0) <= 64 || oldObject != null && ("groups" in variables.specs[0] && variables.specs[0]["groups"] != null ?
+    size(variables.specs[0]["groups"]) : 0) <= ("groups" in variables.specs[1] && variables.specs[1]["groups"] !=
+    null ? size(variables.specs[1]["groups"]) : 0)'
+  messageExpression: '"spec.groups: can have at most 64 items, not " + string(("groups" in variables.specs[0] &&
+    variables.specs[0]["groups"] != null ? size(variables.specs[0]["groups"]) : 0))'
 - expression: '("routes" in variables.specs[0] && variables.specs[0]["routes"] != null ? size(variables.specs[0]["routes"])
     : 0) <= 256 || oldObject != null && ("routes" in variables.specs[0] && variables.specs[0]["routes"] != null
     ? size(variables.specs[0]["routes"]) : 0) <= ("routes" in variables.specs[1] && variables.specs[1]["routes"]
@@ -1172,7 +1220,8 @@ validations:
     == 0 && size(variables.added28) == 0 && size(variables.added29) == 0 && size(variables.added30) == 0 && size(variables.added31)
     == 0 && size(variables.added32) == 0 && size(variables.added33) == 0 && size(variables.added34) == 0 && size(variables.added35)
     == 0 && size(variables.added36) == 0 && size(variables.added37) == 0 && size(variables.added38) == 0 && size(variables.added39)
-    == 0 && size(variables.added40) == 0 && size(variables.added41) == 0
+    == 0 && size(variables.added40) == 0 && size(variables.added41) == 0 && size(variables.added42) == 0 && size(variables.added43)
+    == 0
   messageExpression: (variables.added0 + variables.added1 + variables.added2 + variables.added3 + variables.added4
     + variables.added5 + variables.added6 + variables.added7 + variables.added8 + variables.added9 + variables.added10
     + variables.added11 + variables.added12 + variables.added13 + variables.added14 + variables.added15 + variables.added16
@@ -1180,5 +1229,5 @@ validations:
     + variables.added23 + variables.added24 + variables.added25 + variables.added26 + variables.added27 + variables.added28
     + variables.added29 + variables.added30 + variables.added31 + variables.added32 + variables.added33 + variables.added34
     + variables.added35 + variables.added36 + variables.added37 + variables.added38 + variables.added39 + variables.added40
-    + variables.added41).transformList(i, line, i < 5, line).join(" | ")
+    + variables.added41 + variables.added42 + variables.added43).transformList(i, line, i < 5, line).join(" | ")
   message: the Network has a mistake; 'dragoman config check' shows it

@@ -1187,6 +1187,14 @@ spec:
     messageExpression: '"spec.exclude: can have at most 16384 items, not " + string(("exclude"
       in variables.specs[0] && variables.specs[0]["exclude"] != null ? size(variables.specs[0]["exclude"])
       : 0))'
+  - expression: '("groups" in variables.specs[0] && variables.specs[0]["groups"] !=
+      null ? size(variables.specs[0]["groups"]) : 0) <= 64 || oldObject != null && ("groups"
+      in variables.specs[0] && variables.specs[0]["groups"] != null ? size(variables.specs[0]["groups"])
+      : 0) <= ("groups" in variables.specs[1] && variables.specs[1]["groups"] != null
+      ? size(variables.specs[1]["groups"]) : 0)'
+    messageExpression: '"spec.groups: can have at most 64 items, not " + string(("groups"
+      in variables.specs[0] && variables.specs[0]["groups"] != null ? size(variables.specs[0]["groups"])
+      : 0))'
   - expression: '("routes" in variables.specs[0] && variables.specs[0]["routes"] !=
       null ? size(variables.specs[0]["routes"]) : 0) <= 256 || oldObject != null &&
       ("routes" in variables.specs[0] && variables.specs[0]["routes"] != null ? size(variables.specs[0]["routes"])
@@ -1258,7 +1266,7 @@ spec:
       == 0 && size(variables.added33) == 0 && size(variables.added34) == 0 && size(variables.added35)
       == 0 && size(variables.added36) == 0 && size(variables.added37) == 0 && size(variables.added38)
       == 0 && size(variables.added39) == 0 && size(variables.added40) == 0 && size(variables.added41)
-      == 0
+      == 0 && size(variables.added42) == 0 && size(variables.added43) == 0
     message: the Network has a mistake; 'dragoman config check' shows it
     messageExpression: (variables.added0 + variables.added1 + variables.added2 + variables.added3
       + variables.added4 + variables.added5 + variables.added6 + variables.added7 +
@@ -1270,8 +1278,8 @@ spec:
       + variables.added28 + variables.added29 + variables.added30 + variables.added31
       + variables.added32 + variables.added33 + variables.added34 + variables.added35
       + variables.added36 + variables.added37 + variables.added38 + variables.added39
-      + variables.added40 + variables.added41).transformList(i, line, i < 5, line).join("
-      | ")
+      + variables.added40 + variables.added41 + variables.added42 + variables.added43).transformList(i,
+      line, i < 5, line).join(" | ")
   variables:
   - expression: string(dyn(object).metadata.name)
     name: name
@@ -1279,12 +1287,13 @@ spec:
     name: specs
   - expression: '[variables.specs.map(s, [["type", "parent", "selectors", "vlan", "mtu",
       "vfCount", "ranges", "gateways", "exclude", "stable", "fixed", "dhcp", "routes",
-      "podIfName", "namespaces", "namespaceSelector", "nodeSelector", "allowed", "parameters",
-      "entry", "entryList", "addressPool"]].map(known, s.map(key, !(key in known), "spec.%s:
-      is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
-      == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
-      " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0].split("\n"))].map(m,
-      m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+      "podIfName", "namespaces", "namespaceSelector", "nodeSelector", "groupBy", "groups",
+      "allowed", "parameters", "entry", "entryList", "addressPool"]].map(known, s.map(key,
+      !(key in known), "spec.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
+      k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
+      size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
+      + known.join(", "))[0])])).join(""))[0].split("\n"))].map(m, m[0].filter(line,
+      line != "" && !(size(m) > 1 && line in m[1])))[0]'
     name: added0
   - expression: '[variables.specs.map(s, [("selectors" in s && s["selectors"] == null
       ? "spec.selectors: has no value (null), which would lift a restriction; give it
@@ -1530,30 +1539,68 @@ spec:
       must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
     name: added18
+  - expression: '[variables.specs.map(s, ("groupBy" in s && s["groupBy"] != "" ? [s["groupBy"]].map(x0,
+      ((type(x0) == string ? "" : "spec.groupBy: must be a string, not %s\n".format([x0]))))[0]
+      : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
+      in m[1])))[0]'
+    name: added19
+  - expression: '[variables.specs.map(s, (variables.specs.all(t, ("groups" in t && t["groups"]
+      != null ? size(t["groups"]) : 0) <= 64) ? ("groups" in s ? [s["groups"]].map(x0,
+      (type(x0) == list ? x0.map(v1, (type(v1) == map ? [[["values", "parent", "ranges",
+      "gateways"]].map(known, v1.map(key, !(key in known), "spec.groups.%s: is not a
+      known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
+      == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
+      " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
+      ("values" in v1 ? [v1["values"]].map(x2, (type(x2) == list ? x2.map(v3, ((type(v3)
+      == string ? "" : "spec.groups.values: must be a string, not %s\n".format([v3])))).join("")
+      : "spec.groups.values: must be a list, not %s\n".format([x2])))[0] : "spec.groups.values:
+      is missing\n"), ("parent" in v1 && v1["parent"] != "" ? [v1["parent"]].map(x2,
+      ((type(x2) == string ? "" : "spec.groups.parent: must be a string, not %s\n".format([x2]))))[0]
+      : ""), ("ranges" in v1 ? [v1["ranges"]].map(x2, (type(x2) == list ? x2.map(v3,
+      ((type(v3) == string && (isCIDR(v3) && cidr(v3) == cidr(v3).masked() || v3.matches("^(([0-9a-fA-F:.]+
+      ?- ?)?[0-9a-fA-F:.]+/[0-9]+)$") && (v3.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]")
+      || [v3.findAll("[^ /-]+")].all(e, v3.contains("-") && isIP(e[0]) && isIP(e[1])
+      && ip(e[0]).family() == ip(e[1]).family() && (size(e) == 2 || isCIDR(e[1] + "/"
+      + e[2]) && cidr(e[1] + "/" + e[2]).containsIP(e[0])) && (e[0].contains(":") ||
+      [e[0].split(".")].all(a, [e[1].split(".")].all(b, [[0, 1, 2, 3].filter(i, a[i]
+      != b[i])].all(d, size(d) == 0 || int(a[d[0]]) < int(b[d[0]])))))))) ? "" : type(v3)
+      == string && isCIDR(v3) ? "spec.groups.ranges: %s has host bits; its whole subnet
+      is %s\n".format([v3, dyn(string(cidr(v3).masked()))]) : "spec.groups.ranges: must
+      be a subnet such as 192.0.2.0/24, or a part of one such as 192.0.2.200-192.0.2.250/24,
+      not %s\n".format([v3])))).join("") : "spec.groups.ranges: must be a list, not
+      %s\n".format([x2])))[0] : ""), ("gateways" in v1 ? [v1["gateways"]].map(x2, (type(x2)
+      == list ? x2.map(v3, ((type(v3) == string && (isIP(v3) || v3.matches("^([0-9a-fA-F:.]+)$")
+      && (v3.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]"))) ? "" : "spec.groups.gateways:
+      must be an IP address, not %s\n".format([v3])))).join("") : "spec.groups.gateways:
+      must be a list, not %s\n".format([x2])))[0] : "")].join("") : "spec.groups: must
+      be an object, not %s\n".format([v1]))).join("") : "spec.groups: must be a list,
+      not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line,
+      line != "" && !(size(m) > 1 && line in m[1])))[0]'
+    name: added20
   - expression: '[variables.specs.map(s, ("allowed" in s ? [s["allowed"]].map(x0, (type(x0)
       == map ? "" : "spec.allowed: must be an object, not %s\n".format([x0])))[0] :
       "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added19
+    name: added21
   - expression: '[variables.specs.map(s, ("parameters" in s ? [s["parameters"]].map(x0,
       (type(x0) == map ? "" : "spec.parameters: must be an object, not %s\n".format([x0])))[0]
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added20
+    name: added22
   - expression: '[variables.specs.map(s, ("entry" in s ? [s["entry"]].map(x0, (type(x0)
       == map ? "" : "spec.entry: must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added21
+    name: added23
   - expression: '[variables.specs.map(s, ("entryList" in s && s["entryList"] != "" ?
       [s["entryList"]].map(x0, ((type(x0) == string ? "" : "spec.entryList: must be
       a string, not %s\n".format([x0]))))[0] : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added22
+    name: added24
   - expression: '[variables.specs.map(s, ("addressPool" in s ? [s["addressPool"]].map(x0,
       (type(x0) == map ? "" : "spec.addressPool: must be an object, not %s\n".format([x0])))[0]
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added23
+    name: added25
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["macvlan"] ? [("parentIfName" in s["entry"] ? "spec.entry.parentIfName: write
       spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
@@ -1635,7 +1682,7 @@ spec:
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added24
+    name: added26
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["ipvlan"] ? [("parentIfName" in s["entry"] ? "spec.entry.parentIfName: write
       spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
@@ -1716,7 +1763,7 @@ spec:
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added25
+    name: added27
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["vlan"] ? [("parentIfName" in s["entry"] ? "spec.entry.parentIfName: write
       spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
@@ -1791,7 +1838,7 @@ spec:
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added26
+    name: added28
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["bridge"] ? [("name" in s["entry"] ? [s["entry"]["name"]].map(x0, (type(x0)
       == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string,
@@ -1819,7 +1866,7 @@ spec:
       " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("")
       : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1
       && line in m[1])))[0]'
-    name: added27
+    name: added29
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["sriov"] ? [("name" in s["entry"] ? [s["entry"]["name"]].map(x0, (type(x0)
       == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string,
@@ -1900,7 +1947,7 @@ spec:
       " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("")
       : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1
       && line in m[1])))[0]'
-    name: added28
+    name: added30
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["netdev"] ? [("ifNames" in s["entry"] ? [s["entry"]["ifNames"]].map(x0, (type(x0)
       == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? ""
@@ -1958,7 +2005,7 @@ spec:
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added29
+    name: added31
   - expression: '[variables.specs.map(s, ("selectors" in s && s["selectors"] != null
       ? (s.type in ["macvlan", "ipvlan", "vlan", "sriov"] ? [s["selectors"]].map(x0,
       (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type
@@ -2001,7 +2048,7 @@ spec:
       : "")].join("") : "spec.selectors: must be an object, not %s\n".format([v1]))).join("")
       : "spec.selectors: must be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added30
+    name: added32
   - expression: '[variables.specs.map(s, ("selectors" in s && s["selectors"] != null
       ? (s.type in ["netdev"] ? [s["selectors"]].map(x0, (type(x0) == null_type ? ""
       : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map
@@ -2057,18 +2104,17 @@ spec:
       not %s\n".format([v1]))).join("") : "spec.selectors: must be a list, not %s\n".format([x0])))[0]
       : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1
       && line in m[1])))[0]'
-    name: added31
+    name: added33
   - expression: '[variables.specs.map(s, ("addressPool" in s && s["addressPool"] !=
       null ? [("ranges" in s["addressPool"] ? "spec.addressPool.ranges: write spec.ranges
-      instead\n" : ""), ("groupBy" in s["addressPool"] ? [s["addressPool"]["groupBy"]].map(x0,
-      (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.addressPool.groupBy:
-      must be a string, not %s\n".format([x0]))))[0] : ""), ("routes" in s["addressPool"]
-      ? "spec.addressPool.routes: write spec.routes instead\n" : ""), ("namespaces"
-      in s["addressPool"] ? "spec.addressPool.namespaces: write spec.namespaces instead\n"
-      : ""), ("namespaceSelector" in s["addressPool"] ? "spec.addressPool.namespaceSelector:
-      write spec.namespaceSelector instead\n" : ""), ("detectConflicts" in s["addressPool"]
-      ? [s["addressPool"]["detectConflicts"]].map(x0, (type(x0) == null_type ? "" :
-      ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+      instead\n" : ""), ("groupBy" in s["addressPool"] ? "spec.addressPool.groupBy:
+      write spec.groupBy instead\n" : ""), ("routes" in s["addressPool"] ? "spec.addressPool.routes:
+      write spec.routes instead\n" : ""), ("namespaces" in s["addressPool"] ? "spec.addressPool.namespaces:
+      write spec.namespaces instead\n" : ""), ("namespaceSelector" in s["addressPool"]
+      ? "spec.addressPool.namespaceSelector: write spec.namespaceSelector instead\n"
+      : ""), ("detectConflicts" in s["addressPool"] ? [s["addressPool"]["detectConflicts"]].map(x0,
+      (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0)
+      == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
       ? "" : "spec.addressPool.detectConflicts: must be true or false, not %s\n".format([x0]))))[0]
       : ""), ("network" in s["addressPool"] ? [s["addressPool"]["network"]].map(x0,
       (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.addressPool.network:
@@ -2098,7 +2144,7 @@ spec:
       " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("")
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added32
+    name: added34
   - expression: '[variables.specs.map(s, ("allowed" in s && s["allowed"] != null ? [s["allowed"]].map(x0,
       (type(x0) == null_type ? "" : type(x0) == map ? x0.map(k1, [x0[k1]].map(x2, (type(x2)
       == null_type ? "" : type(x2) == map ? [[["values", "min", "max", "within", "required"]].map(known,
@@ -2131,7 +2177,7 @@ spec:
       x2])))[0]).join("") : "spec.allowed: must be an object, not %s\n".format([x0])))[0]
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added33
+    name: added35
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? [("podIfName" in s["parameters"] ? "spec.parameters.podIfName: write spec.podIfName
       instead\n" : ""), ("vlan" in s["parameters"] ? "spec.parameters.vlan: write spec.vlan
@@ -2448,7 +2494,7 @@ spec:
       spec.allowed instead\n" : ""), ("locked" in s["parameters"] ? "spec.parameters.locked:
       write spec.allowed instead\n" : "")].join("") : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added34
+    name: added36
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["macvlan", "ipvlan", "vlan"] ? [[["podIfName", "vlan", "mtu", "mac",
       "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit",
@@ -2468,7 +2514,7 @@ spec:
       ? "" : "spec.parameters.parentRdma: must be true or false, not %s\n".format([x0]))))[0]
       : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line != ""
       && !(size(m) > 1 && line in m[1])))[0]'
-    name: added35
+    name: added37
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["bridge"] ? [[["podIfName", "vlan", "mtu", "mac", "addresses", "routes",
       "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom", "rules",
@@ -2522,7 +2568,7 @@ spec:
       ? "" : "spec.parameters.leaveDown: must be true or false, not %s\n".format([x0]))))[0]
       : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line != ""
       && !(size(m) > 1 && line in m[1])))[0]'
-    name: added36
+    name: added38
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["sriov"] ? [[["podIfName", "vlan", "mtu", "mac", "addresses", "routes",
       "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom", "rules",
@@ -2580,7 +2626,7 @@ spec:
       ? "" : "spec.parameters.guid: must be a GUID of eight bytes such as 02:00:00:00:00:00:00:01,
       not %s\n".format([x0]))))[0] : "")].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added37
+    name: added39
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["netdev"] ? [[["podIfName", "vlan", "mtu", "mac", "addresses", "routes",
       "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom", "rules",
@@ -2605,7 +2651,7 @@ spec:
       ? "" : "spec.parameters.needVhostNet: must be true or false, not %s\n".format([x0]))))[0]
       : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line != ""
       && !(size(m) > 1 && line in m[1])))[0]'
-    name: added38
+    name: added40
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev"] && "linkPlugins"
       in s["parameters"] && type(s["parameters"]["linkPlugins"]) == map ? [("nodeAccess"
@@ -2689,7 +2735,7 @@ spec:
       not %s\n".format([x1]))))[0] : "")].join("") : "spec.parameters.linkPlugins.rdma:
       must be an object, not %s\n".format([x0])))[0] : "")].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added39
+    name: added41
   - expression: '[variables.specs.map(s, [(!(s.type in ["macvlan", "ipvlan", "vlan",
       "bridge", "sriov", "netdev"]) && !("entryList" in s && !(s["entryList"] in [dyn(null),
       dyn(""), dyn([]), dyn({})])) ? "spec.type: must be one of macvlan, ipvlan, vlan,
@@ -2699,6 +2745,7 @@ spec:
       managers; remove it\n" : ""), (s.type in ["macvlan", "ipvlan", "vlan", "bridge",
       "sriov", "netdev"] && !("parent" in s && !(s["parent"] in [dyn(null), dyn(""),
       dyn([]), dyn({})])) && !("selectors" in s && !(s["selectors"] in [dyn(null), dyn(""),
+      dyn([]), dyn({})])) && !("groups" in s && !(s["groups"] in [dyn(null), dyn(""),
       dyn([]), dyn({})])) ? "spec.parent: is required: the name of a link on the nodes\n"
       : ""), (("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
       && !((type(s["parent"]) == string) && s["parent"].matches("^[!-~]{1,15}$") &&
@@ -2717,16 +2764,31 @@ spec:
       in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s.vlan) == "0" ? "spec.vlan:
       cannot be 0; for the untagged network, remove the key\n" : ""), (s.type != "sriov"
       && ("vfCount" in s && !(s["vfCount"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
-      ? "spec.vfCount: needs type: sriov\n" : ""), (("podIfName" in s && !(s["podIfName"]
-      in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.podIfName == "eth0" ? "spec.podIfName:
-      every pod has eth0 already; choose another name\n" : ""), (!("podIfName" in s
-      && !(s["podIfName"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && (size(variables.name)
-      > 15 || variables.name in ["eth0", "lo", "all", "default"]) ? "spec.podIfName:
-      is required, because the Network''s name is reserved or has more than 15 characters\n"
-      : ""), ("ranges" in s && s.ranges == [] && !(("dhcp" in s && !(s["dhcp"] in [dyn(null),
-      dyn(""), dyn([]), dyn({})])) && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$"))
-      && !("parameters" in s && !(s["parameters"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+      ? "spec.vfCount: needs type: sriov\n" : ""), (("groups" in s && !(s["groups"]
+      in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groupBy" in s && !(s["groupBy"]
+      in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.groupBy: is required with
+      groups: the key of a node label\n" : ""), (("groupBy" in s && !(s["groupBy"] in
+      [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groups" in s && !(s["groups"] in
+      [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.groupBy: needs groups\n" : ""),
+      ((("stable" in s && !(s["stable"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+      && string(s["stable"]).matches("(?i)^(true|yes|on|1)$")) && (("groups" in s &&
+      !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.groups.exists(r,
+      "ranges" in r && !(r["ranges"] in [dyn(null), dyn([])]))) ? "spec.stable: cannot
+      be combined with ranges in groups\n" : ""), (("fixed" in s && !(s["fixed"] in
+      [dyn(null), dyn(""), dyn([]), dyn({})])) && (("groups" in s && !(s["groups"] in
+      [dyn(null), dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges" in r &&
+      !(r["ranges"] in [dyn(null), dyn([])]))) ? "spec.fixed: cannot be combined with
+      ranges in groups\n" : ""), (("podIfName" in s && !(s["podIfName"] in [dyn(null),
+      dyn(""), dyn([]), dyn({})])) && s.podIfName == "eth0" ? "spec.podIfName: every
+      pod has eth0 already; choose another name\n" : ""), (!("podIfName" in s && !(s["podIfName"]
+      in [dyn(null), dyn(""), dyn([]), dyn({})])) && (size(variables.name) > 15 || variables.name
+      in ["eth0", "lo", "all", "default"]) ? "spec.podIfName: is required, because the
+      Network''s name is reserved or has more than 15 characters\n" : ""), ("ranges"
+      in s && s.ranges == [] && !(("dhcp" in s && !(s["dhcp"] in [dyn(null), dyn(""),
+      dyn([]), dyn({})])) && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$")) &&
+      !("parameters" in s && !(s["parameters"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
       && !("allowed" in s && !(s["allowed"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+      && !("groups" in s && !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
       ? "spec.ranges: is empty, so pods would get no address; list a subnet, or remove
       the key if none is meant\n" : ""), ((("dhcp" in s && !(s["dhcp"] in [dyn(null),
       dyn(""), dyn([]), dyn({})])) && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$"))
@@ -2734,14 +2796,16 @@ spec:
       && s.ranges.exists(r, !r.contains(":")) ? "spec.ranges: an IPv4 range cannot be
       combined with dhcp; remove one of them\n" : "")].join("").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added40
+    name: added42
   - expression: '[variables.specs.map(s, (("gateways" in s && !(s["gateways"] in [dyn(null),
-      dyn(""), dyn([]), dyn({})])) ? s.gateways.map(g, !(g.matches("(?i)^fe[89ab]")
-      || !isIP(g) || s.?ranges.orValue([]).exists(r, [r.find("[^ -]+$")].all(c, !isCIDR(c)
+      dyn(""), dyn([]), dyn({})])) && !(("groups" in s && !(s["groups"] in [dyn(null),
+      dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges" in r && !(r["ranges"]
+      in [dyn(null), dyn([])]))) ? s.gateways.map(g, !(g.matches("(?i)^fe[89ab]") ||
+      !isIP(g) || s.?ranges.orValue([]).exists(r, [r.find("[^ -]+$")].all(c, !isCIDR(c)
       || cidr(c).containsIP(g)))), "spec.gateways: %s is in none of the ranges\n".format([g])).join("")
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added41
+    name: added43
 ---
 # Source: dragoman/templates/network-admission.yaml
 apiVersion: admissionregistration.k8s.io/v1

@@ -32,7 +32,9 @@ LAN = {"type": "macvlan", "parent": "eth1", "ranges": ["192.0.2.0/24"]}
 VFS = {"type": "sriov", "parent": "", "selectors": [{"drivers": ["ice"]}]}
 BINDING = "ValidatingAdmissionPolicyBinding/dragoman-network-spec"
 SAMPLES = [None, "", 0, 1, "1", 1500.0, True, "Off", [], {}, "eth1", "192.0.2.1", "192.0.2.0/24", "10G", {"a": 1}]
+RACK = {"values": ["a"], "parent": "eth2", "ranges": ["198.51.100.0/24"]}
 GOOD = [
+    {"parent": "", "ranges": [], "gateways": ["198.51.100.1"], "groupBy": "rack", "groups": [RACK]},
     {"vlan": "100", "mtu": "1400", "stable": "Yes", "dhcp": 0, "podIfName": ""},
     {"mtu": None, "vfCount": None, "entryList": ""},
     {"ranges": ["192.0.2.200 - 192.0.2.250/24", "2001:DB8::10-2001:db8::ff/64"], "gateways": ["192.0.2.1", "fe80::1"]},
@@ -91,6 +93,9 @@ BAD = {
     "to 4094, not 4095": {"vlan": "4095"},
     "spec.vlan: is required": {"type": "vlan"},
     "spec.mtu: must be an integer from 68": {"mtu": 10},
+    "spec.groupBy: is required": {"groups": [RACK]},
+    "spec.groups.vlan: is not a known key": {"groupBy": "rack", "groups": [RACK | {"vlan": 7}]},
+    "spec.stable: cannot be combined": {"groupBy": "rack", "groups": [RACK], "stable": True},
     "spec.vfCount: needs type: sriov": {"vfCount": 4},
     "spec.podIfName: every pod has eth0": {"podIfName": "eth0"},
 }
@@ -118,7 +123,7 @@ def is_valid(body):
         translation = translate(body, "net.dragoman.dev")
     except InvalidConfig:
         return False
-    of_settings = checks.check_settings(installed(), translation.fragment)
+    of_settings = any(checks.check_settings(installed(), link.fragment) for link in translation.links)
     return not of_settings and not checks.check_class(installed(), translation.spec.type, translation.parameters)
 
 
