@@ -510,7 +510,7 @@ def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: i
 def _in_use(reservation: Reservation, pool: Pool) -> tuple[int, ...]:
     """Return the addresses that the source of a migration has, even if the pool excludes them by now."""
     for address in reservation.addresses:
-        if not any(address in subnet.network for subnet in pool.subnets):
+        if not (pool.assigns(address) or any(address in subnet.bounds for subnet in pool.subnets)):
             raise DeviceError(
                 f"the address {ipset.ip(address)} of {reservation.owner} is no longer in a range of AddressPool "
                 f"{pool.name}; restore the range, or restart the virtual machine to give it another address"
