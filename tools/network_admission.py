@@ -21,7 +21,7 @@ from cel_mistakes import NONE, Place, fields, joined, mistakes, unknown_keys, wh
 from dragoman.model.claims import link_plugins
 from dragoman.model.claims.policy import Policy
 from dragoman_hookspecs import DeviceManager, JsonObject, LinkPlugin, Parameters, rules
-from dragoman_kit import schema
+from dragoman_kit import namespace_access, schema
 from dragoman_kit.pools.spec import PoolSpec
 from dragoman_network.spec import ENTRY_LISTS, MAX_ITEMS, SHORT_FORMS, NetworkSpec
 
@@ -148,8 +148,9 @@ def _checks() -> Iterator[str]:
 
 def _restricting_keys() -> Iterator[tuple[str, list[Any]]]:
     """Yield each key that would lift a restriction if it were empty, with those empty values."""
+    empty_values: list[Any] = [None, []]
     for key in schema.keys(NetworkSpec):
-        if refused := [empty for empty in (None, []) if schema.empty_errors(NetworkSpec, {key: empty})]:
+        if refused := [empty for empty in empty_values if schema.empty_errors(NetworkSpec, {key: empty})]:
             yield key, refused
 
 
@@ -158,7 +159,7 @@ def _empty_values() -> Iterator[str]:
         for empty in refused:
             line = _SPEC.field(key).line(schema.empty_error(key, empty).message)
             # An edit that removes the last namespace closes the Network, and taking access away must never wait.
-            only_new = " && oldObject == null" if key == "namespaces" else ""
+            only_new = " && oldObject == null" if key in namespace_access.KEYS else ""
             yield when(f'"{key}" in s && s["{key}"] == {json.dumps(empty)}{only_new}', line)
 
 
@@ -228,6 +229,7 @@ def _passed_through() -> Iterator[tuple[str, str]]:
     yield from (("parameters", found) for found in _parameters(standard, of_links))
 
 
+# type: ignore[arg-type]  # a class is hashable
 def _parameters(managers: Mapping[str, DeviceManager], of_links: Mapping[str, Any]) -> Iterator[str]:
     """Yield the expressions for ``parameters``. Other managers, and other link plugins, may take any key."""
     place = replace(_SPEC.field("parameters"), parameter="", is_merged=True)

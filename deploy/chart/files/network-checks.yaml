@@ -24,11 +24,11 @@ variables:
     in s && s["namespaces"] == null && oldObject == null ? "spec.namespaces: has no value (null), which would lift
     a restriction; give it a value, or remove the key if none is meant\n" : ""), ("namespaces" in s && s["namespaces"]
     == [] && oldObject == null ? "spec.namespaces: is empty, which would lift a restriction; give it a value, or
-    remove the key if none is meant\n" : ""), ("namespaceSelector" in s && s["namespaceSelector"] == null ? "spec.namespaceSelector:
+    remove the key if none is meant\n" : ""), ("namespaceSelector" in s && s["namespaceSelector"] == null && oldObject
+    == null ? "spec.namespaceSelector: has no value (null), which would lift a restriction; give it a value, or
+    remove the key if none is meant\n" : ""), ("nodeSelector" in s && s["nodeSelector"] == null ? "spec.nodeSelector:
     has no value (null), which would lift a restriction; give it a value, or remove the key if none is meant\n"
-    : ""), ("nodeSelector" in s && s["nodeSelector"] == null ? "spec.nodeSelector: has no value (null), which would
-    lift a restriction; give it a value, or remove the key if none is meant\n" : "")].join("").split("\n"))].map(m,
-    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+    : "")].join("").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
 - name: added2
   expression: '[variables.specs.map(s, ("type" in s ? [s["type"]].map(x0, ((type(x0) == string ? "" : "spec.type:
     must be a string, not %s\n".format([x0]))))[0] : "spec.type: is missing\n").split("\n"))].map(m, m[0].filter(line,
