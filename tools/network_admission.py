@@ -12,7 +12,7 @@ import json
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from types import GenericAlias
-from typing import Any, Final
+from typing import Any, Final, cast
 
 import admission
 import yaml
@@ -229,7 +229,6 @@ def _passed_through() -> Iterator[tuple[str, str]]:
     yield from (("parameters", found) for found in _parameters(standard, of_links))
 
 
-# type: ignore[arg-type]  # a class is hashable
 def _parameters(managers: Mapping[str, DeviceManager], of_links: Mapping[str, Any]) -> Iterator[str]:
     """Yield the expressions for ``parameters``. Other managers, and other link plugins, may take any key."""
     place = replace(_SPEC.field("parameters"), parameter="", is_merged=True)
@@ -238,7 +237,7 @@ def _parameters(managers: Mapping[str, DeviceManager], of_links: Mapping[str, An
 
     of_types = {}
     for name, manager in managers.items():
-        own = schema.field_types(manager.parameters) if manager.parameters else {}
+        own = schema.field_types(cast("type", manager.parameters)) if manager.parameters else {}
         known = dict.fromkeys([*common, *schema.keys(Policy), link_plugins.KEY, *own])
         of_types[name] = joined([unknown_keys(known, place), *_keys(own, place, {})])
     yield from _by_type(of_types)
