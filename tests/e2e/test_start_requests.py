@@ -37,6 +37,7 @@ WAITS_FOR = {
     "numbered name beside a named claim": CLAIM,
     "pool": CLAIM | FIRST_ADDRESS_OF_POOL,
     "namespaceSelector": CLAIM | FIRST_ADDRESS_OF_POOL | {("get", "namespaces"): 1},
+    "pool with groups": CLAIM | FIRST_ADDRESS_OF_POOL | {("get", "nodes"): 1},  # In which group is the node?
     "CNI plugin": CLAIM,
     "annotation": CLAIM | FIRST_ADDRESS_OF_POOL | WHEREABOUTS_RANGE | NETWORK_STATUS,
 }
@@ -68,6 +69,10 @@ def manifests(kind):  # noqa: PLR0911 - one for each row of the table
                 {"opaque": objects.config(selector | {"addressFrom": {"pool": "lan"}})["opaque"]}
             ]
             return [pool, device_class, *with_claim({}, "team")]
+        case "pool with groups":
+            ranges = [{"cidr": "192.0.2.0/24"}, {"cidr": "198.51.100.0/24", "group": ["a"]}]
+            pool = address_pool("lan", "192.0.2.0/24") | {"spec": {"groupBy": "rack", "ranges": ranges}}
+            return [pool, *with_claim({"addressFrom": {"pool": "lan"}})]
         case "CNI plugin":
             return with_claim({"addressFrom": {"cni": "lan"}})
         case "annotation":

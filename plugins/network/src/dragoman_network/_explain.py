@@ -69,7 +69,11 @@ def _of_network(
             is_cause = reason in _STOPS_ALLOCATION
         else:
             is_cause = reason == "AddressesRefused" and _is_pool_refused(request, name)
-        if is_cause:
+        # With groups, the labels of each node say more than the status can.
+        has_group_causes = (
+            reason == "NotOffered" and object_at(body, "spec").get("groups") and name in request.unmatched
+        )
+        if is_cause and not has_group_causes:
             first = "wait" if reason == PROGRESSING else "correct that"
             yield Cause(text=text, advice=f"{first}; the pod then starts by itself")
             return

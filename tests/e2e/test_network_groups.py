@@ -1,0 +1,92 @@
+"""The recipes of docs/workloads/networks.md for nodes that differ, on a sandbox node that is relabelled."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.e2e.setups.terminal import terminal
+
+pytestmark = [pytest.mark.kernel, pytest.mark.variation]
+
+PAGE = Path(__file__).parents[2] / "docs/workloads/networks.md"
+
+
+@pytest.fixture(scope="module")
+def node():
+    with terminal("Ctrl-C") as running:
+        running.until(running.devices)
+        yield running
+
+
+def recipe(heading):
+    return yaml.safe_load(re.search(rf"# {heading}\n.*?```yaml\n(.*?)```", PAGE.read_text(), re.DOTALL)[1])
+
+
+def label(node, network, value):
+    (own,) = node.items("nodes")
+    labels = own["metadata"]["labels"] | {network["spec"]["groupBy"]: value}
+    node.apply({"apiVersion": "v1", "kind": "Node", "metadata": {"name": own["metadata"]["name"], "labels": labels}})
+
+
+def create(node, name, network):
+    limits = {f"deviceclass.resource.kubernetes.io/{network['metadata']['name']}": 1}
+    containers = [{"name": "app", "image": "busybox", "resources": {"limits": limits}}]
+    node.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": {"containers": containers}})
+
+
+def wait_until_running(node, name):
+    node.until(lambda: re.search(rf"\b{name} +Running", node.run("get", "pods")))
+
+
+def ip(node, pod, *words):
+    return json.loads(node.exec(pod, "ip", "-json", *words))
+
+
+def offered_parents(node):
+    devices = (device["attributes"] for each in node.items("slices") for device in each["spec"].get("devices", ()))
+    return [
+        each["parentIfName"]["string"]
+        for each in devices
+        if each.get("entry", {}).get("string", "").startswith("network-")
+    ]
+
+
+def test_a_nic_with_another_name_serves_the_same_network(node):
+    network = recipe("A NIC with another name")
+    node.apply(network)
+    create(node, "first", network)
+    wait_until_running(node, "first")
+    assert offered_parents(node) == ["eth1"]
+
+    label(node, network, "edge")
+    node.until(lambda: offered_parents(node) == ["eth2"])
+    create(node, "second", network)
+    wait_until_running(node, "second")
+    first, second = (ip(node, pod, "-4", "address", "show", "lan")[0] for pod in ("first", "second"))
+    assert first["link_index"] != second["link_index"]
+    assert all(link["addr_info"][0]["local"].startswith("192.0.2.") for link in (first, second))
+    node.until(lambda: re.search("True .*where example.com/model is not edge", node.run("get", "networks")))
+
+
+def test_a_pod_gets_the_subnet_of_its_rack_and_routes_to_the_others(node):
+    network = recipe("A subnet for each rack")
+    label(node, network, "z")
+    node.apply(network)
+    create(node, "in-a", network)
+    node.until(lambda: "NotOffered" in str(node.items("networks")))
+    assert "its label example.com/rack=z is in none of the groups" in node.explain("pod/in-a", "networks", "nodes")
+
+    label(node, network, "a")
+    wait_until_running(node, "in-a")
+    label(node, network, "c")
+    create(node, "in-c", network)
+    wait_until_running(node, "in-c")
+
+    def routes(pod):
+        return {(route["dst"], route.get("gateway")) for route in ip(node, pod, "route", "show", "dev", "fabric")}
+
+    assert routes("in-a") == {("10.20.1.0/24", None), ("10.20.2.0/24", "10.20.1.1")}
+    assert routes("in-c") == {("10.20.2.0/24", None), ("10.20.1.0/24", "10.20.2.1")}
