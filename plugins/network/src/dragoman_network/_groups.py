@@ -2,15 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Annotated, Final
+from typing import Annotated, Final
 
 from dragoman_hookspecs import InvalidConfig, rules
 from dragoman_hookspecs.values import IpAddress
 from dragoman_kit.labels import LabelRequirement
 from dragoman_network import _formats
-
-if TYPE_CHECKING:
-    from dragoman_network.spec import NetworkSpec
 
 MAX_GROUPS: Final = 64
 MAX_RANGES: Final = 64
@@ -37,13 +34,12 @@ class NodeGroup:
     """The routers of these ranges. Pods reach the subnets of other groups through them."""
 
 
-def size_errors(spec: NetworkSpec) -> _Findings:
+def size_errors(groups: Sequence[NodeGroup], own_ranges: int) -> _Findings:
     """Yield the limits that the groups exceed together."""
-    groups = spec.groups
     counts = (
         (
             "ranges, with those of the Network",
-            len(spec.ranges) + sum(len(group.ranges) for group in groups),
+            own_ranges + sum(len(group.ranges) for group in groups),
             MAX_RANGES,
         ),
         ("gateways", sum(len(group.gateways) for group in groups), MAX_RANGES),
@@ -54,27 +50,25 @@ def size_errors(spec: NetworkSpec) -> _Findings:
         yield "groups", f"can have at most {limit} {what}, not {count}" if count > limit else None
 
 
-def errors(spec: NetworkSpec) -> _Findings:
+def errors(group_by: str, groups: Sequence[NodeGroup], *, has_own_link: bool, has_own_ranges: bool) -> _Findings:
     """Yield the path and the message, or None, of each check. The Network checks the ranges together with its own."""
-    if not spec.groups:
-        yield "groupBy", "needs groups" if spec.group_by else None
+    if not groups:
+        yield "groupBy", "needs groups" if group_by else None
         return
-    if spec.group_by:
-        yield "groupBy", _label_error(spec.group_by)
+    if group_by:
+        yield "groupBy", _label_error(group_by)
     else:
         yield "groupBy", "is required with groups: the key of a node label, such as example.com/rack"
 
+    needs_ranges = not has_own_ranges and any(group.ranges for group in groups)
     first_group: dict[str, int] = {}
-    for index, group in enumerate(spec.groups):
-        yield from ((f"groups[{index}]{path}", message) for path, message in _group_errors(spec, group))
+    for index, group in enumerate(groups):
+        found = _group_errors(group, needs_parent=not has_own_link, needs_ranges=needs_ranges)
+        yield from ((f"groups[{index}]{path}", message) for path, message in found)
         for position, value in enumerate(group.values):
             first = first_group.setdefault(value, index)
             repeated = f"{value!r} is in groups[{first}] already" if first != index else None
             yield f"groups[{index}].values[{position}]", repeated or _label_error("key", [value])
-
-    if spec.groups_have_ranges:
-        why = "cannot be combined with ranges in groups, because the scheduler may choose a node that lacks the address"
-        yield from ((key, why) for key, value in (("stable", spec.stable), ("fixed", spec.fixed)) if value)
 
 
 def parent_error(parent: str) -> str | None:
@@ -83,20 +77,20 @@ def parent_error(parent: str) -> str | None:
     return "takes no wildcards; use selectors" if is_pattern else rules.interface_name(parent)
 
 
-def _group_errors(spec: NetworkSpec, group: NodeGroup) -> _Findings:
+def _group_errors(group: NodeGroup, *, needs_parent: bool, needs_ranges: bool) -> _Findings:
     if not group.values:
         yield ".values", "needs at least one value of the label"
     if group.parent:
         yield ".parent", parent_error(group.parent)
-    elif not spec.has_own_link:
+    elif needs_parent:
         yield ".parent", "is required, because the Network has no parent of its own"
     if group.ranges:
         return
     if group.gateways:
         yield ".gateways", "needs ranges in the same group"
-    elif spec.groups_have_ranges and not spec.ranges:
+    elif needs_ranges:
         yield ".ranges", "is required, because other groups have ranges and the Network has none of its own"
-    elif not group.parent and spec.has_own_link:
+    elif not (group.parent or needs_parent):
         yield "", "changes nothing; give it a parent or ranges, or remove it"
 
 

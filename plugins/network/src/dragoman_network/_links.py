@@ -56,7 +56,7 @@ def build(name: str, spec: NetworkSpec) -> tuple[Link, ...]:
 
 
 def _nodes_by_parent(spec: NetworkSpec) -> Iterator[tuple[str, LabelRequirement | None]]:
-    by_parent = defaultdict(set)
+    by_parent: defaultdict[str, set[str]] = defaultdict(set)
     for group in spec.groups:
         by_parent[group.parent or spec.parent].update(group.values)
 

@@ -161,9 +161,9 @@ class NetworkSpec:
         return self.dhcp or bool(keys & {"addressFrom", "addresses", "dhcp", "inherit", "*"})
 
     def __post_init__(self) -> None:
-        _raise_if_any(_groups.size_errors(self))
+        _raise_if_any(_groups.size_errors(self.groups, len(self.ranges)))
         own = (*self._type_errors(), *self._value_errors(), *self._address_errors(), *self._passed_through())
-        _raise_if_any((*own, *_groups.errors(self)))
+        _raise_if_any((*own, *self._group_errors()))
 
     @property
     def has_own_link(self) -> bool:
@@ -246,6 +246,14 @@ class NetworkSpec:
         for index, namespace in enumerate(self.namespaces):
             yield f"namespaces[{index}]", rules.dns_label(namespace)
         yield "namespaceSelector", namespace_access.selector_error(self.namespace_selector)
+
+    def _group_errors(self) -> Iterator[tuple[str, str | None]]:
+        yield from _groups.errors(
+            self.group_by, self.groups, has_own_link=self.has_own_link, has_own_ranges=bool(self.ranges)
+        )
+        if self.groups_have_ranges:
+            why = "cannot be combined with ranges in groups: the scheduler may choose a node that lacks the address"
+            yield from ((key, why) for key, value in (("stable", self.stable), ("fixed", self.fixed)) if value)
 
     def _address_errors(self) -> Iterator[tuple[str, str | None]]:
         if not self.has_ranges:
