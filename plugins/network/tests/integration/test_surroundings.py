@@ -7,7 +7,8 @@ from click.testing import CliRunner
 from dragoman.cli.main import main
 from dragoman_kit import generated
 from dragoman_kit.networks import RIVALS_ANNOTATION
-from plugins.network.tests.integration.world import LAN
+from dragoman_network.translate import translate
+from plugins.network.tests.integration.world import DRIVER, GENERATED, LAN
 
 SERVICES = {
     "apiVersion": "networking.k8s.io/v1",
@@ -103,3 +104,18 @@ def test_the_check_finds_two_networks_with_the_same_addresses_on_one_wire(first,
     result = check(first, second)
     is_named = "Network n1: spec.ranges: network n0 assigns 192.0.2.1 too" in result.output
     assert (result.exit_code, is_named) == (int(finding == "fault"), bool(finding)), result.output
+
+
+async def test_a_stored_network_that_is_refused_now_keeps_the_objects_of_its_pods(world):
+    # Release 0.1.8 put a default route without a router on the link.
+    on_link = [{"destination": "default", "gateway": "0.0.0.0"}]
+    earlier = translate({"metadata": {"name": "lan"}, "spec": LAN | {"routes": on_link}}, DRIVER)
+    stored = [world.api.create(manifest) for manifest in earlier.objects]
+    world.allocate("a", earlier.entries[0])
+    async with world.controller():
+        verdict = await world.settle(LAN | {"routes": [{"destination": "default"}]})
+    assert (verdict["reason"], "new pods still get the last valid version" in verdict["message"]) == (
+        "InvalidSpec",
+        True,
+    )
+    assert [body for plural in GENERATED for body in world.api.list(plural)] == stored
