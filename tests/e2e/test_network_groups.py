@@ -7,7 +7,12 @@ from pathlib import Path
 import pytest
 import yaml
 
+from dragoman_network.translate import translate
+from dragoman_testkit.objects import DRIVER
+from dragoman_testkit.sandbox import kernel
+from tests.e2e.setups.boots import new_boot
 from tests.e2e.setups.terminal import terminal
+from tests.e2e.trial import UPLINK
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation]
 
@@ -31,18 +36,19 @@ def label(node, network, value):
     node.apply({"apiVersion": "v1", "kind": "Node", "metadata": {"name": own["metadata"]["name"], "labels": labels}})
 
 
-def create(node, name, network):
-    limits = {f"deviceclass.resource.kubernetes.io/{network['metadata']['name']}": 1}
+def pod(name, network):
+    limits = {f"deviceclass.resource.kubernetes.io/{network}": 1}
     containers = [{"name": "app", "image": "busybox", "resources": {"limits": limits}}]
-    node.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": {"containers": containers}})
+    metadata = {"name": name, "namespace": "default"}
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": containers}}
 
 
 def wait_until_running(node, name):
     node.until(lambda: re.search(rf"\b{name} +Running", node.run("get", "pods")))
 
 
-def ip(node, pod, *words):
-    return json.loads(node.exec(pod, "ip", "-json", *words))
+def ip(node, name, *words):
+    return json.loads(node.exec(name, "ip", "-json", *words))
 
 
 def offered_parents(node):
@@ -57,15 +63,15 @@ def offered_parents(node):
 def test_a_nic_with_another_name_serves_the_same_network(node):
     network = recipe("A NIC with another name")
     node.apply(network)
-    create(node, "first", network)
+    node.apply(pod("first", "lan"))
     wait_until_running(node, "first")
     assert offered_parents(node) == ["eth1"]
 
     label(node, network, "edge")
     node.until(lambda: offered_parents(node) == ["eth2"])
-    create(node, "second", network)
+    node.apply(pod("second", "lan"))
     wait_until_running(node, "second")
-    first, second = (ip(node, pod, "-4", "address", "show", "lan")[0] for pod in ("first", "second"))
+    first, second = (ip(node, name, "-4", "address", "show", "lan")[0] for name in ("first", "second"))
     assert first["link_index"] != second["link_index"]
     assert all(link["addr_info"][0]["local"].startswith("192.0.2.") for link in (first, second))
     node.until(lambda: re.search("True .*where example.com/model is not edge", node.run("get", "networks")))
@@ -75,18 +81,40 @@ def test_a_pod_gets_the_subnet_of_its_rack_and_routes_to_the_others(node):
     network = recipe("A subnet for each rack")
     label(node, network, "z")
     node.apply(network)
-    create(node, "in-a", network)
+    node.apply(pod("in-a", "fabric"))
     node.until(lambda: "NotOffered" in str(node.items("networks")))
     assert "its label example.com/rack=z is in none of the groups" in node.explain("pod/in-a", "networks", "nodes")
 
     label(node, network, "a")
     wait_until_running(node, "in-a")
     label(node, network, "c")
-    create(node, "in-c", network)
+    node.apply(pod("in-c", "fabric"))
     wait_until_running(node, "in-c")
 
-    def routes(pod):
-        return {(route["dst"], route.get("gateway")) for route in ip(node, pod, "route", "show", "dev", "fabric")}
+    def routes(name):
+        return {(route["dst"], route.get("gateway")) for route in ip(node, name, "route", "show", "dev", "fabric")}
 
     assert routes("in-a") == {("10.20.1.0/24", None), ("10.20.2.0/24", "10.20.1.1")}
     assert routes("in-c") == {("10.20.2.0/24", None), ("10.20.1.0/24", "10.20.2.1")}
+
+
+async def test_a_pod_keeps_its_link_and_address_through_a_relabelling_and_a_reboot(make_trial):
+    groups = [{"values": ["b"], "parent": "uplink1", "ranges": ["10.2.0.0/24"]}]
+    spec = {"type": "macvlan", "parent": UPLINK, "ranges": ["10.1.0.0/24"], "groupBy": "rack", "groups": groups}
+    network = translate({"metadata": {"name": "lan"}, "spec": spec}, DRIVER)
+    trial = await make_trial()
+    kernel.create_uplinks(["uplink1"])
+    trial.apply(*network.objects)
+    await trial.start()
+    trial.apply(pod("old", "lan"))
+    await trial.running("old")
+    before = trial.pod_links("old")["lan"]
+
+    (body,) = trial.api.list("nodes")
+    trial.api.update(body | {"metadata": body["metadata"] | {"labels": {"rack": "b"}}})
+    await trial.until(lambda: network.entries[-1] in str(trial.published()), "the node offers its group's parent")
+    async with trial.node.powered_off():
+        new_boot(trial)
+    await trial.start()
+    await trial.until(lambda: "running" in trial.container("old"), "the pod runs again")
+    assert trial.pod_links("old")["lan"].addresses == before.addresses
