@@ -216,6 +216,37 @@ async def test_a_returning_link_and_an_answer_with_the_own_mac_keep_their_addres
 
 
 @pytest.mark.variation
+async def test_a_bridge_with_spanning_tree_probes_for_its_blocked_port(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    take(lan, 1)
+    # The uplink joins first, so that it forwards already.
+    ip("link add br0 up type bridge", "link set data0 master br0")
+    ip("link set br0 type bridge stp_state 1")
+    lan.network("lan", first(1) | {"type": "bridge", "parent": "br0"})
+    lan.pod("app")
+    await lan.waits("app", f"192.0.2.1 is already used by {ROUTER_MAC}")
+
+
+@pytest.mark.variation
+async def test_an_address_that_is_autoconfigured_during_the_attach_is_not_published(make_trial, machine):
+    lan = await start_lan(make_trial, machine)
+    trial = lan.trial
+    take(lan, 1)
+    lan.network("lan", {"type": "macvlan", "parent": "data0", "dhcp": True})
+    lan.pod("app")
+    await trial.until(lambda: trial.events("app", "DeviceNotAttached"), "the link waits for its lease")
+    lan.advertise()
+    with contextlib.ExitStack() as stack:
+        with lan.machine.entered():
+            stack.enter_context(serving("eth0", Offer(address="192.0.2.50/24")))
+        await trial.running("app")
+        await trial.attached("app")
+        assert "2001:db8:1:" in await lan.in_pod("app", "ip", "-6", "address", "show", "lan")
+        assert trial.claim_of("app")["status"]["devices"][0]["networkData"]["ips"] == ["192.0.2.50/24"]
+        assert "NETWORK_LAN_IPV6" not in await lan.in_pod("app", "env")
+
+
+@pytest.mark.variation
 async def test_a_taken_lease_is_declined(make_trial, machine):
     lan = await start_lan(make_trial, machine)
     take(lan, 1, 50)

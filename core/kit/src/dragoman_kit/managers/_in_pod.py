@@ -174,7 +174,7 @@ class InPodManager[S]:
                 pod.create(link, parameters, lambda netlink, name: self.make_link(netlink, name, allocation, ports))
             self.__join(pod, pod.require(link), [port.link for port in ports if port.link])
             if configured:
-                attached = _links.describe(pod.netlink, pod.require(link))
+                attached = _links.describe(pod.netlink, pod.require(link), given=())
             else:
                 attached = pod.configure(link, record, self.context.host, self.__leases, request.pod_name)
             self.__configured[link.identity] = target

@@ -20,7 +20,7 @@ from collections.abc import Sequence
 
 from dragoman_hookspecs import AddressConflict, Netns
 from dragoman_kit import netns
-from dragoman_kit.netlink import LinkInfo
+from dragoman_kit.netlink import LinkInfo, Netlink, nlattr, wire
 from dragoman_kit.pod import _neighbours
 
 _log = logging.getLogger(__name__)
@@ -33,11 +33,28 @@ _VIRTUAL_CARRIER_SECONDS = 0.3
 _SAMPLES = 6
 """How many other addresses tell a proxy from a machine with several addresses. Switches may limit the rate of ARP."""
 _IFF_NOARP = 0x80
+_RTM_GETLINK, _IFLA_LINKINFO, _ATTRIBUTES_OFFSET = 18, 18, 32
 
 
 def can_probe(link: LinkInfo) -> bool:
     """Return whether the link has neighbours to ask. A dummy link has none, nor has an ipvlan link in an l3 mode."""
     return _neighbours.is_ethernet(link) and not link.flags & _IFF_NOARP
+
+
+def blocking_bridge(host: Netlink, link: LinkInfo) -> int | None:
+    """Return the index of the bridge that must probe in a veth link's place, or None. Raises ``OSError``.
+
+    Spanning tree, which NetworkManager turns on by default, blocks a new port for 30 s. The bridge itself reaches the
+    same machines at once, unless it filters VLANs.
+    """
+    port = host.link_at(link.lower) if link.kind == "veth" and link.lower else None
+    bridge = host.link_at(port.master) if port and port.master else None
+    if bridge is None or bridge.kind != "bridge":
+        return None
+    (message,) = host.request(wire.LINK, _RTM_GETLINK, {"index": bridge.index})
+    attributes = dict(nlattr.split(message, _ATTRIBUTES_OFFSET))
+    info = wire.decode_attribute(wire.LINK, _IFLA_LINKINFO, attributes[_IFLA_LINKINFO])
+    return bridge.index if info.get(("data", "br_stp_state")) and not info.get(("data", "br_vlan_filtering")) else None
 
 
 def probe(target: Netns, link: LinkInfo, addresses: Sequence[str], *, host_link: int | None, required: bool) -> None:
@@ -59,7 +76,7 @@ def probe(target: Netns, link: LinkInfo, addresses: Sequence[str], *, host_link:
         sender, seconds = with_carrier, _ROUND_SECONDS
 
     try:
-        holders = _holders(sender_netns, sender, addresses, seconds)
+        holders = _holders(sender_netns, sender, addresses, seconds, own_mac=link.mac)
     except OSError as error:
         if required or error.errno != errno.EACCES:
             raise
@@ -70,13 +87,15 @@ def probe(target: Netns, link: LinkInfo, addresses: Sequence[str], *, host_link:
         raise AddressConflict(f"address {address} is already used by {mac} on the network of link {link.name}", holders)
 
 
-def _holders(target: Netns, link: LinkInfo, addresses: Sequence[str], seconds: float) -> dict[str, str]:
+def _holders(
+    target: Netns, link: LinkInfo, addresses: Sequence[str], seconds: float, *, own_mac: str | None
+) -> dict[str, str]:
     """Return the MAC of another machine for each address that one uses."""
     answers = _neighbours.ask(target, link, addresses, seconds=seconds)
     holders = {}
     for address in map(ipaddress.ip_interface, addresses):
         ip = str(address.ip)
-        macs = [mac for answered, mac in answers if answered == ip and mac != link.mac]
+        macs = [mac for answered, mac in answers if answered == ip and mac not in (link.mac, own_mac)]
         if not macs:
             continue
         samples = _samples(address)

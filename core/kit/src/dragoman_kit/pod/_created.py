@@ -57,7 +57,7 @@ class OpenPod:
         )
         waiting = leases.pending(link.identity, self.target)
         configured = pod_link.finish(leases, waiting.table) if waiting else pod_link.configure(leases)
-        return _links.describe(self.netlink, configured)
+        return _links.describe(self.netlink, configured, given=())
 
     def delete(self, link: Link, parameters: Parameters | None) -> None:
         """Delete the link, also one that is not tagged yet, and undo what its parameters changed besides."""

@@ -10,6 +10,7 @@ address, finds the link under any name.
 import contextlib
 import ipaddress
 import logging
+import socket
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -30,9 +31,10 @@ from dragoman_hookspecs import (
 from dragoman_kit import netns
 from dragoman_kit.host import _host_routes, _lifetimes, identity
 from dragoman_kit.host._snapshot import find_unchanged, partial_snapshot, take_snapshot
-from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, step
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
 from dragoman_kit.parameter_rules import MAX_ADDRESSES
+from dragoman_kit.pod import _conflicts
 from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._pod_link import PodLink
 from dragoman_kit.pod._restore import move_back
@@ -40,6 +42,7 @@ from dragoman_kit.wording import some
 
 _log = logging.getLogger(__name__)
 _SCOPE_LINK = 253
+_IFA_F_PERMANENT = 0x80
 
 
 def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
@@ -94,10 +97,12 @@ def move_in(
         waiting = leases.pending(snapshot["identity"], target) if parameters.dhcp and leases else None
         if waiting:
             with _undone_on_error(snapshot, parameters, target, host, leases):
-                return describe(inside, in_pod(waiting.probe_on).finish(leases, waiting.table))
+                pod_link = in_pod(waiting.probe_on)
+                return describe(inside, pod_link.finish(leases, waiting.table), given=pod_link.ipv6_addresses())
 
         outside = stack.enter_context(Netlink())
         link = _check_on_host(outside, snapshot, parameters)
+        bridge = _conflicts.blocking_bridge(outside, link) if safeguards and safeguards.probe else None
         with _undone_on_error(snapshot, parameters, target, host, leases):
             with step(f"move link {link.name} into the pod as {name}"):
                 _host_routes.withdraw(outside, link, snapshot)
@@ -106,8 +111,8 @@ def move_in(
                     outside.delete_altname(link.index, name)
                 outside.set_link(link.index, net_ns_fd=handle, ifname=name)
             # The answer to an ARP probe has no destination address, so only an ipvlan link's parent receives it.
-            probe_on = link.lower if link.kind == "ipvlan" else None
-            return describe(inside, in_pod(probe_on).configure(leases))
+            pod_link = in_pod(link.lower if link.kind == "ipvlan" else bridge)
+            return describe(inside, pod_link.configure(leases), given=pod_link.ipv6_addresses())
 
 
 @contextlib.contextmanager
@@ -188,10 +193,17 @@ def _in_pod(inside: Netlink, name: str) -> LinkInfo:
     return link
 
 
-def describe(inside: Netlink, link: LinkInfo) -> Attached:
-    """Return what the pod sees of a link."""
+def describe(inside: Netlink, link: LinkInfo, *, given: Sequence[Entry] | None = None) -> Attached:
+    """Return what the pod sees of a link.
+
+    A router may advertise itself while the link probes or waits for a lease. With the link's ``given`` IPv6 addresses,
+    the result lacks those that the kernel has formed since. ``verify_devices`` reports them as autoconfigured.
+    """
     with step(f"read link {link.name} in the pod"):
         addresses = inside.addresses(link.index)
+    if given is not None:
+        own = {entry["local"] for entry in given}
+        addresses = [entry for entry in addresses if not _is_dynamic_ipv6(entry) or entry["address"] in own]
     ips = [
         str(ipaddress.ip_interface(f"{entry.get('local', entry['address'])}/{entry['prefixlen']}"))
         for entry in addresses
@@ -204,3 +216,7 @@ def describe(inside: Netlink, link: LinkInfo) -> Attached:
             "the claim's status has no room for %s of %s, so pools and policies miss that", some(unlisted), link.name
         )
     return Attached(interface=link.name, mac=link.mac, ips=tuple(ips[:MAX_ADDRESSES]), mtu=link.mtu)
+
+
+def _is_dynamic_ipv6(address: Entry) -> bool:
+    return address["family"] == socket.AF_INET6 and not address.get("flags", 0) & _IFA_F_PERMANENT

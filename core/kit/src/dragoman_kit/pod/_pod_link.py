@@ -337,7 +337,8 @@ class PodLink:
             routes=[entry for entry in routes if entry["family"] == socket.AF_INET],
             detect_conflicts=self.parameters.detect_conflicts,
             probes=self.safeguards.probe,
-            probe_on=self.probe_on,
+            # A bridge forwards for the link once that has a lease, and may be recreated before a later one.
+            probe_on=self.probe_on if self.link.kind == "ipvlan" else None,
             host_ip=_lifetimes.leased_ip(self.snapshot),
             default_route=None if self.parameters.vrf else self.parameters.dhcp_default_route,
             host_name=self._host_name(),
