@@ -5,7 +5,7 @@ from ipaddress import ip_network
 import pytest
 
 from dragoman_hookspecs import InvalidConfig
-from dragoman_network import _services
+from dragoman_network import _default_routes, _services
 from dragoman_network.translate import translate
 
 LINK = {"type": "macvlan", "parent": "eth1"}
@@ -31,6 +31,24 @@ def translated(spec):
 def test_with_dhcp_a_default_route_is_that_of_the_lease(destination, parameters, rank):
     made = translated({"dhcp": True, "routes": [{"destination": destination}], "parameters": parameters}).parameters
     assert (made.get("dhcpDefaultRoute"), made.get("routes")) == (rank, None)
+
+
+@pytest.mark.parametrize(
+    ("spec", "route", "is_warned"),
+    [
+        ({"dhcp": True}, {"destination": OTHER}, True),
+        ({"ranges": [V4]}, {"destination": "0.0.0.0/1"}, True),
+        ({"ranges": [V4, V6], "gateways": ["192.0.2.1"]}, {"destination": "2001:db8:1::/48"}, True),
+        ({"ranges": [V4], "gateways": ["192.0.2.1"]}, {"destination": OTHER}, False),
+        ({"dhcp": True}, {"destination": OTHER, "gateway": "0.0.0.0"}, False),
+        ({"dhcp": True}, {"destination": "239.0.0.0/8"}, False),
+        ({"ranges": [V4]}, {"destination": V4, "table": 100}, False),
+        ({"type": "ipvlan", "entry": {"mode": "l3"}, "ranges": [V4]}, {"destination": OTHER}, False),
+    ],
+)
+def test_a_route_to_another_subnet_without_a_router_gets_a_warning(spec, route, is_warned):
+    warnings = _default_routes.warnings(translated(spec | {"routes": [route]}).spec)
+    assert [warning.path for warning in warnings] == ["spec.routes[0]"] * is_warned
 
 
 def test_beside_dhcp_only_an_ipv6_range_with_a_gateway_gets_a_default_route():

@@ -8,10 +8,11 @@ from collections.abc import Iterator
 from ipaddress import ip_address, ip_network
 from typing import Final
 
-from dragoman_hookspecs import Fault, JsonObject, values
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, values
 from dragoman_network.spec import ENTRY_LISTS, NetworkRoute, NetworkSpec
 
 _NO_ROUTER: Final = {4: "0.0.0.0", 6: '"::"'}  # noqa: S104 - a route's gateway, and no socket's address
+_BROADCAST: Final = "255.255.255.255/32"
 
 
 def is_default(route: NetworkRoute) -> bool:
@@ -72,6 +73,34 @@ def faults(spec: NetworkSpec) -> Iterator[Fault]:
         if _needs_router(spec):
             for version in versions(spec, route):
                 yield from (Fault(path, message) for message in _without_router(spec, version))
+
+
+def warnings(spec: NetworkSpec) -> Iterator[Fault]:
+    """Yield a warning for each other route without a router. Its destination may be on the link, so it is no error."""
+    if not _needs_router(spec):
+        return
+    routed = {each.part.subnet.version for each in spec.placed_ranges() if each.gateway}
+    routers = [ip_address(route.gateway) for route in spec.routes if route.gateway]
+    subnets = [ip_network(cidr) for cidr in spec.subnets]
+    for index, route in enumerate(spec.routes):
+        if is_default(route) or route.gateway or route.version in routed:
+            continue
+        destination = ip_network(route.destination, strict=False)
+        first, last = destination[0], destination[-1]
+        is_local = (
+            destination.is_multicast
+            or destination.is_link_local
+            or str(destination) == _BROADCAST
+            or (first == last and first in routers)
+            or any(first in subnet and last in subnet for subnet in subnets)
+        )
+        if not is_local:
+            leased = ", not even the DHCP server's" if spec.dhcp and destination.version == 4 else ""
+            yield ConfigWarning(
+                f"spec.routes[{index}]",
+                f"has no router{leased}, so pods seek {destination} on the link itself; write the router as the "
+                f"route's gateway, or gateway: {_NO_ROUTER[destination.version]} if those machines are on the link",
+            )
 
 
 def _needs_router(spec: NetworkSpec) -> bool:

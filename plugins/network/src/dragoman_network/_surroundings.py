@@ -9,7 +9,7 @@ from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, 
 from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import text_at
 from dragoman_kit.labels import LabelRequirement, LabelSelector
-from dragoman_network import _services
+from dragoman_network import _default_routes, _services
 from dragoman_network._links import Link
 from dragoman_network._rivals import Assignment
 from dragoman_network.translate import Translation, translate
@@ -44,6 +44,7 @@ def _check(bodies: Sequence[JsonObject], service_ranges: Sequence[_services.Subn
         except InvalidConfig:
             continue  # The generator reports that.
         faults[position] += _services.faults(network.spec, service_ranges)
+        faults[position] += _default_routes.warnings(network.spec)
         if assignment := network.assignment:
             by_vlan[assignment.vlan][network.name] = _Given(position, network, assignment)
 
