@@ -14,10 +14,13 @@ import pytest
 
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._migration.convert import Options, convert
+from dragoman_network.translate import translate
 from dragoman_testkit import objects
+from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.e2e.setups import multus
 from tests.e2e.trial import UPLINK
 from tests.objects.addresses import address_pool
+from tests.policy import sites
 
 pytestmark = pytest.mark.variation
 
@@ -31,6 +34,10 @@ FIRST_ADDRESS_OF_POOL = {
 }
 WHEREABOUTS_RANGE = {("get", "ippools"): 1}  # a list, which this server counts as a get because it lacks the kind
 NETWORK_STATUS = {("apply", "pods/status"): 1}
+OTHER_NETWORK_OF_POLICY = {
+    ("list", "pods"): 2,  # Does the policy select the pod? The other list starts the watch of the node's pods.
+    ("get", "deviceclasses"): 1,  # Does that Network exist?
+}
 WAITS_FOR = {
     "no claim": {},
     "static address": CLAIM | {("list", "addresspools"): 1},  # unless the class sets or allows the address
@@ -39,6 +46,7 @@ WAITS_FOR = {
     "namespaceSelector": CLAIM | FIRST_ADDRESS_OF_POOL | {("get", "namespaces"): 1},
     "pool with groups": CLAIM | FIRST_ADDRESS_OF_POOL | {("get", "nodes"): 1},  # In which group is the node?
     "CNI plugin": CLAIM,
+    "policy for another Network": CLAIM | OTHER_NETWORK_OF_POLICY,
     "annotation": CLAIM | FIRST_ADDRESS_OF_POOL | WHEREABOUTS_RANGE | NETWORK_STATUS,
 }
 """For the first such pod on a node: how many requests of each verb and resource."""
@@ -75,6 +83,12 @@ def manifests(kind):  # noqa: PLR0911 - one for each row of the table
             return [pool, *with_claim({"addressFrom": {"pool": "lan"}})]
         case "CNI plugin":
             return with_claim({"addressFrom": {"cni": "lan"}})
+        case "policy for another Network":
+            spec = {"type": "macvlan", "parent": UPLINK}
+            generated = translate({"metadata": {"name": "lan"}, "spec": spec}, objects.DRIVER).objects
+            deny = sites.policy("deny", {"podSelector": {}})
+            deny["metadata"]["annotations"] = {"dragoman.dev/policy-for-class": "wan"}
+            return [*generated, objects.device_class("wan", "false"), deny, *with_claim({}, "lan")]
         case "annotation":
             plugin = {"type": "macvlan", "master": UPLINK, "ipam": {"type": "whereabouts", "range": "192.0.2.0/24"}}
             written = [Manifest("file", body) for body in (multus.definition("web", plugin), multus.pod("web"))]
@@ -97,7 +111,11 @@ async def start_node(make_trial, folder, network, *, has_uplink):
     binary = folder / "ipam"
     binary.write_text(IPAM_PLUGIN)
     binary.chmod(0o755)
-    trial = await make_trial(pluginConfigs={"cniIpam": {"networks": [{"name": "lan", "binary": str(binary)}]}})
+    has_policy = any(body["kind"] == "MultiNetworkPolicy" for body in network)
+    trial = await make_trial(
+        api=ApiServer(extra=sites.KINDS if has_policy else ()),
+        pluginConfigs={"cniIpam": {"networks": [{"name": "lan", "binary": str(binary)}]}},
+    )
     if has_uplink:
         trial.offer_uplink()
     trial.apply(*network)
