@@ -1,4 +1,4 @@
-"""Pods that release 0.1.7 has started, and that are refused from their next sandbox on."""
+"""Pods that a release has started, and that are refused from their next sandbox on."""
 
 import contextlib
 import shutil
@@ -6,13 +6,15 @@ import sys
 
 import pytest
 
+from dragoman_network.translate import translate
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods._status import pod_spec
 from dragoman_testkit.sandbox.runtime import CreateContainerError
 from dragoman_testkit.waiting import eventually
-from tests.compat.commits import V0_1_7
+from tests.compat.commits import LAST, V0_1_7
 from tests.compat.releases import each_release
 from tests.e2e.setups.boots import new_boot
+from tests.e2e.trial import UPLINK
 from tests.policy import packets
 from tests.policy.sites import POLICIES, app, flows, make_site, pod, policy
 
@@ -37,10 +39,10 @@ async def start_pods(site):
     await site.trial.running(*REFUSALS)
 
 
-async def restart_containers(trial):
+async def restart_containers(trial, names=tuple(REFUSALS)):
     """Prepare each pod again, as a restarted kubelet does, and start another container in its sandbox."""
     kubelet, runtime = trial.node.kubelet, trial.node.runtime
-    for name in REFUSALS:
+    for name in names:
         spec = pod_spec(trial.api.get("pods", name, "default"), [("nic", trial.claim_of(name))])
         await kubelet.prepare_pod(spec)
         devices = kubelet.cdi_devices(spec, "app")
@@ -53,6 +55,38 @@ async def restart_containers(trial):
 
         await eventually(starts, f"a container of {name} starts")
         assert "lan" in trial.pod_links(name)
+
+
+@pytest.mark.extended
+@each_release(LAST)
+async def test_a_networks_pod_outlasts_its_taken_address_and_a_policy_that_would_hold_it_back(released_python, release):
+    async with make_site() as site:
+        trial = site.trial
+        trial.agent.python = released_python
+        # The outside host has this address too.
+        spec = {"type": "macvlan", "parent": UPLINK, "podIfName": "lan", "ranges": ["192.0.2.1-192.0.2.1/24"]}
+        trial.apply(*translate({"metadata": {"name": "home"}, "spec": spec}, objects.DRIVER).objects)
+        site.put(policy("typo", {"podSelector": {}}, networks="hmoe"))
+        await trial.start()
+        trial.start_pod("web", request=objects.request("net", "home"))
+        await trial.running("web")
+        await trial.attached("web")
+
+        await trial.agent.terminate()
+        trial.agent.python = sys.executable
+        await trial.start()
+        await restart_containers(trial, ["web"])
+
+        await trial.agent.kill()
+        shutil.rmtree(trial.node.state_dir)
+        await trial.start()
+        await trial.node.kubelet.restart()
+        await trial.node.kubelet.registered(objects.DRIVER)
+        await restart_containers(trial, ["web"])
+
+        packets.run(trial.node.pods.netns("web"), "ip", "link", "delete", "lan")
+        await eventually(lambda: any(link.addresses for link in trial.pod_links("web").values()), "the link returns")
+        assert list(trial.pod_links("web")["lan"].addresses) == ["192.0.2.1/24"]
 
 
 @each_release(V0_1_7)
