@@ -37,16 +37,13 @@ def test_with_dhcp_a_default_route_is_that_of_the_lease(destination, parameters,
     ("spec", "route", "is_warned"),
     [
         ({"dhcp": True}, {"destination": OTHER}, True),
-        ({"ranges": [V4]}, {"destination": "0.0.0.0/1"}, True),
-        ({"ranges": [V4, V6], "gateways": ["192.0.2.1"]}, {"destination": "2001:db8:1::/48"}, True),
-        ({"ranges": [V4], "gateways": ["192.0.2.1"]}, {"destination": OTHER}, False),
+        ({"dhcp": True}, {"destination": "0.0.0.0/1"}, True),
         ({"dhcp": True}, {"destination": OTHER, "gateway": "0.0.0.0"}, False),
         ({"dhcp": True}, {"destination": "239.0.0.0/8"}, False),
-        ({"ranges": [V4]}, {"destination": V4, "table": 100}, False),
-        ({"type": "ipvlan", "entry": {"mode": "l3"}, "ranges": [V4]}, {"destination": OTHER}, False),
+        ({"ranges": [V4]}, {"destination": OTHER}, False),  # two subnets on one wire
     ],
 )
-def test_a_route_to_another_subnet_without_a_router_gets_a_warning(spec, route, is_warned):
+def test_with_dhcp_a_route_to_another_subnet_without_a_router_gets_a_warning(spec, route, is_warned):
     warnings = _default_routes.warnings(translated(spec | {"routes": [route]}).spec)
     assert [warning.path for warning in warnings] == ["spec.routes[0]"] * is_warned
 

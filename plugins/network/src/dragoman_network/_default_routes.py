@@ -76,30 +76,19 @@ def faults(spec: NetworkSpec) -> Iterator[Fault]:
 
 
 def warnings(spec: NetworkSpec) -> Iterator[Fault]:
-    """Yield a warning for each other route without a router. Its destination may be on the link, so it is no error."""
-    if not _needs_router(spec):
+    """Yield a warning for each other route that seems meant for the DHCP server's router, but stays on the link."""
+    if not (spec.dhcp and _needs_router(spec)):
         return
-    routed = {each.part.subnet.version for each in spec.placed_ranges() if each.gateway}
-    routers = [ip_address(route.gateway) for route in spec.routes if route.gateway]
-    subnets = [ip_network(cidr) for cidr in spec.subnets]
+    local = {_BROADCAST, *(f"{route.gateway}/32" for route in spec.routes if route.gateway)}
     for index, route in enumerate(spec.routes):
-        if is_default(route) or route.gateway or route.version in routed:
+        if is_default(route) or route.gateway or route.version != 4:
             continue
         destination = ip_network(route.destination, strict=False)
-        first, last = destination[0], destination[-1]
-        is_local = (
-            destination.is_multicast
-            or destination.is_link_local
-            or str(destination) == _BROADCAST
-            or (first == last and first in routers)
-            or any(first in subnet and last in subnet for subnet in subnets)
-        )
-        if not is_local:
-            leased = ", not even the DHCP server's" if spec.dhcp and destination.version == 4 else ""
+        if not (destination.is_multicast or destination.is_link_local or str(destination) in local):
             yield ConfigWarning(
                 f"spec.routes[{index}]",
-                f"has no router{leased}, so pods seek {destination} on the link itself; write the router as the "
-                f"route's gateway, or gateway: {_NO_ROUTER[destination.version]} if those machines are on the link",
+                f"does not use the DHCP server's router, so pods seek {destination} on the link itself; write that "
+                "router as the route's gateway, or gateway: 0.0.0.0 if those machines are on the link",
             )
 
 
