@@ -38,7 +38,7 @@ def cluster_config() -> str:
     """Return ``deploy/crds/clusterconfigs.yaml``."""
     spec = schema_of(ClusterConfigSpec)
     spec["properties"]["spec"] = settings_schema() | {"description": spec["properties"]["spec"]["description"]}
-    columns = [("Nodes", "integer", ".status.nodes"), ("Applied", "integer", ".status.appliedNodes")]
+    columns = [("Nodes", "string", ".status.nodesShown"), ("Applied", "integer", ".status.appliedNodes")]
     return _crd(CLUSTER_CONFIG, "dcc", spec["description"], spec, _typed("integer", "nodes appliedNodes"), columns)
 
 
@@ -64,9 +64,15 @@ def network() -> str:
     counts = {
         "observedGeneration": "The generation of the spec that this status describes.",
         "nodes": "How many nodes offer a healthy device on which the MTU fits.",
+        "selectedNodes": "How many nodes have an agent, and match `nodeSelector`.",
         "freeAddresses": "How many addresses of `ranges` are neither used nor reserved.",
     }
-    fields = {key: {"type": "integer", "format": "int64", "description": text} for key, text in counts.items()}
+    fields: JsonObject = {
+        key: {"type": "integer", "format": "int64", "description": text} for key, text in counts.items()
+    }
+    fields["nodesShown"] = {"type": "string", "description": "`nodes` of `selectedNodes`, such as `2/3`."}
+    lost = "Up to three of the selected nodes that have stopped offering the Network."
+    fields["lostNodes"] = {"type": "array", "items": {"type": "string"}, "description": lost}
     status = {"description": "What the controller has observed."} | _object(fields | {"conditions": conditions})
     # Helm and Flux take an object without a status for ready, and would not wait for the controller's verdict.
     status["default"] = {"observedGeneration": 0}

@@ -22,8 +22,8 @@ spec:
       status: {}
     additionalPrinterColumns:
     - name: Nodes
-      type: integer
-      jsonPath: .status.nodes
+      type: string
+      jsonPath: .status.nodesShown
     - name: Applied
       type: integer
       jsonPath: .status.appliedNodes

@@ -370,10 +370,22 @@ spec:
                 type: integer
                 format: int64
                 description: How many nodes offer a healthy device on which the MTU fits.
+              selectedNodes:
+                type: integer
+                format: int64
+                description: How many nodes have an agent, and match `nodeSelector`.
               freeAddresses:
                 type: integer
                 format: int64
                 description: How many addresses of `ranges` are neither used nor reserved.
+              nodesShown:
+                type: string
+                description: '`nodes` of `selectedNodes`, such as `2/3`.'
+              lostNodes:
+                type: array
+                items:
+                  type: string
+                description: Up to three of the selected nodes that have stopped offering the Network.
               conditions:
                 type: array
                 items:

@@ -79,7 +79,7 @@ def test_the_pods_of_a_deployment_join_a_network_with_one_limit(node):
     assigned = {address for index in range(3) for address in addresses(node, f"web-{index}", "lan")}
     assert len(assigned) == 3
     assert all(address.startswith("203.0.113.") for address in assigned)
-    node.until(lambda: row(node)[:5] == ["lan", "macvlan", "1", str(254 - 3), "True"])
+    node.until(lambda: row(node)[:5] == ["lan", "macvlan", "1/1", str(254 - 3), "True"])
     assert f"NETWORK_LAN_IPV4={addresses(node, 'web-0', 'lan')[0]}" in node.exec("web-0", "env").split()
 
 

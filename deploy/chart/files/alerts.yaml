@@ -124,6 +124,15 @@ groups:
         annotations:
           summary: A ClusterConfig is {{ $labels.state }}
           description: Run `kubectl describe clusterconfigs`.
+      - alert: DragomanNetworkLostNodes
+        expr: max by (network) (dragoman_network_lost_nodes) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Network {{ $labels.network }} is no longer offered on {{ $value }} of the ready nodes
+          description: >-
+            Run `dragoman explain network {{ $labels.network }}`. If a node has lost its link on purpose, leave it out
+            with the Network's nodeSelector.
       - alert: DragomanAddressPoolLow
         expr: >-
           max by (pool, family) (dragoman_address_pool_free > 0)

@@ -189,6 +189,10 @@ class NetworkSummary:
     """How many addresses it has; None if no pool counts them."""
     free_addresses: int | None = None
     """How many of them are free; None if no pool counts them."""
+    nodes: int | None = None
+    """How many nodes offer it; None to count those of ``devices``."""
+    selected_nodes: int | None = None
+    """How many nodes are meant to offer it; None if that is unknown."""
 
 
 type StatusExplainer = Callable[[ExplainStatus], Iterable[NetworkSummary | Problem | Cause]]

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from dragoman_explain import _fragments
-from dragoman_hookspecs import ExplainStatus
+from dragoman_hookspecs import ExplainStatus, Problem
 
 DRIVER = "net.dragoman.dev"
 TYPO = {"macvlan": {"ifaces": [{"name": "lan", "parentIfName": "uplnk0"}]}}
@@ -17,14 +17,16 @@ def messages(managers, *, links=("uplink0",), selector=None, labels=None, offere
     by_node = {"a": links and list(links), "b": ["eth9"]}
     stored = {
         "ConfigFragment": [{"metadata": {"name": "lan", "labels": labels}, "spec": spec}],
-        "ResourceSlice": [{"spec": {"devices": [{"attributes": {"entry": {"string": offered}}}]}}],
+        "ResourceSlice": [{"spec": {"driver": DRIVER, "devices": [{"attributes": {"entry": {"string": offered}}}]}}],
+        "DeviceClass": [],
         "Node": [{"metadata": {"name": node, "labels": {"name": node}}} for node in by_node],
         "NodeReport": [
             {"spec": {"driver": DRIVER, "nodeName": node}, "status": {"links": own}} for node, own in by_node.items()
         ],
     }
     reader = SimpleNamespace(list=lambda kind: stored[kind.kind])
-    return [problem.message for problem in _fragments.problems(ExplainStatus(objects=reader, driver=DRIVER))]
+    found = _fragments.problems(ExplainStatus(objects=reader, driver=DRIVER))
+    return [each.message for each in found if isinstance(each, Problem)]
 
 
 @pytest.mark.parametrize(

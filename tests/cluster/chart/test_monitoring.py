@@ -18,6 +18,7 @@ ONE, ZERO, GONE = "1+0x200", "0+0x200", "1 1 1 stale"
 AGENT, CONTROLLER = 'job="dragoman-agent",node="a"', 'job="dragoman-controller"'
 DESIRED = 'kube_daemonset_status_desired_number_scheduled{namespace="dragoman",daemonset="dragoman-agent"}'
 LINK = f'{AGENT},namespace="red",pod="p",claim="c",interface="net1"'
+LOST_NODES = 'dragoman_network_lost_nodes{network="lan"}'
 SHARED_RDMA = 'device="mlx5_0",port="1"'
 
 
@@ -103,6 +104,13 @@ SITUATIONS = {
         {"RdmaRetransmissions": ONLY_A | {"device": "mlx5_0"}},
         {},
     ),
+    "network lost": (
+        {LOST_NODES: "0+0x28 1+0x100"},
+        {"NetworkLostNodes": {"network": "lan"}},
+        {},
+    ),
+    "network lost for nine minutes": ({LOST_NODES: "0+0x30 1+0x100"}, {}, {}),
+    "network back": ({LOST_NODES: "1+0x30 0+0x100"}, {}, {}),
     "pool low": (lan_pool(14), {"AddressPoolLow": {"pool": "lan", "family": "IPv4"}}, {}),
     "pool exhausted": (lan_pool(0), {"AddressPoolExhausted": {"pool": "lan", "family": "IPv4"}}, {}),
     "duplicate": ({"dragoman_duplicate_addresses": ONE}, {"DuplicateAddress": {}}, {}),

@@ -9,7 +9,6 @@ by the facts alone. A plugin may send no facts; the sentence is then shown as it
 
 import contextlib
 import functools
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
@@ -20,15 +19,12 @@ from dragoman_hookspecs import JsonObject, Problem
 from dragoman_kit._chain import NodeChain
 from dragoman_kit._problems import UNKNOWN, Facts, OptionalFacts, ReportedProblem, read_facts, read_problems
 from dragoman_kit.json_access import list_at
-from dragoman_kit.wording import similar_names, some
 
-__all__ = ["HOST_USES_LINK", "DeviceOutage", "NodeCauses", "NodeChain", "link_hint", "link_outage", "not_offered"]
+__all__ = ["HOST_USES_LINK", "DeviceOutage", "NodeCauses", "NodeChain", "link_outage", "not_offered"]
 
 HOST_USES_LINK: Final = "HostUsesLink"
 """The reason of the cause that a Network leaves a link alone, because the node itself uses it."""
 _OUTAGE: Final = "dragoman.dev/outage"
-_NAMES_SHOWN: Final = 3
-_LINKS_SHOWN: Final = 8
 
 
 def link_outage(message: str, *, down: Sequence[str] = (), no_carrier: Sequence[str] = ()) -> Problem:
@@ -134,19 +130,6 @@ def causes_in(node: str, status: JsonObject, problems: Sequence[ReportedProblem]
         absent=_absent(problems),
         left_to_host=_left_to_host(problems, withheld),
     )
-
-
-def link_hint(missing: str, nodes: Iterable[NodeCauses]) -> str:
-    """Return a hint for a link that these nodes lack, such as ``did you mean uplink0?``, or "" if they list none."""
-    links = Counter(sorted(link for node in nodes for link in node.links or () if link != "lo"))
-    # Link names are so short that eth0 to eth9 are all similar, so a name with swapped letters comes first.
-    swapped = sorted(link for link in links if sorted(link.lower()) == sorted(missing.lower()))
-    if near := swapped[:_NAMES_SHOWN] or sorted(similar_names(missing, links, cutoff=0.7)):
-        return f"did you mean {' or '.join(near)}?"
-
-    common = sorted(link for link, _ in links.most_common(_LINKS_SHOWN))
-    rare = [link for link in links if link not in common]
-    return f"the links there are {some([*common, *rare], _LINKS_SHOWN)}" if common else ""
 
 
 @functools.lru_cache(maxsize=64)

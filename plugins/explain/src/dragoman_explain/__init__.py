@@ -21,6 +21,7 @@ from dragoman_hookspecs import (
     ExplainStatus,
     NoSettings,
     Problem,
+    RegisterChecks,
     RegisterCommands,
     RegisterExplainers,
     hookimpl,
@@ -41,6 +42,11 @@ class _Plugin:
         request.add(command(request.connect, request.check_parameters, request.explainers, request.managers))
 
     @hookimpl
+    def register_checks(self, request: RegisterChecks) -> None:
+        """Register the comparison of fragments with the nodes."""
+        _fragments.register_check(request)
+
+    @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
         """Register the search for pods whose network has changed, and for fragments that no node can offer."""
         request.add_status(_outdated_pods)
@@ -53,7 +59,7 @@ def _outdated_pods(request: ExplainStatus) -> Iterable[Problem | Cause]:
     return findings.problems(request)
 
 
-def _fragments_without_links(request: ExplainStatus) -> Iterable[Problem]:
+def _fragments_without_links(request: ExplainStatus) -> Iterable[Problem | Cause]:
     return _fragments.problems(request)
 
 

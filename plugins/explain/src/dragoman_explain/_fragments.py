@@ -1,88 +1,71 @@
-"""Finds the hand-written ConfigFragments that name a link which no node has, for ``dragoman status --cluster``.
+"""Puts hand-written ConfigFragments into the form in which the kit diagnoses networks, for all three commands."""
 
-A fragment selects many nodes, so no agent reports that its own node lacks the link. Only the whole cluster shows it.
-"""
-
-import fnmatch
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Final
 
-from dragoman_hookspecs import ExplainStatus, InvalidConfig, JsonObject, Problem, values
-from dragoman_kit import entries, schema
-from dragoman_kit.causes import NodeCauses, link_hint
-from dragoman_kit.commands import kinds
-from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
-from dragoman_kit.labels import LabelSelector
+from dragoman_allocator.cel.reads import Selection
+from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, ObjectReader, Problem, RegisterChecks
+from dragoman_kit import entries
+from dragoman_kit.commands import kinds, offers
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.offers import Lack, Need, Wanted, Words
+
+_FRAGMENT: Final = r"""\bkind["']?: *["']?ConfigFragment\b"""
 
 
-def problems(request: ExplainStatus) -> Iterator[Problem]:
-    """Yield a problem for each entry that has no device, and whose links all selected nodes lack."""
+def wanted_in(fragment: JsonObject) -> list[Wanted]:
+    """Return the needs of a hand-written fragment's entries. A generated one's controller reports on its source."""
+    if _is_generated(fragment) or fragment.get("kind", kinds.CONFIG_FRAGMENTS.kind) != kinds.CONFIG_FRAGMENTS.kind:
+        return []
+    title = f"ConfigFragment {text_at(fragment, 'metadata', 'name')}"
+    return [Wanted(need, Words(title=title, link_key=f"the name in {title}")) for need in Need.all_in(fragment)]
+
+
+def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
+    """Yield why nodes do not offer entries. It is a problem if none does, unless the nodes report one themselves."""
     if request.is_local or request.node:
         return
     fragments = [body for body in request.objects.list(kinds.CONFIG_FRAGMENTS) or () if not _is_generated(body)]
-    if not fragments or (slices := request.nearby.list(kinds.RESOURCE_SLICES)) is None:
-        return
-    offered = {
-        text_at(device, "attributes", entries.ATTRIBUTE, "string")
-        for body in slices
-        for device in objects_at(body, "spec", "devices")
-    }
-    wanted = [(body, links) for body in fragments for name, links in _named_links(body) if name not in offered]
-    if not wanted:
+    if not fragments or request.nearby.list(kinds.RESOURCE_SLICES) is None:
         return
 
-    bodies = request.objects.list(kinds.NODE_REPORTS) or ()
-    reports = [report for body in bodies if (report := NodeCauses.of(body, request.driver))]
-    for fragment, links in wanted:
-        selected = _selected(request, fragment, reports)
-        if selected and all(_lacks(own, links) for own in {report.links for report in selected}):
-            nodes = "no node" if len(selected) == len(reports) else "none of its nodes"
-            text = f"ConfigFragment {fragment['metadata']['name']} needs link {' or '.join(links)}, which {nodes} has"
-            hint = link_hint(links[0], selected)
-            yield Problem(
-                reason="FragmentNotOffered",
-                message=f"{text} ({hint})" if hint else text,
-                advice="correct the name, or set up the link on the nodes",
-            )
+    survey, notes = offers.survey(request.nearby, request.driver), []
+    for parts in _required(fragments, request.objects, request.driver):
+        for absence, cause, is_total in (finding for wanted in parts for finding in survey.findings(wanted)):
+            if is_total and absence.lack in (Lack.NO_LINK, Lack.SMALL_MTU):
+                yield Problem(reason="FragmentNotOffered", message=cause.text, advice=cause.advice)
+            else:
+                notes.append(cause)
+    yield from offers.notes(list(dict.fromkeys(notes)))
 
 
-def _lacks(own: frozenset[str] | None, patterns: Sequence[str]) -> bool:
-    """Return whether a node's links are known, and none matches."""
-    return own is not None and not any(fnmatch.filter(own, pattern) for pattern in patterns)
+def register_check(request: RegisterChecks) -> None:
+    """Let ``config check`` compare fragments with the nodes."""
+    offers.add_check(request, partial(request.add_matching, _FRAGMENT), _required)
 
 
-def _is_generated(fragment: JsonObject) -> bool:
-    """Return whether a controller has written the fragment. It then reports on what the user wrote."""
-    return any(key.endswith(".dragoman.dev/driver") for key in object_at(fragment, "metadata", "labels"))
+def _required(fragments: Sequence[JsonObject], objects: ObjectReader, driver: str) -> Iterator[list[Wanted]]:
+    """Yield the needs of each fragment, without its optional entries, and with the MTUs that their classes set."""
+    mtus = _mtus_by_entry(objects.list(kinds.DEVICE_CLASSES) or (), driver)
+    for fragment in fragments:
+        parts = (wanted for wanted in wanted_in(fragment) if not wanted.need.is_optional)
+        yield [Wanted(replace(need, mtu=max(mtus[need.entry], default=0)), words) for need, words in parts]
 
 
-def _named_links(fragment: JsonObject) -> Iterator[tuple[str, list[str]]]:
-    """Yield each entry that needs a link of a certain name, with the names or patterns of which any would do."""
-    for manager, section in object_at(fragment, "spec", "spec", "deviceManagerConfigs").items():
-        for entry in (entry for key in object_at(section) for entry in objects_at(section, key)):
-            is_optional = values.BOOLEAN.normalise(entry.get("optional")) is True
-            if not is_optional and (links := _links_of(manager, entry)):
-                yield text_at(entry, "name"), links
+def _mtus_by_entry(classes: Sequence[JsonObject], driver: str) -> defaultdict[str, list[int]]:
+    mtus = defaultdict(list)
+    for body in (body for body in classes if not _is_generated(body)):
+        for config in objects_at(body, "spec", "config"):
+            mtu = object_at(config, "opaque", "parameters").get("mtu")
+            if isinstance(mtu, int) and text_at(config, "opaque", "driver") == driver:
+                expressions = (text_at(each, "cel", "expression") for each in objects_at(body, "spec", "selectors"))
+                for entry in Selection(expressions, driver).required(entries.ATTRIBUTE):
+                    mtus[entry].append(mtu)
+    return mtus
 
 
-def _links_of(manager: str, entry: JsonObject) -> list[str]:
-    if parent := text_at(entry, "parentIfName"):
-        return [parent]
-    if manager == "bridge":
-        is_created = values.BOOLEAN.normalise(entry.get("create")) is True
-        return [] if is_created or not text_at(entry, "ifName") else [entry["ifName"]]
-    selectors = objects_at(entry, "selectors") or objects_at(entry, "pfs") or [entry]
-    names = [list_at(selector, "ifNames") for selector in selectors]
-    return [str(name) for group in names for name in group] if all(names) else []
-
-
-def _selected(request: ExplainStatus, fragment: JsonObject, reports: Sequence[NodeCauses]) -> Sequence[NodeCauses]:
-    """Return the reports of the nodes that a fragment selects."""
-    if not (written := object_at(fragment, "spec", "nodeSelector")):
-        return reports
-    try:
-        selector = schema.decode(LabelSelector, written)
-    except InvalidConfig:
-        return ()  # the agents report that
-    nodes = request.objects.list(kinds.NODES) or ()
-    names = {node["metadata"]["name"] for node in nodes if selector.matches(object_at(node, "metadata", "labels"))}
-    return [report for report in reports if report.name in names]
+def _is_generated(body: JsonObject) -> bool:
+    return any(str(key).endswith(".dragoman.dev/driver") for key in object_at(body, "metadata", "labels"))

@@ -13,19 +13,24 @@ another program, such as KubeVirt, writes the annotation from it. An *attachment
 import contextlib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
-from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, Reference, RegisterChecks
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, ObjectReader, Reference, RegisterChecks
 from dragoman_hookspecs.rules import not_broadcast
-from dragoman_kit.commands.kinds import NETWORKS
+from dragoman_kit.commands import offers
+from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS, NETWORKS
 from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.offers import Wanted
 from dragoman_kit.schema import json_errors
 from dragoman_kit.wording import similar_names
 from dragoman_multus._controller.conflicts import Footprints, footprint
+from dragoman_multus._controller.not_offered import wanted
 from dragoman_multus._definition import addressing, foreign_classes, translate
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 from dragoman_multus._definition.network import Network, NetworkName
+from dragoman_multus._explain.served import ServedNetworks
 from dragoman_multus._json.go_json import Unsupported, shown
 from dragoman_multus._json.syntax_faults import SyntaxFault
 from dragoman_multus._json.walk import nested_objects
@@ -54,6 +59,17 @@ def register(request: RegisterChecks) -> None:
     request.add_matching(mentions.KEY_PATTERN, checker.other_documents)
     request.add_references(checker.references)
     request.add_notes(checker.rules.notes)
+    offers.add_check(request, partial(request.add, NETWORK_DEFINITIONS.api_version, NETWORK_DEFINITIONS.kind), _wanted)
+
+
+def _wanted(bodies: Sequence[JsonObject], objects: ObjectReader, driver: str) -> Iterator[list[Wanted]]:
+    """Yield the needs of each definition that is served. Only its class shows whether it shares a trunk's device."""
+    served = {network.name: network for network in ServedNetworks(bodies, objects, driver).networks}
+    for body in bodies:
+        network = None
+        with contextlib.suppress(InvalidConfig):
+            network = served.get(translate.name_of(body))
+        yield wanted(network) if network else []
 
 
 class _Checker:

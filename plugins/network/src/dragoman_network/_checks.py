@@ -4,7 +4,7 @@ The command checks the objects that a Network yields by the rules of its manager
 """
 
 import contextlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final
 
@@ -17,17 +17,19 @@ from dragoman_hookspecs import (
     InvalidConfig,
     JsonObject,
     ObjectGenerator,
+    ObjectReader,
     Reference,
     RegisterChecks,
 )
-from dragoman_kit.commands import kinds
+from dragoman_kit.commands import kinds, offers
 from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.commands.workloads import pod_templates
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.offers import Wanted
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
-from dragoman_network import _paths, _safeguard_check, _surroundings, _upgrade_check
+from dragoman_network import _needs, _paths, _safeguard_check, _surroundings, _upgrade_check
 from dragoman_network.spec import KIND
 from dragoman_network.translate import translate
 
@@ -43,6 +45,7 @@ def register(request: RegisterChecks) -> None:
     request.add_generator(ObjectGenerator(kind=NETWORKS, annotation=NETWORK_ANNOTATION, generate=_generate))
     request.add(NETWORKS.api_version, KIND, lambda networks: map(_ignored_namespace, networks))
     _surroundings.register(request)
+    offers.add_check(request, partial(request.add, NETWORKS.api_version, KIND), _wanted)
     request.add("*", "*", lambda workloads: map(_misspelt_limits, workloads))
     request.add("*", "*", lambda workloads: map(_ineffective_limits, workloads))
     request.add_matching(r"deviceclass\.resource\.kubernetes\.io/", lambda bodies: map(_ineffective_quotas, bodies))
@@ -68,6 +71,14 @@ def _generate(body: JsonObject, driver: str) -> list[GeneratedObject]:
         )
         for manifest in network.objects
     ]
+
+
+def _wanted(networks: Sequence[JsonObject], _objects: ObjectReader, driver: str) -> Iterator[list[Wanted]]:
+    for body in networks:
+        try:
+            yield [_needs.of_link(link) for link in translate(body, driver).links]
+        except InvalidConfig:
+            yield []  # The generator reports that.
 
 
 def _ignored_namespace(network: JsonObject) -> Iterator[Fault]:

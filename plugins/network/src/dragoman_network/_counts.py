@@ -8,14 +8,13 @@ with the present counts.
 import logging
 import time
 from collections import OrderedDict
-from collections.abc import Callable, Mapping
-from typing import Any, Final, NamedTuple
+from collections.abc import Callable
+from typing import Any, Final
 
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit import controllers
-from dragoman_kit.causes import NodeCauses
 from dragoman_kit.json_access import object_at, objects_at
-from dragoman_network import _host_use, _status
+from dragoman_network._coverage import Availability, Coverage
 from dragoman_network._status import READY, Verdict
 from dragoman_network._watches import Watches
 from dragoman_network.translate import Translation
@@ -23,14 +22,9 @@ from dragoman_network.translate import Translation
 WRITES_PER_SECOND: Final = 4
 """For all Networks together."""
 _BATCH_SECONDS: Final = 1.0
+_SHARE_OF_CPU: Final = 0.1
+"""The most that following the nodes' reports and labels may take."""
 _SERVICES_UNKNOWN: Final = "not compared with the range of Services, because the controller cannot list servicecidrs"
-
-
-class Availability(NamedTuple):
-    """Whether nodes offer a Network, and the fields of its status that may lag."""
-
-    verdict: Verdict
-    counts: Mapping[str, int]
 
 
 class Counts:
@@ -48,21 +42,24 @@ class Counts:
         reconcile: Callable[[str], object],
         write: Callable[[JsonObject, Availability], bool],
     ) -> None:
+        self.coverage = Coverage(watches)
         self._watches = watches
         self._reconcile = reconcile
         self._write = write
         self._entry_queue = controllers.WorkQueue[str](self._check_entry, logger)
         self._write_queue = controllers.WorkQueue[str](self._write_next, logger)
-        self.queues: list[controllers.WorkQueue[Any]] = [self._entry_queue, self._write_queue]
+        self._nodes_queue = controllers.WorkQueue[str](self._check_all, logger)
+        self._nodes_delay = _BATCH_SECONDS
+        self.queues: list[controllers.WorkQueue[Any]] = [self._entry_queue, self._nodes_queue, self._write_queue]
 
         self._networks: dict[str, Translation] = {}
         self._by_entry = controllers.Index[str, Translation](lambda _, network: network.entries)
-        self._ready: dict[str, dict[object, Availability]] = {}
-        """For each entry, what its devices mean for the ready Networks. Thousands of Networks may share one."""
         self._lagging: OrderedDict[str, None] = OrderedDict()
         """The Networks whose counts may have changed, in the order of their turns."""
         self._next_write = 0.0
         watches.offers.listeners.append(self._offers_changed)
+        watches.reports.listeners.append(self._nodes_changed)
+        watches.nodes.listeners.append(self._nodes_changed)
 
     def follow(self, name: str, network: Translation | None) -> None:
         """Set the version of a Network that is to be counted, or None."""
@@ -72,7 +69,7 @@ class Counts:
 
     def of(self, network: Translation) -> Availability:
         """Return what the nodes and the pool show of a Network now."""
-        verdict, counts = self._of_devices(network)
+        verdict, counts = self.coverage.of(network)
         if verdict.reason == READY and (network.pool or network.spec.routes) and not self._watches.services.synced:
             verdict = Verdict(READY, "; ".join(filter(None, (verdict.message, _SERVICES_UNKNOWN))))
         pool_status = object_at(self._watches.stored(network.name).pool, "status") if network.pool else {}
@@ -87,46 +84,25 @@ class Counts:
         self._write_soon()
         return True
 
-    def _of_devices(self, network: Translation) -> Availability:
-        # For most Networks, the reports only say why they are not ready.
-        if len(network.links) > 1 or _host_use.may_spare_links(network) or self._watches.stored(network.name).rivals:
-            return self._count(network, self._reports())
-
-        # Taken before the slices are read, so that a change meanwhile discards the result.
-        (link,) = network.links
-        known = self._ready.setdefault(link.entry, {})
-        needs = network.spec.mtu, link.is_shared
-        if availability := known.get(needs):
-            return availability
-
-        availability = self._count(network, {})
-        if availability.verdict.reason == READY:
-            return known.setdefault(needs, availability)
-        if not known:
-            self._ready.pop(link.entry, None)
-        return self._count(network, self._reports())
-
-    def _count(self, network: Translation, reports: Mapping[str, NodeCauses]) -> Availability:
-        verdicts, nodes = [], 0
-        for link in network.links:
-            slices = self._watches.offers.get(link.entry)
-            offers = [offer for published in slices for offer in published.offers if offer.entry == link.entry]
-            offers = _status.without_refused(link, offers, reports)
-            verdicts.append((link, _status.of_devices(link, offers, reports)))
-            nodes += _status.usable_nodes(link, offers)
-        return Availability(_status.of_links(verdicts), {"nodes": nodes})
-
-    def _reports(self) -> dict[str, NodeCauses]:
-        return {report.name: report for report in self._watches.reports.get(None)}
-
     def _offers_changed(self, entry: str) -> None:
-        self._ready.pop(entry, None)
+        self.coverage.offers_changed(entry)
         self._entry_queue.add(entry, after=_BATCH_SECONDS)
+
+    def _nodes_changed(self, _key: None) -> None:
+        self.coverage.nodes_changed()
+        self._nodes_queue.add("the nodes of Networks", after=self._nodes_delay)
+
+    def _check_all(self, _key: str) -> None:
+        began = time.thread_time()
+        for entry in self._by_entry.snapshot():
+            self._check_entry(entry)
+        # In a large cluster some report changes all the time, and each can concern every Network.
+        self._nodes_delay = max(_BATCH_SECONDS, (time.thread_time() - began) / _SHARE_OF_CPU)
 
     def _check_entry(self, entry: str) -> None:
         for network in self._by_entry.get(entry):
             body = self._watches.networks.first(network.name)
-            if not (body and _is_shown_ready(body) and self.postpone(body, self._of_devices(network).verdict)):
+            if not (body and _is_shown_ready(body) and self.postpone(body, self.coverage.of(network).verdict)):
                 self._reconcile(network.name)
 
     def _write_soon(self) -> None:

@@ -5,16 +5,17 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, Origin
-from dragoman_kit.causes import NodeCauses
 from dragoman_kit.claims import device_classes
-from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NAMESPACES, NETWORKS, NODE_REPORTS, NODES
+from dragoman_kit.commands import offers
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NAMESPACES, NETWORKS
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.offers import Lack
 from dragoman_kit.wording import similar_names, some
-from dragoman_network import _host_use
-from dragoman_network._status import PROGRESSING, READY, why_withheld
+from dragoman_network import _needs
+from dragoman_network._status import PROGRESSING, READY, remarks
 from dragoman_network._stored import Stored
 from dragoman_network.translate import DRIVER_LABEL, Translation, translate
 
@@ -89,9 +90,8 @@ def _of_network(
     if any(name in device_classes(claim) and _has_parameters(claim, request.driver) for claim in request.claims):
         settable = f"only {some(sorted(network.spec.allowed), 6)}" if network.spec.allowed else "no parameter"
         yield Fact(text=f"network {name} lets a claim change {settable}; its field allowed decides that")
-    yield from _host_use.explain(request, network, is_waiting=is_waiting)
-    if nodes := request.unmatched.get(name):
-        yield from _not_offered(request, network, nodes)
+    if is_waiting:
+        yield from _of_nodes(request, network)
 
 
 def _is_pool_refused(request: ExplainSubject, name: str) -> bool:
@@ -145,46 +145,48 @@ def _of_labels(request: ExplainSubject, stored: Stored) -> Iterator[Cause | Fact
         )
 
 
-def _not_offered(request: ExplainSubject, network: Translation, nodes: Sequence[str]) -> Iterator[Cause]:
-    """Yield why these nodes have no device of a Network that others offer."""
+def _of_nodes(request: ExplainSubject, network: Translation) -> Iterator[Cause | Fact]:
+    """Yield why the nodes on which the subject finds no device have none, and which links other nodes keep."""
+    survey, spec = offers.survey(request.nearby, request.driver), network.spec
+    rest = set(request.unmatched.get(network.name, ()))
+    if rest and (spec.node_selector or spec.groups):
+        labels = survey.nodes.labels or {}
+        nodes_by_cause = defaultdict(list)
+        for node in sorted(rest & labels.keys()):
+            if why := _why_unselected(network, labels[node]):
+                nodes_by_cause[why].append(node)
+                rest.remove(node)
+        yield from (_not_offered(network, names, why) for why, names in nodes_by_cause.items())
+
+    for link in network.links:
+        need = _needs.of_link(link).need
+        if not (rest or need.host_use_entry):
+            continue
+        diagnosis = survey.diagnose(need)
+        for absence in diagnosis.absences:
+            if absence.lack is not Lack.UNKNOWN and (part := absence.among(rest)):
+                rest.difference_update(part.nodes)
+                yield _not_offered(network, part.nodes, part.why, part.advice)
+        yield from (Fact(text=f"network {network.name}: {remark}") for remark in remarks(link, diagnosis))
+
+
+def _not_offered(network: Translation, nodes: Sequence[str], why: str, advice: str = "") -> Cause:
+    return Cause(
+        text=f"network {network.name} is not offered on node {some(nodes)}: {why}",
+        advice=f"{advice or 'correct that'}, or let the pod run on a node that offers it",
+        nodes=list(nodes),
+    )
+
+
+def _why_unselected(network: Translation, labels: Mapping[str, str]) -> str:
+    """Return why a node with these labels is not meant to offer the Network, or ""."""
     spec = network.spec
-    reports = (NodeCauses.of(body, request.driver) for body in request.nearby.list(NODE_REPORTS) or ())
-    by_node = {report.name: report for report in reports if report}
-    bodies = request.nearby.list(NODES) if spec.node_selector or spec.groups else ()
-    labels = {body["metadata"]["name"]: object_at(body, "metadata", "labels") for body in bodies or ()}
-
-    nodes_by_cause = defaultdict(list)
-    for node in nodes:
-        report = by_node.get(node)
-        if spec.node_selector and node in labels and not spec.node_selector.matches(labels[node]):
-            nodes_by_cause["its nodeSelector does not match"].append(node)
-        elif report and not report.left_to_host.keys().isdisjoint(network.entries):
-            continue  # ``_host_use`` explains it.
-        elif why := _why_no_link(network, labels.get(node), report):
-            nodes_by_cause[why].append(node)
-
-    for why, names in nodes_by_cause.items():
-        yield Cause(
-            text=f"network {network.name} is not offered on node {some(names)}: {why}",
-            advice="correct that, or let the pod run on a node that offers it",
-            nodes=names,
-        )
-
-
-def _why_no_link(network: Translation, labels: JsonObject | None, report: NodeCauses | None) -> str:
-    """Return why a node lacks the device of its group, or "". Its labels and its report may be unknown."""
-    links = [link for link in network.links if labels is None or not link.nodes or link.nodes.matches(labels)]
-    if not links:
-        key = network.spec.group_by
-        value = (labels or {}).get(key)
-        return f"it lacks the label {key}" if value is None else f"its label {key}={value} is in none of the groups"
-    if report is None:
+    if spec.node_selector and not spec.node_selector.matches(labels):
+        return "its nodeSelector does not match"
+    if any(not link.nodes or link.nodes.matches(labels) for link in network.links):
         return ""
-    if cause := next(filter(None, (why_withheld(link, report) for link in links)), None):
-        return cause.evidence or cause.message
-    parents = [link.spec.parent for link in links]
-    is_missing = all(parents) and report.links is not None and report.links.isdisjoint(parents)
-    return f"there is no link {' or '.join(parents)}" if is_missing else ""
+    key, value = spec.group_by, labels.get(spec.group_by)
+    return f"it lacks the label {key}" if value is None else f"its label {key}={value} is in none of the groups"
 
 
 def _missing(

@@ -1,19 +1,22 @@
-"""Adds each Network to ``dragoman status``: a row of the table of networks, and a problem if it is not ready."""
+"""Adds each Network to ``dragoman status``: a row, a problem if it is not ready, and a note if it lacks nodes."""
 
+import contextlib
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
-from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, Problem
+from dragoman_hookspecs import Cause, ExplainStatus, InvalidConfig, JsonObject, NetworkSummary, Problem
 from dragoman_kit import entries
-from dragoman_kit.commands import kinds
+from dragoman_kit.commands import kinds, offers
 from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
+from dragoman_network import _needs
 from dragoman_network._in_force import versions_in_force
-from dragoman_network._status import ADVICE, PROGRESSING, READY
+from dragoman_network._status import ADVICE, PROGRESSING, READY, in_own_words
 from dragoman_network._stored import Stored, has_lost_label, label_command
+from dragoman_network.translate import translate
 
 
 def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem | Cause]:
@@ -35,13 +38,51 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem 
         usable = [(node, device) for node, device, parent_mtu in offered if not parent_mtu or parent_mtu >= mtu]
         if usable or not request.node:
             pool = object_at(in_force.pool, "status")
-            yield NetworkSummary(name=name, devices=usable, addresses=pool.get("size"), free_addresses=pool.get("free"))
+            counted = {} if request.node else object_at(network, "status")
+            yield NetworkSummary(
+                name=name,
+                devices=usable,
+                addresses=pool.get("size"),
+                free_addresses=pool.get("free"),
+                nodes=counted.get("nodes"),
+                selected_nodes=counted.get("selectedNodes"),
+            )
         if not request.node:
             yield from _not_ready(network)
 
+    yield from offers.notes(_of_node(request, networks) if request.node else _of_ready(networks))
     if not request.node and (unseen := sorted(body["metadata"]["name"] for body in networks if not _is_observed(body))):
         advice = "if this lasts, check that dragoman controller runs, with the plugin dragoman-network"
         yield Cause(text=f"network {some(unseen)} has not been processed", advice=advice)
+
+
+def _of_ready(networks: Iterable[JsonObject]) -> list[Cause]:
+    """Return what the status of ready Networks says about their nodes. A node may lack a wire on purpose."""
+    by_message = defaultdict(list)
+    for network in filter(_is_observed, networks):
+        for condition in objects_at(network, "status", "conditions"):
+            if condition["reason"] == READY and condition.get("message"):
+                count = text_at(network, "status", "nodesShown")
+                by_message[count, condition["message"]].append(network["metadata"]["name"])
+    return [
+        Cause(text=f"network {some(names)}{count and f' is offered on {count} nodes'}: {message}")
+        for (count, message), names in by_message.items()
+    ]
+
+
+def _of_node(request: ExplainStatus, networks: Iterable[JsonObject]) -> list[Cause]:
+    """Return why the one node does not offer Networks that select it."""
+    survey = offers.Survey(request.nearby, request.driver, node=request.node)
+    by_cause = defaultdict(list)
+    for network in networks:
+        status = object_at(network, "status")
+        if status.get("nodes", 0) < status.get("selectedNodes", 0):
+            with contextlib.suppress(InvalidConfig):
+                for link in translate(network, request.driver).links:
+                    for absence in survey.diagnose(_needs.of_link(link).need).absences:
+                        if request.node in absence.nodes:
+                            by_cause[in_own_words(link, absence).why].append(link.name)
+    return [Cause(text=f"network {some(names)} is not offered here: {why}") for why, names in by_cause.items()]
 
 
 def _lost_labels(request: ExplainStatus) -> Iterator[Problem]:

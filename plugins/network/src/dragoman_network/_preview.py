@@ -6,19 +6,21 @@ The preview of the address provider adds what concerns its ranges.
 import contextlib
 from collections import defaultdict
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from functools import cached_property
 
 from dragoman_hookspecs import Consequence, InvalidConfig, JsonObject, ObjectKind, ObjectReader, PreviewChange
 from dragoman_kit import entries
-from dragoman_kit.causes import NodeCauses, link_hint
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.commands.namespace_change import NamespaceChange
+from dragoman_kit.commands.offers import Survey
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Offer, diagnose
 from dragoman_kit.wording import some
-from dragoman_network import _services
+from dragoman_network import _needs, _services
 from dragoman_network._in_force import entries_in_force
 from dragoman_network._links import Link
 from dragoman_network._ranges import PoolInUse
@@ -81,6 +83,7 @@ class _Cluster:
     def __init__(self, request: PreviewChange) -> None:
         self._objects = request.objects_after
         self._driver = request.driver
+        self._survey = Survey(request.objects_after, request.driver)
         self._entries_before = entries_in_force(request.objects_before, request.driver)
         self._entries_after = entries_in_force(request.objects_after, request.driver)
 
@@ -112,11 +115,11 @@ class _Cluster:
         name, before = network.name, self._entries_before[network.name]
         new_links = [link for link in network.links if link.entry not in before]
         for link in new_links:
-            if nodes := self._candidates(link.spec):  # Otherwise there is an obstacle.
+            if nodes := self._candidates(link):  # Otherwise there is an obstacle.
                 devices = f"{link.spec.type} devices of {link.spec.parent or 'the links that it selects'}"
                 yield f"network {name} asks for {devices} on {_nodes(nodes)}, which may still refuse them"
 
-        remaining = {node for link in network.links for node in self._candidates(link.spec)}
+        remaining = {node for link in network.links for node in self._candidates(link)}
         present = {node for entry in before.difference(network.entries) for node, _ in self._devices[entry]}
         if remaining and (lost := present - remaining):
             yield f"network {name} is left without devices on {_nodes(lost)}"
@@ -142,30 +145,36 @@ class _Cluster:
 
     def obstacles(self, link: Link) -> Iterator[str]:
         """Yield why the nodes would not offer a link of a Network."""
-        spec, stuck = link.spec, f"new pods of network {link.name} could not start"
-        selector, nodes = spec.node_selector and not link.nodes, self._selected(spec)
-        if selector and not nodes:
-            yield f"{stuck}: nodeSelector matches no node"
-        reports = [report for report in self._reports if report.name in nodes]
-        has_parent = any(_may_have(report, spec.parent) for report in reports)
-        if spec.parent and reports and not has_parent and not spec.entry.get("create"):
-            lacking = "no node that nodeSelector matches" if selector else "no node"
-            text = f"{stuck} {link.where}".rstrip() + f": {lacking} has {spec.parent}"
-            yield "; ".join(filter(None, (text, link_hint(spec.parent, reports))))
+        (need, words), spec = _needs.of_link(link), link.spec
+        stuck = f"new pods of network {link.name} could not start"
+        if spec.node_selector and not link.nodes and not self._selected(spec):
+            yield f"{stuck}: {Absence(lack=Lack.NO_NODE).summary(words)}"
+        for absence in self._forecast(need).absences:
+            if absence.lack is Lack.SMALL_MTU:
+                yield f"{stuck} on node {some(absence.nodes)}: {absence.why}; {absence.advice} first"
+            elif absence.lack is Lack.NO_LINK and absence.is_everywhere:
+                yield f"{stuck} {link.where}".rstrip() + f": {absence.summary(words)}"
 
+    def _forecast(self, need: Need) -> Diagnosis:
+        """Diagnose an entry that may not exist yet. Other entries' devices on its parent show that link's MTU."""
         # A PF is raised to the Network's MTU, unless its node uses it. Only that node knows.
-        if spec.mtu and spec.type != "sriov":
-            for mtu, owners in sorted(self._parent_mtus[spec.parent].items()):
-                if mtu < spec.mtu and (short := sorted(owners & nodes)):
-                    why = f"mtu {spec.mtu} is above the {mtu} of parent {spec.parent}"
-                    yield f"{stuck} on node {some(short)}: {why}; raise the MTU of {spec.parent} first"
+        parents = need.links if need.mtu and need.manager != "sriov" else ()
+        selected = self._survey.nodes.selected(need.selector)
+        stand_ins = (
+            replace(offer, entry=need.entry, is_tainted=False)
+            for parent in parents
+            for offer in self._on_parent[parent]
+            if offer.node in selected
+        )
+        return diagnose(need, stand_ins, self._survey.nodes)
 
-    def _candidates(self, spec: NetworkSpec) -> set[str]:
+    def _candidates(self, link: Link) -> set[str]:
         """Return the selected nodes that may have the parent."""
-        nodes = self._selected(spec)
-        if self._reports:  # A node without one has no agent.
-            link_needed = "" if spec.entry.get("create") else spec.parent
-            nodes &= {report.name for report in self._reports if _may_have(report, link_needed)}
+        nodes = self._selected(link.spec)
+        if reports := self._survey.nodes.reports:  # A node without one has no agent.
+            absences = self._forecast(_needs.of_link(link).need).absences
+            lacking = {node for absence in absences if absence.lack is Lack.NO_LINK for node in absence.nodes}
+            nodes = (nodes & reports.keys()) - lacking
         return nodes
 
     def _selected(self, spec: NetworkSpec) -> set[str]:
@@ -190,19 +199,13 @@ class _Cluster:
         return {node["metadata"]["name"]: object_at(node, "metadata", "labels") for node in nodes}
 
     @cached_property
-    def _reports(self) -> list[NodeCauses]:
-        bodies = self._objects.list(kinds.NODE_REPORTS) or ()
-        return [report for body in bodies if (report := NodeCauses.of(body, self._driver))]
-
-    @cached_property
-    def _parent_mtus(self) -> defaultdict[str, defaultdict[int, set[str]]]:
-        """The nodes by a parent's name and MTU, as far as some device publishes them."""
-        nodes: defaultdict[str, defaultdict[int, set[str]]] = defaultdict(lambda: defaultdict(set))
-        for node, device in self._published():
-            parent = text_at(device, "attributes", "parentIfName", "string")
-            if parent and (mtu := object_at(device, "attributes", "parentMtu").get("int")):
-                nodes[parent][mtu].add(node)
-        return nodes
+    def _on_parent(self) -> defaultdict[str, list[Offer]]:
+        """One device of each node for each parent whose MTU is published."""
+        offers = (offer for of_entry in self._survey.offers.values() for offer in of_entry if offer.parent_mtu)
+        by_parent = defaultdict(list)
+        for offer in {(offer.node, offer.parent): offer for offer in offers}.values():
+            by_parent[offer.parent].append(offer)
+        return by_parent
 
     @cached_property
     def _devices(self) -> defaultdict[str, list[tuple[str, str]]]:
@@ -225,10 +228,6 @@ def _has_ranges(network: JsonObject) -> bool:
 def _ranges_on(spec: NetworkSpec, labels: JsonObject) -> tuple[str, ...]:
     groups = (group for group in spec.groups if labels.get(spec.group_by) in group.values)
     return next((group.ranges for group in groups), ()) or spec.ranges
-
-
-def _may_have(report: NodeCauses, link: str) -> bool:
-    return not link or report.links is None or link in report.links
 
 
 def _nodes(names: Collection[str]) -> str:

@@ -212,7 +212,7 @@ CHANGES = {
     "new pods of network two could not start: it overlaps network lan": network("two"),
     "could not start: no node has uplnk0; did you mean uplink0?": network(parent="uplnk0"),
     "could not start: nodeSelector matches no node": network(nodeSelector={"matchLabels": {"rack": "1"}}),
-    "could not start on node a: mtu 9000 is above the 1500 of parent eth1": network(mtu=9000),
+    "could not start on node a: mtu is 9000, but eth1 has at most 1500": network(mtu=9000),
     "+ spec.mtu: 1400\n  pods that use it: default/web\n": network(mtu=1400),
     "could not get them again: default/web": network(namespaces=["team"]),
     "the address range of network lan becomes stable": network(stable=True),

@@ -7,7 +7,8 @@ from click.testing import CliRunner
 from dragoman.cli.main import main
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.generated import fragment_entries
-from dragoman_network import _status
+from dragoman_kit.offers import Nodes, Offer, diagnose
+from dragoman_network import _needs, _status
 from dragoman_network.translate import translate
 from dragoman_testkit.objects import DRIVER
 
@@ -58,12 +59,12 @@ def test_the_status_says_why_a_pf_is_not_raised():
     needs = fragment_entries(translation.links[0].fragment)["sriov"][1]["name"]
     withheld = [{"cause": "the node uses pf0", "facts": {"reason": "HostUsesLink"}, "entries": [needs]}]
     report = {"spec": {"driver": DRIVER, "nodeName": "a"}, "status": {"withheld": withheld}}
-    reports = {"a": NodeCauses.of(report, DRIVER)}
+    nodes, (link,) = Nodes([NodeCauses.of(report, DRIVER)]), translation.links
 
-    offers = _status.Offer.all_in(published(VFS, VF | {"parentMtu": 1500}))
-    reason, message = _status.of_devices(translation.links[0], offers, reports)
-    assert (reason, "on node a, the node uses pf0" in message) == ("MtuTooLarge", True)
+    def verdict(*slices):
+        offers = [offer for body in slices for offer in Offer.all_in(body)]
+        return _status.verdict([(link, diagnose(_needs.of_link(link).need, offers, nodes))])
 
-    offers += _status.Offer.all_in(published(VFS, VF | {"parentMtu": 9000}, node="b"))
-    assert _status.of_devices(translation.links[0], offers, reports) == ("Ready", "on node a, the node uses pf0")
-    assert _status.usable_nodes(translation.links[0], offers) == 1
+    small, large = published(VFS, VF | {"parentMtu": 1500}), published(VFS, VF | {"parentMtu": 9000}, node="b")
+    assert verdict(small) == ("MtuTooLarge", "on node a, the node uses pf0")
+    assert verdict(small, large) == ("Ready", "on node a, the node uses pf0")

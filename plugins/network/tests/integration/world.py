@@ -31,6 +31,7 @@ class World:
         request = RunController(
             cluster=cluster_type(self._client, SystemClock(), asyncio.get_running_loop(), manager="tests"),
             stopped=threading.Event(),
+            metrics=partial(setattr, self, "metrics"),
             check_settings=partial(checks.check_settings, installed),
             check_class=partial(checks.check_class, installed),
         )

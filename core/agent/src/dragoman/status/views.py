@@ -76,6 +76,7 @@ class NetworkUsage(Record, frozen=True, kw_only=True):
 
     name: str
     nodes: int
+    selected_nodes: int | None = None
     links: int
     free_links: int | None
     addresses: int | None

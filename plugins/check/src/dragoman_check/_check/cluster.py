@@ -30,6 +30,7 @@ _KINDS: Final = (
     NODE_CONFIGS,
     kinds.CONFIG_FRAGMENTS,
     kinds.NODE_REPORTS,
+    kinds.NODES,
     kinds.SERVICE_CIDRS,
     kinds.ADDRESS_POOLS,
     kinds.NETWORK_DEFINITIONS,
@@ -59,12 +60,17 @@ def dump(cluster: Cluster, plugin_kinds: Iterable[ObjectKind]) -> tuple[File, li
     all_kinds = (*_KINDS, *plugin_kinds)
     lists = ({"apiVersion": "v1", "kind": "List", "items": list(_objects(reader, kind))} for kind in all_kinds)
     content = b"\n".join(map(msgspec.json.encode, lists))
-    return _Dump(Path("cluster"), content, in_folder=False), [kind.plural for kind in reader.denied]
+    # Without the Nodes, only the effect of each nodeSelector is unknown, and the checks say so.
+    denied = [kind.plural for kind in reader.denied if kind != kinds.NODES]
+    return _Dump(Path("cluster"), content, in_folder=False), denied
 
 
 def _objects(reader: CompactReader, kind: ObjectKind) -> Iterator[JsonObject]:
     for body in reader.list(kind, labels=chart.LABELS if kind == _CONFIG_MAPS else None) or ():
-        if _is_wanted(kind, body):
+        if kind == kinds.NODES:
+            metadata = {"name": body["metadata"]["name"], "labels": object_at(body, "metadata", "labels")}
+            yield {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": metadata}
+        elif _is_wanted(kind, body):
             metadata = {key: value for key, value in body["metadata"].items() if key != "managedFields"}
             yield body | {"metadata": metadata}
 

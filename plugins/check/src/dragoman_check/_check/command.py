@@ -44,8 +44,9 @@ def check(
     The chart's settings and classes are checked in a values file, a HelmRelease, an Application and Helm's output.
     Settings files are merged in order, with their conf.d and the environment, and each NodeConfig or ClusterConfig is
     checked on top. Plugins' sections, parameters and kinds, such as Network, are checked if the plugins are
-    installed here. Only --cluster reads the API server: the same kinds, the workloads that ask for devices, and the
-    problems that the nodes report. Exit code 1 if there is an error, or with --strict a warning.
+    installed here. Only --cluster reads the API server: the same kinds, the workloads that ask for devices, the
+    problems that the nodes report, and why they do not offer a network.
+    Exit code 1 if there is an error, or with --strict a warning.
     """
     if not (files or more or in_cluster):
         raise click.UsageError("specify a file, a folder or - for standard input, or --cluster")

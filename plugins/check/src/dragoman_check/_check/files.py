@@ -35,7 +35,7 @@ from dragoman_check._check.settings import SettingsInputs
 from dragoman_check._check.variables import has_variable
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands import manifests, workloads
-from dragoman_kit.commands.kinds import NODE_REPORTS
+from dragoman_kit.commands.kinds import NODE_REPORTS, NODES
 from dragoman_kit.commands.manifests import title
 from dragoman_kit.documents import DocumentError
 from dragoman_kit.schema import json_errors
@@ -324,7 +324,7 @@ class _Checker:
         elif self.plugin_kinds.add(manifest):
             return
         elif is_matched:
-            self.results.checked += 1
+            self.results.checked += kind != NODES.kind  # A Node only tells which networks it is meant to offer.
             self.plugin_kinds.share(manifest)
         else:
             self.skipped.kinds[kind] += 1

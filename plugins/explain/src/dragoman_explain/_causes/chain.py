@@ -137,7 +137,7 @@ def _searches(cluster: ClusterState, report: Report, node: NodeReport, facts: Cl
             selection = Selection((selector.expression for selector in selectors), facts.driver)
             if selection.names_driver:
                 rejected, unapplied = facts.rejected_configs(node.node), facts.unapplied_configs(node.node)
-                yield _Search(request, selection, facts.node(node.node), facts, rejected, unapplied)
+                yield _Search(request, selection, node.node, facts.node(node.node), facts, rejected, unapplied)
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,6 +151,7 @@ class _Search:
     ``wanted(attribute)`` returns all values that they would accept by name. ``required(attribute)`` returns those
     values only if no other value can match, and otherwise nothing.
     """
+    node_name: str
     node: NodeFacts
     cluster: ClusterFacts
     rejected: Sequence[RejectedConfig] | None
@@ -160,6 +161,8 @@ class _Search:
 
     def failure(self) -> _Failure | None:
         """Return the earliest step that fails for the request, if one does."""
+        if of_fragment := self._of_fragment():
+            return _Failure(self._need(), of_fragment)
         if config := self._rejected_config() or self._unapplied_config():
             return _Failure(self._need(), config.problem)
 
@@ -221,6 +224,7 @@ class _Search:
         named = {
             name for key in (MANAGER, POOL) for name in self.cluster.names[key] if name in self.selection.wanted(key)
         }
+        named |= {name for name in map(str, self.selection.wanted(ENTRY)) if name in self.cluster.fragments}
         return declared | named | (self.node.lost_values & set(self._unmatched_values()))
 
     @property
@@ -229,6 +233,12 @@ class _Search:
         if self.request.error:
             return False
         return any(check not in SELECTOR_CHECKS for check in self.request.causes)
+
+    def _of_fragment(self) -> Problem | None:
+        """Return why the node lacks the first required entry, if fragments have all of them and it lacks each."""
+        names = () if self._selects_some else self.selection.required(ENTRY)
+        problems = [self.cluster.fragments.why_absent(name, self.node_name) for name in names]
+        return problems[0] if problems and all(problems) else None
 
     def _rejected_config(self) -> RejectedConfig | None:
         """Return a rejected ClusterConfig that names something which is asked for, and which the node lacks."""

@@ -20,6 +20,7 @@ from dragoman_explain._causes.cluster_configs import (
     rejected,
     unapplied,
 )
+from dragoman_explain._causes.fragment_entries import FragmentEntries
 from dragoman_explain._model import node_reports
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._waiting.selectors import attribute_values
@@ -62,6 +63,7 @@ class ClusterFacts:
         self, cluster: ClusterState, objects: ObjectReader, driver: str, installed: Sequence[DeviceManager]
     ) -> None:
         self.driver = driver
+        self.fragments = FragmentEntries(objects, driver)
         self._cluster = cluster
         self._objects = objects
         self._installed = installed

@@ -12,10 +12,12 @@ from collections.abc import Iterator, Sequence
 from dragoman_hookspecs import Cause, ExplainSubject
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands.kinds import NODE_REPORTS, RESOURCE_SLICES
+from dragoman_kit.commands.offers import survey
 from dragoman_kit.commands.terminal import node_names
 from dragoman_kit.json_access import object_at
+from dragoman_kit.offers import Absence, Lack, Words
 from dragoman_kit.wording import similar_names, some
-from dragoman_multus._controller.not_offered import definition, why_not_offered
+from dragoman_multus._controller.not_offered import definition, wanted
 from dragoman_multus._definition.names import (
     NODE_SELECTOR_ANNOTATION,
     RESOURCE_ANNOTATION,
@@ -40,14 +42,22 @@ def explain_offers(request: ExplainSubject) -> Iterator[Cause]:
             if others:
                 yield from _without_device(request, network, others)
             if unlabelled:
-                yield _without_label(network, unlabelled)
+                absences = _absences(request, network)
+                no_node = (absence.cause(words) for absence, words in absences if absence.lack is Lack.NO_NODE)
+                yield next(no_node, None) or _without_label(network, unlabelled)
 
 
 def missing_everywhere(request: ExplainSubject, name: NetworkName) -> list[Cause]:
     """Return the cause for which no node can offer a network, if they report one."""
     network = find_served_network(request.objects, name)
-    causes = why_not_offered(network, _nodes(request), are_all=True) if network else ()
-    return [cause for cause in causes if not cause.nodes]
+    absences = _absences(request, network) if network else ()
+    return [absence.cause(words) for absence, words in absences if absence.is_everywhere]
+
+
+def _absences(request: ExplainSubject, network: Network) -> Iterator[tuple[Absence, Words]]:
+    for need, words in wanted(network):
+        absences = survey(request.objects, request.driver).diagnose(need).absences
+        yield from ((absence, words) for absence in absences if absence.lack is not Lack.UNKNOWN)
 
 
 def _nodes(request: ExplainSubject) -> list[NodeCauses]:
@@ -69,24 +79,20 @@ def _without_device(request: ExplainSubject, network: Network, names: Sequence[s
         yield _without_resource(request, network, names)
         return
 
-    reported, wanted = _nodes(request), set(names)
-    nodes = [node for node in reported if node.name in wanted]
-    causes = why_not_offered(network, nodes, are_all=len(nodes) == len(reported))
-    yield from causes
-
-    # A cause that lists no nodes applies to all of them.
-    explained: set[str] = set()
-    for cause in causes:
-        explained.update(cause.nodes or names)
-    if rest := [name for name in names if name not in explained]:
-        yield _unexplained(network, rest, reported)
+    rest = set(names)
+    for absence, words in _absences(request, network):
+        if part := absence.among(rest):
+            rest.difference_update(part.nodes)
+            yield part.cause(words)
+    if rest:
+        yield _unexplained(network, sorted(rest), _nodes(request))
 
 
 def _unexplained(network: Network, names: Sequence[str], reported: Sequence[NodeCauses]) -> Cause:
     """Return the cause for nodes whose reports do not say why they lack the network."""
     start = f"network {network.name} is not offered on {node_names(names)}"
-    wanted = set(names)
-    nodes = [report for report in reported if report.name in wanted]
+    asked = set(names)
+    nodes = [report for report in reported if report.name in asked]
     if reported and not nodes:
         return Cause(text=f"{start}, where no agent reports", advice="check the agent's pod there", nodes=names)
 

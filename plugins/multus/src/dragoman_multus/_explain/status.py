@@ -7,7 +7,8 @@ host link with VLANs, such as bond0. The networks on its VLANs can share one dev
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence, Set
 
-from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary
+from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, Problem
+from dragoman_kit.commands import offers
 from dragoman_kit.commands.kinds import (
     ADDRESS_POOLS,
     DEVICE_CLASSES,
@@ -15,8 +16,10 @@ from dragoman_kit.commands.kinds import (
     RESOURCE_SLICES,
 )
 from dragoman_kit.json_access import object_at
+from dragoman_kit.offers import Lack
 from dragoman_kit.wording import some
 from dragoman_multus import _node_tags
+from dragoman_multus._controller.not_offered import NotOffered, wanted
 from dragoman_multus._definition import sharing
 from dragoman_multus._definition.addressing import address_warnings
 from dragoman_multus._definition.names import pool_name, resource_attributes, tag_name
@@ -30,7 +33,7 @@ _MANY_DEVICES, _MANY_VLANS = 2000, 20
 """From this many devices and VLANs on one trunk, ``status`` advises letting the VLANs share one device."""
 
 
-def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:
+def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem | Cause]:
     """Yield the networks of the cluster, or those that one node offers."""
     objects = request.objects
     definitions = objects.list(NETWORK_DEFINITIONS)
@@ -64,6 +67,19 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:
     yield from _pod_warnings(request.pod_events())
     if not request.node:
         yield from short_nodes.risks(request, served.networks, slices)
+        yield from _not_offered(request, served.networks)
+
+
+def _not_offered(request: ExplainStatus, networks: Sequence[Network]) -> Iterator[Problem | Cause]:
+    """Yield why nodes do not offer networks. The problems are those that the controller reports too."""
+    survey, notes = offers.survey(request.nearby, request.driver), []
+    for network in networks:
+        for absence, cause, is_total in (finding for each in wanted(network) for finding in survey.findings(each)):
+            if is_total and absence.lack in (Lack.NO_LINK, Lack.WITHHELD) and not network.node_label:
+                yield Problem(reason=NotOffered.reason, message=cause.text, advice=cause.advice)
+            else:
+                notes.append(cause)
+    yield from offers.notes(notes)
 
 
 def _trunk_advice(on_trunks: Mapping[str, Set[tuple[str, str]]]) -> Iterator[Cause]:

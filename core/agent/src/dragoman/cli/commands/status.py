@@ -181,7 +181,8 @@ def _findings(overview: Overview) -> Iterator[str]:
 
 def _network_row(network: NetworkUsage) -> tuple[object, ...]:
     links, addresses = _free(network.free_links, network.links), _free(network.free_addresses, network.addresses)
-    return network.name, network.nodes, links, addresses
+    nodes = network.nodes if network.selected_nodes is None else f"{network.nodes}/{network.selected_nodes}"
+    return network.name, nodes, links, addresses
 
 
 def _free(free: int | None, total: int | None) -> str | None:

@@ -148,7 +148,8 @@ def _usage(network: NetworkSummary, devices: Mapping[DeviceId, DeviceView], *, k
     counts = [link_counts(devices[device_id]) for device_id in device_ids]
     return NetworkUsage(
         name=network.name,
-        nodes=len({device_id.node for device_id in device_ids}),
+        nodes=len({device_id.node for device_id in device_ids}) if network.nodes is None else network.nodes,
+        selected_nodes=network.selected_nodes,
         links=sum(total for _, total in counts),
         free_links=sum(free for free, _ in counts) if knows_claims else None,
         addresses=network.addresses,

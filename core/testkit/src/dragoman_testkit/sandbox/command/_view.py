@@ -151,7 +151,7 @@ def _network(network: JsonObject) -> Row:
     return (
         network["metadata"]["name"],
         type_,
-        status.get("nodes"),
+        status.get("nodesShown"),
         status.get("freeAddresses"),
         ready.get("status"),
         ready.get("message"),
