@@ -189,6 +189,10 @@ spec:
                         description: The MAC of the pod's link, if the addresses are for one pod.
                         type: string
                         maxLength: 17
+                      forwarding:
+                        description: Let these pods route the packets that arrive on the link.
+                        x-kubernetes-preserve-unknown-fields: true
+                        enum: *booleans
                 whereabouts:
                   description: Share the ranges with whereabouts, if that is installed, through its IPPool objects.
                   nullable: true

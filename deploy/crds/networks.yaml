@@ -151,6 +151,14 @@ spec:
                       type: string
                       description: The MAC of the pod's link, if the addresses are for one pod.
                       nullable: true
+                    forwarding:
+                      pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                      minimum: 0
+                      maximum: 1
+                      x-kubernetes-preserve-unknown-fields: true
+                      description: '`true` lets these pods route the packets that arrive on the link, as a pod with a gateway''s
+                        address must.'
+                      nullable: true
                 nullable: true
               dhcp:
                 pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$

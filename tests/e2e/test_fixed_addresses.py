@@ -3,7 +3,6 @@
 The sandbox has no StatefulSets or DaemonSets, so the tests create the pods that those would.
 """
 
-import copy
 import json
 import re
 import sys
@@ -90,8 +89,8 @@ def test_a_claim_gets_the_address_that_it_requests_beside_the_range(node):
 
 
 def test_the_pod_with_the_gateways_addresses_forwards_and_no_other(node):
-    router = copy.deepcopy(RECIPES["router"])
-    del router["spec"]["containers"][0]["command"]
+    router = pod("router", "left", labels={"app": "router"})
+    router["spec"]["containers"][0]["resources"]["limits"][LIMIT + "right"] = 1
     node.apply(RECIPES["left"], RECIPES["right"], router, pod("west", "left"), pod("east", "right"))
     wait_for(node, "router", "west", "east")
 

@@ -96,8 +96,8 @@ variables:
 - name: added12
   expression: '[variables.specs.map(s, (variables.specs.all(t, ("fixed" in t && t["fixed"] != null ? size(t["fixed"])
     : 0) <= 256) ? ("fixed" in s ? [s["fixed"]].map(x0, (type(x0) == list ? x0.map(v1, (type(v1) == map ? [[["namespace",
-    "podLabels", "statefulSet", "addresses", "mac"]].map(known, v1.map(key, !(key in known), "spec.fixed.%s: is
-    not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
+    "podLabels", "statefulSet", "addresses", "mac", "forwarding"]].map(known, v1.map(key, !(key in known), "spec.fixed.%s:
+    is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
     size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
     ("namespace" in v1 ? [v1["namespace"]].map(x2, ((type(x2) == string ? "" : "spec.fixed.namespace: must be a
     string, not %s\n".format([x2]))))[0] : "spec.fixed.namespace: is missing\n"), ("podLabels" in v1 ? [v1["podLabels"]].map(x2,
@@ -114,8 +114,11 @@ variables:
     order such as 192.0.2.10-192.0.2.12, not %s\n".format([v3])))).join("") : "spec.fixed.addresses: must be a list,
     not %s\n".format([x2])))[0] : "spec.fixed.addresses: is missing\n"), ("mac" in v1 ? [v1["mac"]].map(x2, (type(x2)
     == null_type ? "" : ((type(x2) == string) && string(x2).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")
-    ? "" : "spec.fixed.mac: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([x2]))))[0] : "")].join("")
-    : "spec.fixed: must be an object, not %s\n".format([v1]))).join("") : "spec.fixed: must be a list, not %s\n".format([x0])))[0]
+    ? "" : "spec.fixed.mac: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([x2]))))[0] : ""),
+    ("forwarding" in v1 ? [v1["forwarding"]].map(x2, (((type(x2) == bool || (type(x2) == string || type(x2) == int)
+    && string(x2).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.fixed.forwarding: must be true or false, not %s\n".format([x2]))))[0] : "")].join("") : "spec.fixed:
+    must be an object, not %s\n".format([v1]))).join("") : "spec.fixed: must be a list, not %s\n".format([x0])))[0]
     : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
 - name: added13
   expression: '[variables.specs.map(s, ("dhcp" in s ? [s["dhcp"]].map(x0, (((type(x0) == bool || (type(x0) == string

@@ -147,6 +147,8 @@ class AssignAddresses:
     was_prepared: bool = False
     """Whether the claim was prepared before, and the node has lost its record. A rule that is newer than the claim must
     not keep its pod from starting again."""
+    takes_mac: bool = True
+    """False if the device cannot have a MAC of its own, so that a ``mac`` in the answer would have no effect."""
     class_parameters: Sequence[JsonObject] = ()
     """The parameters in each ``config`` item of the class, as they were written when the claim was allocated."""
     taken: Mapping[str, str] = field(default_factory=dict)

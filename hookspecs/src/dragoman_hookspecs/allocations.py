@@ -313,6 +313,8 @@ class AssignedAddresses:
     """Whether the parameter ``routes`` is outdated, so that the link gets only these ``routes``."""
     skips_probe: bool = False
     """Whether the source turns off ``Safeguards.probe``."""
+    forwarding: bool = False
+    """Turns the parameter ``forwarding`` on, unless that is set."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -120,6 +120,16 @@ def test_a_rollout_is_named_if_it_could_never_finish(last, body, words):
     assert [words in message for message in messages] == ([True] if words else [])
 
 
+@pytest.mark.parametrize(("start", "replicas", "pods"), [(0, 3, []), (1, 1, []), (1, 2, ["db-2"]), (5, 1, ["db-5"])])
+def test_a_replica_is_named_if_the_first_ordinal_puts_it_beyond_the_list(start, replicas, pods):
+    sources = _fixed_checks.Sources()
+    sources.add([LAN_CLASS])
+    body = workload("StatefulSet", replicas=replicas, ordinals={"start": start}) | {"metadata": {"name": "db"}}
+
+    warnings = _fixed_checks.stalls(body, sources, {"lan": read_pool(lan(DB))})
+    assert [warning.message.split()[1] for warning in warnings] == pods
+
+
 def test_an_item_that_no_pod_can_match_gets_a_warning():
     narrower = HUB | {"podLabels": {"app": "hub", "role": "main"}, "addresses": ["192.0.2.60"]}
 

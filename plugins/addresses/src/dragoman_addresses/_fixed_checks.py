@@ -76,7 +76,7 @@ def _named_pools(spec: JsonObject) -> set[str]:
 
 
 def stalls(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) -> Iterator[ConfigWarning]:
-    """Yield why some pods of a workload could never start."""
+    """Yield why some pods of a workload could never start, or would miss their fixed addresses."""
     if not pools or workload.get("kind") not in _LASTING or object_at(workload, "metadata").get("ownerReferences"):
         return
     namespace = text_at(workload, "metadata", "namespace")
@@ -84,12 +84,32 @@ def stalls(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) ->
     for template in pod_templates(workload):
         labels = object_at(template.body, "metadata", "labels")
         for pool in (pools[name] for name in sorted(sources.pools(template.body, namespace) & pools.keys())):
-            # A chart's manifests often leave the namespace to the installation, so any item with labels may be meant.
+            # A chart often leaves the namespace to the installation, so any item that names pods may be meant.
             candidates = [namespace or "default"]
-            candidates += (item.spec.namespace for item in pool.fixed if item.spec.pod_labels and not namespace)
+            naming_pods = (item.spec for item in pool.fixed if item.spec.pod_labels or item.spec.stateful_set)
+            candidates += (spec.namespace for spec in naming_pods if not namespace)
             matches = (first_match(pool.fixed, each, labels, stateful_set) for each in dict.fromkeys(candidates))
-            if (item := next(filter(None, matches), None)) and not item.spec.stateful_set:
+            item = next(filter(None, matches), None)
+            if item and item.spec.stateful_set:
+                yield from _skipped_slots(workload, template, item, pool)
+            elif item:
                 yield from _stall(workload, template, item, pool)
+
+
+def _skipped_slots(
+    stateful_set: JsonObject, template: PodTemplate, item: FixedItem, pool: Pool
+) -> Iterator[ConfigWarning]:
+    """Yield a warning if ``ordinals.start`` puts a pod beyond the list, whose first addresses then stay unused."""
+    start = object_at(stateful_set, "spec", "ordinals").get("start")
+    if not (isinstance(start, int) and start > 0 and template.count):
+        return
+    if (first_beyond := max(start, len(item.slots))) < start + template.count:
+        name = item.spec.stateful_set
+        text = (
+            f"pod {name}-{first_beyond} gets no fixed address of {pool.origin or pool.title}, because the list begins "
+            f"with {item.slots[0]} for {name}-0; list one for each ordinal from 0 to {start + template.count - 1}"
+        )
+        yield ConfigWarning("spec.ordinals.start", text)
 
 
 def _stall(workload: JsonObject, template: PodTemplate, item: FixedItem, pool: Pool) -> Iterator[ConfigWarning]:

@@ -40,7 +40,8 @@ def _users(pool: Pool | None) -> Mapping[Slot, str]:
 
 
 def _text(slot: Slot, user: str) -> str:
-    return f"{slot}{f' with the MAC {slot.mac}' if slot.mac else ''} for {user}"
+    extras = " and ".join(filter(None, (slot.mac and f"the MAC {slot.mac}", "forwarding" if slot.forwarding else "")))
+    return f"{slot}{extras and f' with {extras}'} for {user}"
 
 
 def _holders(addresses: IpSet, objects: ObjectReader) -> Iterator[str]:

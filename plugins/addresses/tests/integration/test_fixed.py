@@ -174,6 +174,38 @@ def test_a_fixed_address_that_a_node_has_is_refused(world):
         start(world, world.agent("a"), "hub", "a")
 
 
+def test_a_new_pod_cannot_write_a_fixed_address_as_its_static_one(world):
+    create(world, item(50))
+    agent = world.agent("a")
+    (request,) = schedule(world, "web", "a", {})
+    parameters = replace(request.allocation.parameters, addresses=("203.0.113.50/24",))
+    request = replace(request, allocation=replace(request.allocation, parameters=parameters))
+
+    with pytest.raises(DeviceError, match=r"static address 203\.0\.113\.50 is a fixed address"):
+        agent.assign(request)
+    assert host(agent.assign(replace(request, was_prepared=True))) >= 200
+
+
+def test_a_fixed_mac_is_refused_for_a_link_that_cannot_take_it(world):
+    create(world, item(50) | {"mac": MAC})
+    (request,) = schedule(world, "hub", "a")
+    with pytest.raises(DeviceError, match="cannot have a MAC of its own"):
+        world.agent("a").assign(replace(request, takes_mac=False))
+
+
+def test_a_pod_that_waits_for_a_swapped_address_does_not_keep_its_former_one(world):
+    hub, web = {"podLabels": {"app": "hub"}, "mac": MAC}, {"podLabels": {"app": "web"}, "mac": "02:00:00:00:00:51"}
+    create(world, item(50, **hub), item(51, **web))
+    agent = world.agent("a")
+    end(world, agent, start(world, agent, "hub-1", "a"))
+    start(world, agent, "web-1", "a", {"app": "web"})
+    world.edit(LAN, fixed=[item(51, **hub), item(50, **web)])
+
+    with pytest.raises(DeviceError, match="fixed one that another pod"):
+        start(world, world.agent("b"), "hub-2", "b")
+    assert [block["spec"]["cidr"] for block in world.api.list(BLOCKS)] == ["203.0.113.51/32"]
+
+
 def test_both_pods_of_a_migrating_virtual_machine_have_its_fixed_address(world):
     create(world, item(50))
     machine = {"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "name": "vm", "uid": "one"}

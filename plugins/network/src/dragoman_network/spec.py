@@ -277,6 +277,9 @@ class NetworkSpec:
                 yield "mtu", f"IPv6 needs {rules.MTU_MIN_IPV6} or more, not {self.mtu}"
         yield from self._outside_ranges()
         yield from ((f"fixed[{index}].mac", self._mac_error()) for index, item in enumerate(self.fixed) if item.mac)
+        for index, item in enumerate(self.fixed):
+            if item.forwarding and "forwarding" in self.parameters:
+                yield f"fixed[{index}].forwarding", "cannot be combined with parameters.forwarding; remove one of them"
 
     def _mac_error(self) -> str | None:
         """Return why the Network's pods cannot have MACs of their own."""

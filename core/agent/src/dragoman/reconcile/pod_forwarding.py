@@ -12,13 +12,13 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.errors import Refused, Unavailable
 from dragoman.reconcile import returning
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import Link
+from dragoman_hookspecs import JsonObject, Link
 
 
 async def turn_off_ipv4(context: EngineContext, row: AllocationRow, attachment: AttachmentRow, interface: str) -> bool:
     """Turn off forwarding on a link that has entered its pod, and return whether it did. Raises ``DeviceError``."""
     sandbox = attachment.sandbox
-    if not interface or not isinstance(row.target, Link) or forwarding.is_decided_by(row.parameters):
+    if not interface or not isinstance(row.target, Link) or forwarding.is_decided_by(_parameters(row)):
         return False
     if returning.inherited_forwarding(context, row, sandbox.id):
         return False
@@ -39,10 +39,15 @@ async def turn_off_ipv6(context: EngineContext, row: AllocationRow, attachment: 
         return
 
     spec, rows = await _read_pod(context, row, sandbox)
-    if spec.ipv6 or any(forwarding.keeps_ipv6(other.parameters) for other in rows):
+    if spec.ipv6 or any(forwarding.keeps_ipv6(_parameters(other)) for other in rows):
         return
     if not any(_is_or_was_in(context, other, sandbox) for other in rows if isinstance(other.target, Link)):
         await context.links.stop_ipv6_forwarding(attachment.netns)
+
+
+def _parameters(row: AllocationRow) -> JsonObject:
+    """Return a row's parameters, with the forwarding that its address provider has turned on."""
+    return {"forwarding": True, **row.parameters} if row.addresses and row.addresses.forwarding else row.parameters
 
 
 def _is_or_was_in(context: EngineContext, row: AllocationRow, sandbox: Sandbox) -> bool:

@@ -55,6 +55,8 @@ class FixedSpec:
     """Addresses and ranges (`FIRST-LAST`) anywhere in the subnets. A pod gets one of each IP family in this list."""
     mac: values.MacAddress | None = None
     """The MAC of the pod's link, if the addresses are for one pod."""
+    forwarding: bool = False
+    """`true` lets these pods route the packets that arrive on the link, as a pod with a gateway's address must."""
 
     def __post_init__(self) -> None:
         if faults := [Fault(path, message) for path, message in self._errors() if message]:
@@ -90,6 +92,7 @@ class Slot(NamedTuple):
     addresses: tuple[int, ...]
     """At most one of each IP family, IPv4 first."""
     mac: str | None = None
+    forwarding: bool = False
 
     def __str__(self) -> str:
         return " and ".join(str(ipset.ip(address)) for address in self.addresses)
@@ -143,7 +146,7 @@ def read_items(specs: Sequence[FixedSpec], hosts: IpSet, network: str) -> tuple[
     faults: list[Fault] = []
     first_use: dict[int | str, str] = {}  # the path of each address and MAC
     for index, (spec, of_item) in enumerate(zip(specs, spans, strict=True)):
-        item = FixedItem(spec, _slots(of_item, spec.mac))
+        item = FixedItem(spec, _slots(of_item, spec))
         faults += _errors(item, f"fixed[{index}]", of_item, hosts, first_use)
         items.append(item)
     if faults:
@@ -151,10 +154,10 @@ def read_items(specs: Sequence[FixedSpec], hosts: IpSet, network: str) -> tuple[
     return tuple(items)
 
 
-def _slots(spans: Sequence[range], mac: str | None) -> tuple[Slot, ...]:
+def _slots(spans: Sequence[range], spec: FixedSpec) -> tuple[Slot, ...]:
     families = ([each for span in spans if ipset.family(span.start) == family for each in span] for family in (4, 6))
-    rows = itertools.zip_longest(*families)
-    return tuple(Slot(tuple(address for address in row if address is not None), mac) for row in rows)
+    rows = (tuple(address for address in row if address is not None) for row in itertools.zip_longest(*families))
+    return tuple(Slot(row, spec.mac, spec.forwarding) for row in rows)
 
 
 def _errors(

@@ -14,7 +14,7 @@ from dragoman_addresses.pool._identity import Identity, blank_reservation, machi
 from dragoman_addresses.pool._reservations import FIXED, KIND, Owner, Reservation, list_reservations, read_reservation
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, Pool
-from dragoman_hookspecs import AssignAddresses, Cluster, JsonObject, api_path
+from dragoman_hookspecs import AssignAddresses, Cluster, DeviceError, JsonObject, api_path
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import Slot, first_match
@@ -42,6 +42,14 @@ def is_wanted(reservation: Reservation, pool: Pool) -> bool:
     return any(owner_of(slot) == reservation.owner for item in items for slot in item.slots)
 
 
+def check_static(request: AssignAddresses, pool: Pool) -> None:
+    """Raise ``DeviceError`` if the parameter ``addresses`` has a fixed address, even one that the class allows."""
+    for text in () if request.was_prepared else request.allocation.parameters.addresses:
+        if (address := ipset.number(text, pool.network)) in pool.fixed_addresses:
+            title = pool.origin or pool.title
+            raise DeviceError(f"the static address {ipset.ip(address)} is a fixed address of {title}; choose another")
+
+
 def identify(
     cluster: Cluster,
     pod: JsonObject | None,
@@ -61,6 +69,11 @@ def identify(
     slots = [slot for slot in slots_of(pool, pod) if not requested.issuperset(map(ipset.family, slot.addresses))]
     if not slots:
         return None
+    if slots[0].mac and not (request.takes_mac or request.was_prepared):
+        raise DeviceError(
+            f"{pool.origin or pool.title} fixes the MAC {slots[0].mac} for this pod, but its link cannot have a MAC of "
+            "its own; remove mac from that item of fixed"
+        )
 
     namespace, machine = request.allocation.claim_namespace, machine_instance(pod)
     identities = [

@@ -204,7 +204,8 @@ class StableAddresses:
             mac = identity.fixed.mac
         # The ledger keeps the reservation's spec, from which ``_hold_again`` can recreate a lost reservation.
         state = assigned.state | {STATE_KEY: blank.name, SPEC_KEY: blank.body["spec"] | {"mac": reservation.mac}}
-        answer = replace(assigned, mac=mac, shared=shared, state=state)
+        forwarding = bool(identity.fixed and identity.fixed.forwarding)
+        answer = replace(assigned, mac=mac, shared=shared, state=state, forwarding=forwarding)
         self._assigned[holder.lease] = answer
         return answer
 
@@ -305,6 +306,12 @@ class StableAddresses:
 
     def _with_addresses(self, reservation: Reservation, pool: Pool, choices: Choices) -> Reservation:
         """Store an address of each family, in a block of the reservation. Only its sole holder changes its blocks."""
+        if reservation.owner.kind == FIXED:
+            # Two pods whose fixed addresses were swapped would each keep the one that the other waits for.
+            kept = tuple(own for own in reservation.addresses if choices.requested.get(ipset.family(own), own) == own)
+            if kept != reservation.addresses:
+                reservation = self._write(reservation.with_addresses(kept))
+
         blocks = self._read_blocks(reservation)
         earlier = reservation.addresses
         stored = reservation
@@ -317,18 +324,18 @@ class StableAddresses:
         addresses = tuple(_address(reservation, blocks, pool, family, choices) for family in pool.usable)
         if addresses != earlier or reservation.is_restored:
             # ``taken_over`` removes the mark of a restored reservation.
-            written = reservation.with_addresses(addresses).taken_over().write(self._cluster)
-            if written is None:
-                raise AddressUnavailable(
-                    f"AddressReservation {reservation.name} is being changed; the kubelet will retry"
-                )
-            stored = written
+            stored = self._write(reservation.with_addresses(addresses).taken_over())
 
         # Only now that the reservation no longer lists them, delete the blocks of addresses that were replaced.
         for block in list(blocks.blocks.values()):
             if block.network.start not in addresses or block.state is State.RETURNING:
                 blocks.give_back(block)
         return stored
+
+    def _write(self, reservation: Reservation) -> Reservation:
+        if (written := reservation.write(self._cluster)) is None:
+            raise AddressUnavailable(f"AddressReservation {reservation.name} is being changed; the kubelet will retry")
+        return written
 
     def _read_blocks(self, reservation: Reservation) -> NodeBlocks:
         blocks = reservation.blocks(self._cluster)

@@ -43,6 +43,7 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
         routes=(*routes, *parameters.routes),
         mac=parameters.mac or assigned.mac,
         detect_conflicts=parameters.detect_conflicts or assigned.detect_conflicts,
+        forwarding=True if assigned.forwarding and parameters.forwarding is None else parameters.forwarding,
     )
     # Addresses are shared while a virtual machine migrates: its old and its new pod both have them.
     return _silenced(merged) if assigned.shared else merged
