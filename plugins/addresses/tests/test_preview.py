@@ -27,14 +27,19 @@ OVERLAP = "new pods of AddressPool new could not start: it overlaps the older po
 CASES = {
     "separate": ([pool("old", LOW)], [pool("old", LOW), pool("new", HIGH)], ""),
     "new overlap": ([STABLE], [STABLE, pool("new", HIGH)], OVERLAP),
-    "older pool grows": ([pool("old", LOW), pool("new", HIGH)], [pool("old", WHOLE), pool("new", HIGH)], OVERLAP),
+    "older pool grows": (
+        [pool("old", {"cidr": WHOLE, "exclude": [HIGH]}), pool("new", HIGH)],
+        [pool("old", WHOLE), pool("new", HIGH)],
+        OVERLAP,
+    ),
     "known overlap": ([STABLE, pool("new", HIGH)], [STABLE, pool("new", HIGH)], ""),
     "renamed": ([STABLE], [pool("new", WHOLE, stable=True)], "their stable addresses are lost"),
     "stable off": ([STABLE], [pool("old", WHOLE)], "its pods lose their addresses"),
     "stable on": ([pool("old", WHOLE)], [STABLE], "gets another address once more"),
     "shrunk": ([STABLE], [pool("old", LOW, stable=True)], "loses addresses"),
     "other network": ([STABLE], [pool("old", WHOLE, stable=True, network="red")], "loses addresses"),
-    "widened": ([pool("old", LOW, stable=True)], [STABLE], ""),
+    "widened": ([pool("old", LOW, stable=True)], [STABLE], "cuts them off from new pods"),
+    "widened in steps": ([pool("old", LOW)], [pool("old", {"cidr": WHOLE, "exclude": [HIGH]})], ""),
 }
 
 

@@ -4,13 +4,14 @@ Kubernetes cannot tell a machine that is off from one that is cut off and still 
 can, and declares it with the taint ``node.kubernetes.io/out-of-service``.
 """
 
+import re
 import shlex
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import objects_at, text_at
 
-__all__ = ["NODE_DOWN", "NodeState", "shutdown_advice"]
+__all__ = ["NODE_DOWN", "NodeState", "kubelet_without_limits", "shutdown_advice"]
 
 NODE_DOWN = "NodeDown"
 """The reason of a problem whose cause is a node that is down.
@@ -72,3 +73,10 @@ def shutdown_advice(node: str) -> str:
     """Return the clause that says how to release what an unreachable node holds."""
     command = f"kubectl taint node {shlex.quote(node)} {_OUT_OF_SERVICE}=nodeshutdown:NoExecute"
     return f"make sure that the machine is off, and only then run: {command}"
+
+
+def kubelet_without_limits(node: JsonObject) -> str:
+    """Return the version of a Node's kubelet if it is too old to get devices for a pod's limit, or else ""."""
+    version = text_at(node, "status", "nodeInfo", "kubeletVersion")
+    minor = re.match(r"v?1\.(\d{1,4})\b", version)
+    return version if minor and int(minor[1]) < 36 else ""

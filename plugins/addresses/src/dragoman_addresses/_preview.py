@@ -8,6 +8,7 @@ from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import Consequence, PreviewChange
 from dragoman_kit.commands.kinds import ADDRESS_POOLS
 from dragoman_kit.generated import ORIGIN_ANNOTATION, annotation
+from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 
 
@@ -44,6 +45,23 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     for stored in stored_before:
         if isinstance(stored.pool, Pool) and (loss := _loss(stored.pool, after)):
             yield Consequence(text=f"{stored.pool.title} {loss}")
+        if isinstance(stored.pool, Pool) and isinstance(new := after.get(stored.name), Pool):
+            yield from (Consequence(text=text) for text in _widenings(stored.pool, new))
+
+
+def _widenings(old: Pool, new: Pool) -> Iterator[str]:
+    """Yield the subnets that grow, if new pods may get an address outside the prefix that running pods keep."""
+    kept = {subnet.network for subnet in new.subnets}
+    for narrow in dict.fromkeys(subnet.network for subnet in old.subnets if subnet.network not in kept):
+        for wide in new.subnets:
+            is_around = wide.network.start <= narrow.start and narrow.stop <= wide.network.stop
+            if is_around and wide.usable - IpSet([narrow]):
+                yield (
+                    f"{new.origin or new.title} widens {ipset.cidr(narrow)} to {ipset.cidr(wide.network)}; running "
+                    "pods keep the old prefix, which cuts them off from new pods in the added part; exclude that part "
+                    "until you have recreated them"
+                )
+                break
 
 
 def _have_common_addresses(one: Pool, other: Pool) -> bool:

@@ -101,3 +101,16 @@ def test_a_queued_job_in_a_file_is_not_said_to_pass_kueue(tmp_path):
     result = run(save(tmp_path / "job.yaml", job), "-f", save(tmp_path / "dump.yaml", *CLUSTER, template()))
     assert result.exit_code == 0
     assert "Kueue must admit it first, which was not checked; Kueue needs nic" in result.stdout
+
+
+LIMIT = "deviceclass.resource.kubernetes.io/nic"
+LIMITED = {"containers": [{"name": "c", "resources": {"limits": {LIMIT: 1}}}]}
+
+
+def test_a_job_with_a_limit_has_kueues_reason_and_needs_a_quota_of_its_own(tmp_path):
+    queued = workload(FULL, "Job")
+    queued["spec"]["podSets"] = [{"template": {"spec": LIMITED}}]
+    dump = save(tmp_path / "dump.yaml", *CLUSTER, queued)
+    for said in (run("-f", dump).stderr, str(run("job/web", "-f", dump).exception)):
+        assert "2 more needed" in said
+        assert f"{LIMIT} under coveredResources" in said

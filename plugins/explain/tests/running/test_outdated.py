@@ -5,9 +5,10 @@ import cProfile
 import pytest
 
 from dragoman_allocator.cel import Program
-from dragoman_explain._outdated.findings import problems
+from dragoman_explain._outdated.findings import move_away, problems
+from dragoman_explain._outdated.survey import Survey
 from dragoman_hookspecs import ExplainStatus, Fault, ParameterFindings
-from plugins.explain.tests.cluster_folder import DRIVER, device, device_class, held, slice_
+from plugins.explain.tests.cluster_folder import DRIVER, device, device_class, held, node, pod, slice_
 
 POOL = {"addressFrom": {"pool": "lan"}}
 SMALL = {"cidr": "192.0.2.0/29", "gateway": "192.0.2.1"}
@@ -336,9 +337,9 @@ def test_a_selector_runs_only_on_the_devices_of_its_entry_and_once_for_all_nodes
         own_class = nic({"vlan": 200}, f'device.attributes["{DRIVER}"].?entry.orValue("") == "{name}"')
         own_class["metadata"]["name"] = name
         objects += claim, own_class
-    for node in nodes:
-        objects.append(slice_(*published, name=node))
-        objects[-1]["spec"]["pool"]["name"] = node
+    for host in nodes:
+        objects.append(slice_(*published, name=host))
+        objects[-1]["spec"]["pool"]["name"] = host
 
     with cProfile.Profile() as profile:
         advice = [problem.advice for problem in reported(*objects)]
@@ -355,3 +356,61 @@ def test_a_selector_that_accepts_a_missing_attribute_finds_the_devices_without_i
     devices = slice_(device("link", attributes=typed({"entry": "lan"})), device("other"))
     (problem,) = reported(running({"vlan": 100}), nic({"vlan": 200}, selector), devices)
     assert problem.advice.startswith("recreate pod")
+
+
+def test_a_raised_parent_is_named_and_its_mtu_is_not_spread():
+    (problem,) = reported(running({}, had={"parentIfName": "eth1", "parentMtu": 1500}), nic({}), on_parent(9000))
+    assert problem.message.startswith("the MTU of parent eth1 has risen")
+    assert "has changed" not in problem.message
+    assert problem.advice.startswith("set mtu to 1500 in class nic")
+
+
+def test_after_a_change_of_parent_the_new_one_is_blamed():
+    large = nic({"mtu": 9000}, f'device.attributes["{DRIVER}"].parentMtu >= 9000')
+    claim = running({"mtu": 1500}, had={"parentIfName": "eth0", "parentMtu": 9000})
+    (problem,) = reported(claim, large, on_parent(1500))
+    assert "raise the MTU of eth1" in problem.advice
+    assert "eth0" not in problem.advice
+
+
+TAINT = {"key": "k", "effect": "NoSchedule"}
+ON_DISK = {"volumes": [{"persistentVolumeClaim": {"claimName": "data"}}]}
+
+
+def volume(zone):
+    terms = [{"matchExpressions": [{"key": "zone", "operator": "In", "values": [zone]}]}]
+    spec = {"nodeAffinity": {"required": {"nodeSelectorTerms": terms}}}
+    return [
+        {"kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": {"volumeName": "disk"}},
+        {"kind": "PersistentVolume", "metadata": {"name": "disk"}, "spec": spec},
+    ]
+
+
+@pytest.mark.parametrize(
+    ("owner", "spec", "other_node", "more", "advice"),
+    [
+        ("StatefulSet", {}, {}, [], "delete the pod"),
+        ("ReplicaSet", {"tolerations": [{"key": "k"}]}, {"taints": [TAINT]}, [], "delete the pod"),
+        ("StatefulSet", ON_DISK, {}, volume("b"), "delete the pod"),
+        ("StatefulSet", ON_DISK, {}, [], "node q could give it a healthy link, so check its volumes"),
+        ("StatefulSet", ON_DISK, {}, volume("a"), ""),
+        ("StatefulSet", {"nodeSelector": {"zone": "a"}}, {}, [], ""),
+        ("StatefulSet", {}, {"taints": [TAINT]}, [], ""),
+        ("StatefulSet", {}, {"unschedulable": True}, [], ""),
+        ("StatefulSet", {}, {}, [held("rival", "link", pool="q")], ""),
+        ("DaemonSet", {}, {}, [], ""),
+        ("", {}, {}, [], ""),
+    ],
+)
+def test_a_pod_with_a_dead_link_is_to_be_deleted_only_if_it_would_run_elsewhere(owner, spec, other_node, more, advice):
+    claim, body = running({}), pod("old", **spec)
+    claim["metadata"]["generateName"] = "old-"
+    body["metadata"]["ownerReferences"] = [{"kind": owner, "controller": True}] if owner else []
+    nodes = [node("p", zone="a"), node("q", zone="b") | {"spec": other_node}]
+    slices = [on_parent(1500, taints=[TAINT]), on_parent(1500, "q")]
+    objects = Listed([claim, body, nic({}), *nodes, *more])
+    survey = Survey(objects, DRIVER, lambda *_: slices, lambda *_, **__: ParameterFindings())
+
+    said = move_away(survey, "default/old")
+
+    assert said.startswith(advice) if advice else not said

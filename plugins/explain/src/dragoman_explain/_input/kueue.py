@@ -13,6 +13,8 @@ from typing import Final
 
 from msgspec import field
 
+from dragoman_allocator.accounting import complete, pod_requests
+from dragoman_allocator.accounting.extended import IMPLICIT
 from dragoman_allocator.decode import decode
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.objects import Metadata, Pod, ResourceClaim, Struct
@@ -23,6 +25,7 @@ from dragoman_explain._model.pods import PodDetails
 from dragoman_explain._model.report import Report
 from dragoman_explain._model.store import Key, Store
 from dragoman_hookspecs import Cause, DragomanError, JsonObject, ObjectKind, ObjectReader
+from dragoman_kit.json_access import text_at
 
 QUEUE_LABEL: Final = "kueue.x-k8s.io/queue-name"
 WORKLOADS: Final = ObjectKind("kueue.x-k8s.io/v1beta2", "Workload", "workloads", namespaced=True)
@@ -67,6 +70,10 @@ class _Workload(Struct):
         return "True" not in (self.condition("Admitted").status, self.condition("Finished").status)
 
     @property
+    def lacks_quota(self) -> bool:
+        return self.spec.active and self.condition("QuotaReserved").status != "True"
+
+    @property
     def had_refused_claims(self) -> bool:
         """Whether Kueue once refused the claims. It keeps this condition, and does not retry when quota is freed."""
         return self.condition("Requeued").reason == "Inadmissible"
@@ -101,9 +108,10 @@ def with_queue(cluster: ClusterState, report: Report, objects: ObjectReader) -> 
         return report
 
     pod, details = cluster.pods[report.key], cluster.details(report.key)
-    needs = _needs(pod, report.claims)  # a sentence about what Kueue requires of the claims
+    # A sentence about what Kueue requires of the claims and limits.
+    needs = "; ".join(filter(None, (_needs(pod, report.claims), _limit_needs([pod]))))
     if any(gate.name == _GATE for gate in details.spec.scheduling_gates):
-        return replace(report, causes=[*report.causes, _why_gated(details, needs, objects)])
+        return replace(report, causes=[*report.causes, _why_gated(details, needs, _limit_needs([pod]), objects)])
     is_queued = QUEUE_LABEL in (details.metadata.labels or {})
     is_from_file = not details.status.phase
     if needs and is_queued and is_from_file:
@@ -112,13 +120,17 @@ def with_queue(cluster: ClusterState, report: Report, objects: ObjectReader) -> 
 
 
 def suspended_jobs(store: Store) -> dict[Key, str]:
-    """Return why each job with claims is held back. Such a job has no pods yet."""
+    """Return why each job that needs devices is held back. Such a job has no pods yet."""
+    named = {text_at(manifest.body, "spec", "extendedResourceName") for _, manifest in store.of_kind("DeviceClass")}
     reasons = {}
     for workload in _decoded(manifest.body for manifest in store.others if is_workload(manifest.body)):
-        if workload.waits and any(pod_set.template.spec.resource_claims for pod_set in workload.spec.pod_sets):
+        pods = [pod_set.template for pod_set in workload.spec.pod_sets]
+        needs = _limit_needs(pods)
+        if workload.waits and (needs or named & _resources(pods) or any(pod.spec.resource_claims for pod in pods)):
+            why = f"{workload.why}; {needs}" if needs and workload.lacks_quota else workload.why
             for owner in workload.metadata.owner_references or ():
                 if owner.kind != "Pod":
-                    reasons[Key(owner.kind, workload.metadata.namespace, owner.name)] = workload.why
+                    reasons[Key(owner.kind, workload.metadata.namespace, owner.name)] = why
     return reasons
 
 
@@ -134,8 +146,11 @@ def _decoded(bodies: Iterable[JsonObject]) -> Iterator[_Workload]:
             yield decode(_Workload, body | {"kind": None})
 
 
-def _why_gated(pod: PodDetails, needs: str, objects: ObjectReader) -> Cause:
-    """Return why a pod still has Kueue's scheduling gate. ``needs`` is what Kueue requires of its claims."""
+def _why_gated(pod: PodDetails, needs: str, limit_needs: str, objects: ObjectReader) -> Cause:
+    """Return why a pod still has Kueue's scheduling gate. ``needs`` is all that Kueue requires of it.
+
+    ``limit_needs`` is the part of that which concerns its limits.
+    """
     namespace = pod.metadata.namespace
     try:
         listed = objects.list(WORKLOADS, namespace)
@@ -154,12 +169,14 @@ def _why_gated(pod: PodDetails, needs: str, objects: ObjectReader) -> Cause:
         return Cause(text="Kueue has not yet removed its gate", advice="wait; if it lasts, check that Kueue runs")
     if workload.has_refused_claims:
         return Cause(text=workload.why, advice=needs)
-    if not workload.spec.active or workload.condition("QuotaReserved").status == "True":
+    if not workload.lacks_quota:
         return Cause(text=workload.why)
 
     advice = "check that the queue is active, and that its ClusterQueue has free quota for each resource"
-    if needs:
+    if needs != limit_needs:
         advice += ", also those of deviceClassMappings"
+    if limit_needs:
+        advice += f"; {limit_needs}"
     if workload.had_refused_claims:
         advice += "; then recreate the pod or restart Kueue, which may not retry a pod whose claim it once refused"
     return Cause(text=workload.why, advice=advice)
@@ -172,6 +189,25 @@ def _is_of(workload: _Workload, pod: PodDetails) -> bool:
         return True
     owners = [owner for owner in workload.metadata.owner_references or () if owner.kind == "Pod"]
     return any(owner.name == pod.metadata.name and pod.metadata.uid in ("", owner.uid) for owner in owners)
+
+
+def _resources(pods: Iterable[Pod]) -> set[str]:
+    """Return the names of the resources that the pods ask for."""
+    names: set[str] = set()
+    for pod in pods:
+        with suppress(InvalidInput):
+            names.update(name for name, amount in pod_requests(complete(pod), claims=False).items() if amount)
+    return names
+
+
+def _limit_needs(pods: Iterable[Pod]) -> str:
+    """Return what Kueue asks of limits that name a class or a Network, or "" if the pods have none."""
+    if not (limits := sorted(name for name in _resources(pods) if name.startswith(IMPLICIT))):
+        return ""
+    return (
+        f"Kueue needs {', '.join(limits)} under coveredResources of the ClusterQueue, with a quota, because "
+        "deviceClassMappings count only claims"
+    )
 
 
 def _needs(pod: Pod, claims: Sequence[ResourceClaim]) -> str:

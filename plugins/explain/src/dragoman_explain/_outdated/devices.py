@@ -20,6 +20,7 @@ from dragoman_explain._outdated.records import Change, Offer, PodLink, compare, 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 
+_ANY_MTU: Final = 65535
 _CACHED_DEVICES: Final = 10_000
 """Most devices are the same on all nodes, so a selector is evaluated once for them."""
 
@@ -75,6 +76,17 @@ class Catalog:
                 manager = text_at(device, "attributes", "deviceManager", "string")
                 for node in self._nodes[device_json]:
                     yield Candidate(node, device["name"], manager, int(links) if links.isdecimal() else None, offer)
+
+    def near_misses(self, selectors: tuple[str, ...]) -> Iterator[tuple[str, Offer]]:
+        """Yield the node and the offer of each device that the selectors would accept, but for taints and its MTU."""
+        for device_json in self._possible(selectors):
+            device = msgspec.json.decode(device_json)
+            offer = Offer.of(device)
+            if "parentMtu" in object_at(device, "attributes"):
+                offer = offer._replace(parent_mtu=device["attributes"]["parentMtu"].get("int", 0))
+                device["attributes"]["parentMtu"] = {"int": _ANY_MTU}
+            if _offer_if_selected(self._environment, self._driver, selectors, msgspec.json.encode(device)):
+                yield from ((node, offer) for node in self._nodes[device_json])
 
     def _possible(self, selectors: tuple[str, ...]) -> Collection[bytes]:
         """Return the devices that the selectors may accept, as few as one attribute can tell."""
@@ -196,8 +208,12 @@ def _mtu_change(link: PodLink, old: Offer, new: Offer, chosen: int) -> Iterator[
     # The agent reports a link that its parent holds below an unchanged ``mtu``, and restores it.
     is_held_down = chosen == old_chosen and 0 < new.parent_mtu < chosen
     present = expected if has_unknown_limit or is_held_down else link.mtu or expected
+    follows_parent = not (chosen or old_chosen or old.default_mtu or new.default_mtu)
     for change in compare("MTU", [present or "of the device"], [new_mtu or "that of the device"]):
-        yield change._replace(is_edit=expected != new_mtu)
+        if follows_parent and old.parent == new.parent and 0 < old.parent_mtu < new.parent_mtu:
+            yield change._replace(is_edit=False, raised_parent=new.parent)
+        else:
+            yield change._replace(is_edit=expected != new_mtu)
 
 
 def _expected_mtu(link: PodLink, old: Offer, new: Offer) -> int:

@@ -4,11 +4,11 @@ A ``Survey`` finds those pods. It returns each outdated link with its changes, s
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
 from dragoman_explain._model.pod_network import Link
-from dragoman_explain._outdated.obstacles import Obstacle
+from dragoman_explain._outdated.obstacles import Destinations, Obstacle
 from dragoman_explain._outdated.records import Change, PodLink
 from dragoman_explain._outdated.survey import Outdated, Survey
 from dragoman_hookspecs import Cause, ExplainStatus, Problem
@@ -58,13 +58,32 @@ def unchecked(survey: Survey) -> list[str]:
 
 def hold_back(survey: Survey, pod: str) -> str:
     """Return the advice to keep a pod if a new one could not start, or else ""."""
-    obstacles = survey.obstacles({pod}).get(pod)
+    obstacles = _obstacles(survey, {pod}).get(pod)
     return _keep_running("the pod", obstacles) if obstacles else ""
+
+
+def move_away(survey: Survey, pod: str) -> str:
+    """Return the advice to delete a pod whose link is dead, if its replacement would run elsewhere, or else ""."""
+    destinations = survey.destinations({pod}).get(pod, Destinations())
+    if not destinations.nodes or not all(obstacle.is_of_node for obstacle in survey.obstacles({pod}).get(pod, ())):
+        return ""
+    nodes = f"node {some(destinations.nodes)}"
+    if destinations.doubt:
+        return f"{nodes} could give it a healthy link, so check {destinations.doubt}, and then delete the pod"
+    return f"delete the pod: its controller recreates it, and {nodes} can give it a healthy link"
+
+
+def _obstacles(survey: Survey, pods: Collection[str]) -> dict[str, list[Obstacle]]:
+    """Return the obstacles of the pods, except for those whose replacement would simply run on another node."""
+    obstacles = survey.obstacles(pods)
+    local = {pod for pod, found in obstacles.items() if all(obstacle.is_of_node for obstacle in found)}
+    moving = {pod for pod, destinations in survey.destinations(local).items() if not destinations.doubt}
+    return {pod: found for pod, found in obstacles.items() if pod not in moving}
 
 
 def _causes(survey: Survey, outdated: Outdated, subject: str = "") -> Iterator[Cause]:
     """Yield one cause for all pods of a network with the same changes. The pod ``subject`` is named first."""
-    obstacles = survey.obstacles({link.pod for link in outdated})
+    obstacles = _obstacles(survey, {link.pod for link in outdated})
     # The inner dictionaries are ordered sets of pod names.
     groups: defaultdict[tuple[str, Sequence[Change], bool], dict[str, None]] = defaultdict(dict)
     for link in sorted(outdated, key=lambda link: (link.pod != subject, link.pod)):
@@ -78,6 +97,10 @@ def _causes(survey: Survey, outdated: Outdated, subject: str = "") -> Iterator[C
             steps = [*(change.fix_first for change in changes if change.fix_first), f"recreate {named}"]
             advice = f"{', then '.join(steps)}; until then, old and new pods may not reach the same hosts or each other"
         opening = f"{network} has changed, and" if any(change.is_edit for change in changes) else f"in {network},"
+        if raised := next((change for change in changes if change.raised_parent), None):
+            opening = f"the MTU of parent {raised.raised_parent} has risen; {opening}"
+            keep = f"set mtu to {raised.old} in {network}, unless all its hosts take {raised.new}"
+            advice = f"{keep}; {'only if they do' if len(changes) == 1 else 'then'}, {advice}"
         text = f"{opening} {_who_keeps(list(pods), subject)} {' and '.join(map(str, changes))}"
         yield Cause(text=text, advice=advice)
 

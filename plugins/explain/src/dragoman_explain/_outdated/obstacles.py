@@ -4,12 +4,13 @@ Only what the cluster's objects show is found. The VLANs that a device offers, f
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cache
 from typing import NamedTuple
 
 from dragoman_explain._outdated import addressing
 from dragoman_explain._outdated.devices import Candidate
-from dragoman_explain._outdated.records import PodLink
+from dragoman_explain._outdated.records import Offer, PodLink
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at
@@ -22,6 +23,16 @@ class Obstacle(NamedTuple):
 
     cause: str
     fix: str
+    is_of_node: bool = False
+    """Whether it holds only on the pod's own node."""
+
+
+class Destinations(NamedTuple):
+    """Other nodes that have the devices for a pod's replacement."""
+
+    nodes: Sequence[str] = ()
+    doubt: str = ""
+    """What was not checked and may keep the replacement from them."""
 
 
 def of_missing_class(link: PodLink) -> Obstacle:
@@ -35,42 +46,65 @@ class Supply:
     ``holders`` counts the allocations of each device, by node and name.
     """
 
-    def __init__(self, candidates: Iterable[Candidate], holders: Counter[tuple[str, str]]) -> None:
+    def __init__(
+        self,
+        candidates: Iterable[Candidate],
+        holders: Counter[tuple[str, str]],
+        near_misses: Callable[[], Iterable[tuple[str, Offer]]],
+    ) -> None:
+        self.free: Counter[str] = Counter()
+        """How many devices can take another claim, by node."""
+        self._near_misses = cache(lambda: dict(near_misses()))
         self.managers: set[str] = set()
         self._devices: set[tuple[str, str]] = set()
         self._nodes: set[str] = set()
-        self._has_free = False
         parents: dict[tuple[str, int], set[str]] = {}
         for candidate in candidates:
             device, offer = (candidate.node, candidate.name), candidate.offer
             self.managers.add(candidate.manager)
             self._devices.add(device)
             self._nodes.add(candidate.node)
-            self._has_free |= candidate.links is None or holders[device] < candidate.links
+            if candidate.links is None or holders[device] < candidate.links:
+                self.free[candidate.node] += 1
             if offer.parent_mtu:
                 parents.setdefault((offer.parent, offer.parent_mtu), set()).add(candidate.node)
         self._parents = {parent: some(sorted(nodes)) for parent, nodes in sorted(parents.items())}
         """The nodes in words, by the name and MTU of a parent."""
 
-    def obstacles(self, link: PodLink, mtu: int, *, is_node_known: bool) -> Iterator[Obstacle]:
-        """Yield why a new link with this parameter ``mtu`` may get no device, or a device that refuses it."""
-        # A pod may be bound to its node, so devices elsewhere are not enough.
+    def obstacles(self, link: PodLink, mtu: int, parent: str, *, is_node_known: bool) -> Iterator[Obstacle]:
+        """Yield why a new link with this parameter ``mtu`` may get no device, or a device that refuses it.
+
+        ``parent`` is the one that the link's Network names today, or "".
+        """
         if link.node not in self._nodes and (is_node_known or not self._nodes):
-            parent = f"parent {link.offer.parent}" if link.offer and link.offer.parent else f"device {link.device}"
-            yield Obstacle(
-                f"node {link.node} offers no usable device for {link.network}",
-                f"restore or repair its {parent}, or correct the selectors or the node's settings",
-            )
-        elif is_node_known and (link.node, link.device) not in self._devices and not self._has_free:
+            yield self._no_device(link, mtu, parent)
+        elif is_node_known and (link.node, link.device) not in self._devices and not self.free:
             yield Obstacle(f"all devices of {link.network} are in use", "offer more devices")
 
         # The scheduler does not compare MTUs, so it may choose any of these.
-        for (parent, parent_mtu), nodes in self._parents.items():
+        for (name, parent_mtu), nodes in self._parents.items():
             if parent_mtu < mtu:
-                yield Obstacle(
-                    f"mtu {mtu} is above the {parent_mtu} of parent {parent} on node {nodes}",
-                    f"raise the MTU of {parent} to {mtu}, or lower mtu",
-                )
+                yield _small_mtu(mtu, name, parent_mtu, nodes)
+
+    def _no_device(self, link: PodLink, mtu: int, parent: str) -> Obstacle:
+        """Return why the link's node has no device. The link's own parent may no longer be that of its network."""
+        offer = self._near_misses().get(link.node)
+        if offer and 0 < offer.parent_mtu < mtu:
+            obstacle = _small_mtu(mtu, offer.parent or parent or "link", offer.parent_mtu, link.node)
+            return obstacle._replace(is_of_node=True)
+
+        if offer:
+            fix = f"repair its parent {offer.parent}" if offer.parent else "repair its device"
+        elif link.is_of_network:
+            fix = f"give the node a usable {parent or 'parent'}; dragoman explain {link.network} shows the cause"
+        else:
+            fix = "restore its device, or correct the selectors or the node's settings"
+        return Obstacle(f"node {link.node} offers no usable device for {link.network}", fix, is_of_node=True)
+
+
+def _small_mtu(mtu: int, parent: str, parent_mtu: int, nodes: str) -> Obstacle:
+    cause = f"mtu {mtu} is above the {parent_mtu} of parent {parent} on node {nodes}"
+    return Obstacle(cause, f"raise the MTU of {parent} to {mtu}, or lower mtu")
 
 
 def of_pool(name: str, pool: JsonObject | None, links: Sequence[PodLink]) -> Iterator[tuple[PodLink, Obstacle]]:

@@ -30,7 +30,9 @@ class Change(NamedTuple):
     pool: str = ""
     """The AddressPool whose edit has caused it, if the link's class still names the same pool."""
     is_edit: bool = True
-    """False if the link has changed, and its network has not."""
+    """False if the link or its parent has changed, and its network has not."""
+    raised_parent: str = ""
+    """The parent whose MTU has risen, if that has caused it."""
 
     def __str__(self) -> str:
         return f"{self.setting} {self.old} (new pods get {self.new})"

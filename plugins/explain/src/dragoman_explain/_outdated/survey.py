@@ -7,13 +7,16 @@ pod would get.
 """
 
 import contextlib
+import itertools
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from functools import cache, cached_property
+from functools import cache, cached_property, partial
+from typing import Final
 
 from dragoman_allocator.errors import AllocatorError
 from dragoman_explain._outdated import addressing, devices, obstacles
-from dragoman_explain._outdated.obstacles import Obstacle, Supply
+from dragoman_explain._outdated.obstacles import Destinations, Obstacle, Supply
+from dragoman_explain._outdated.placement import Placement
 from dragoman_explain._outdated.records import (
     MALFORMED,
     Change,
@@ -27,6 +30,7 @@ from dragoman_explain._outdated.records import (
 )
 from dragoman_hookspecs import (
     CheckParameters,
+    DragomanError,
     Fault,
     JsonObject,
     ObjectKind,
@@ -34,7 +38,15 @@ from dragoman_hookspecs import (
     merge_parameters,
     select_parameters,
 )
-from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, PODS, RESOURCE_CLAIMS, RESOURCE_SLICES
+from dragoman_kit.commands.kinds import (
+    ADDRESS_POOLS,
+    DEVICE_CLASSES,
+    NETWORKS,
+    NODES,
+    PODS,
+    RESOURCE_CLAIMS,
+    RESOURCE_SLICES,
+)
 from dragoman_kit.json_access import object_at, objects_at, text_at
 
 type Outdated = Mapping[PodLink, Sequence[Change]]
@@ -44,6 +56,9 @@ type ReadSlices = Callable[[Collection[str], Iterable[str]], Sequence[JsonObject
 
 Its arguments are the nodes of all links, and the nodes on which the parameters alone show that a link is outdated.
 """
+
+_NODES_TRIED: Final = 30
+"""How many nodes are searched for the devices of a pod's replacement. Each may cost a request."""
 
 
 class Survey:
@@ -73,6 +88,8 @@ class Survey:
         self._outdated: dict[str, Outdated] = {}
         self._members: dict[str, set[str]] = {}
         """The names of the StatefulSets' pods, by namespace."""
+        self._by_name = cache(self._optional_objects)
+        self._supply_on = cache(self._read_supply)
 
     def of_node(self, node: str) -> Outdated:
         """Return the outdated links of one node, or of all for ""."""
@@ -89,9 +106,7 @@ class Survey:
         """Return what would keep each of these pods, given as ``namespace/name``, from starting again."""
         if not pods:
             return {}
-        namespaces = {pod.partition("/")[0] for pod in pods}
-        claims = (claim for claim in self._claims if claim["metadata"]["namespace"] in namespaces)
-        links = [link for link in self._links(claims) if link.pod in pods]
+        links = self._links_of(pods)
 
         parameters, found = {}, []
         for link in links:
@@ -104,7 +119,8 @@ class Survey:
         for link, supply in supplies.items():
             with contextlib.suppress(*MALFORMED):
                 mtu = number(parameters[link], "mtu")
-                found += ((link, each) for each in supply.obstacles(link, mtu, is_node_known=link.node in known_nodes))
+                of_link = supply.obstacles(link, mtu, self._parent(link), is_node_known=link.node in known_nodes)
+                found += ((link, obstacle) for obstacle in of_link)
         found += [*self._refusals(parameters, supplies), *self._pool_obstacles(parameters)]
 
         by_pod = defaultdict(list)
@@ -112,11 +128,69 @@ class Survey:
             by_pod[link.pod].append(obstacle)
         return dict(by_pod)
 
+    def destinations(self, pods: Collection[str]) -> dict[str, Destinations]:
+        """Return the other nodes that could take a replacement, for those pods that a controller would move."""
+        by_pod = defaultdict(list)
+        for link in self._links_of(pods) if pods else ():
+            by_pod[link.pod].append(link)
+        found = {}
+        for pod, links in by_pod.items():
+            with contextlib.suppress(*MALFORMED, AllocatorError):
+                if (destinations := self._destinations(pod, links)).nodes:
+                    found[pod] = destinations
+        return found
+
+    def _destinations(self, pod: str, links: Sequence[PodLink]) -> Destinations:
+        body = self._find(PODS, *pod.split("/"))
+        # A named claim keeps its allocation, and so its node, while any pod has it.
+        if body is None or any(link.has_named_claim for link in links):
+            return Destinations()
+        placement = Placement(body, self._find)
+        if not placement.can_move:
+            return Destinations()
+
+        nodes = tuple(itertools.islice(placement.nodes(self._by_name(NODES, "").values()), _NODES_TRIED))
+        supply, _ = self._supply_on(nodes, nodes)
+        wanted = Counter((self._selectors(link), link.has_tolerations) for link in links)
+        fitting = set(nodes) - {links[0].node}
+        for (selectors, has_tolerations), count in wanted.items():
+            free = supply(selectors, has_tolerations).free if supply else Counter()
+            fitting = {node for node in fitting if free[node] >= count}
+
+        has_limit = bool(object_at(body, "status", "extendedResourceClaimStatus"))
+        has_other_claims = len(objects_at(body, "spec", "resourceClaims")) + has_limit > len({e.claim for e in links})
+        return Destinations(sorted(fitting), placement.doubt() or ("its other claims" if has_other_claims else ""))
+
+    def _links_of(self, pods: Collection[str]) -> list[PodLink]:
+        namespaces = {pod.partition("/")[0] for pod in pods}
+        claims = (claim for claim in self._claims if claim["metadata"]["namespace"] in namespaces)
+        return [link for link in self._links(claims) if link.pod in pods]
+
+    def _parent(self, link: PodLink) -> str:
+        """Return the parent that the link's Network names today for all nodes, or ""."""
+        spec = object_at(self._find(NETWORKS, "", link.device_class) if link.is_of_network else {}, "spec")
+        return "" if any(group.get("parent") for group in objects_at(spec, "groups")) else text_at(spec, "parent")
+
+    def _find(self, kind: ObjectKind, namespace: str, name: str) -> JsonObject | None:
+        return self._by_name(kind, namespace).get(name)
+
+    def _optional_objects(self, kind: ObjectKind, namespace: str) -> Mapping[str, JsonObject]:
+        try:
+            return {body["metadata"]["name"]: body for body in self._objects.list(kind, namespace) or ()}
+        except DragomanError:
+            return {}  # The advice is then the cautious one.
+
     def _supplies(self, links: Collection[PodLink]) -> tuple[dict[PodLink, Supply], set[str]]:
         """Return the devices that each link's request could get, and the nodes whose slices were read."""
-        slices = self._slices({link.node for link in links}, ()) if links else None
-        if slices is None:
-            return {}, set()
+        supply, nodes = self._supply_on(tuple({link.node for link in links}), ()) if links else (None, set())
+        return {link: supply(self._selectors(link), link.has_tolerations) for link in links} if supply else {}, nodes
+
+    def _read_supply(
+        self, nodes: tuple[str, ...], suspects: tuple[str, ...]
+    ) -> tuple[Callable[[tuple[str, ...], bool], Supply] | None, set[str]]:
+        """Return the supply by selectors and tolerations, and the nodes whose slices were read."""
+        if (slices := self._slices(nodes, suspects)) is None:
+            return None, set()
 
         holders = Counter(
             (text_at(result, "pool"), text_at(result, "device"))
@@ -128,11 +202,11 @@ class Survey:
         catalog = devices.Catalog(devices.published(slices, self._driver), self._driver)
 
         @cache
-        def supply(selectors: tuple[str, ...], *, has_tolerations: bool) -> Supply:
-            return Supply(catalog.candidates(selectors, has_tolerations=has_tolerations), holders)
+        def supply(selectors: tuple[str, ...], has_tolerations: bool) -> Supply:
+            candidates = catalog.candidates(selectors, has_tolerations=has_tolerations)
+            return Supply(candidates, holders, partial(catalog.near_misses, selectors))
 
-        supplies = {link: supply(self._selectors(link), has_tolerations=link.has_tolerations) for link in links}
-        return supplies, {text_at(body, "spec", "pool", "name") for body in slices}
+        return supply, {text_at(body, "spec", "pool", "name") for body in slices}
 
     def _refusals(
         self, links: Collection[PodLink], supplies: Mapping[PodLink, Supply]

@@ -22,6 +22,7 @@ from dragoman_explain._running import routing
 from dragoman_explain._running.agent_report import AgentReport, node_findings
 from dragoman_explain._running.crash_backoff import with_crash_backoff
 from dragoman_explain._running.links import HEALTHY, UNHEALTHY, UNKNOWN, links_of
+from dragoman_explain._running.refused_limits import with_refused_limit
 from dragoman_explain._running.replies_to_nodes import diverted_replies
 from dragoman_explain._running.termination import as_terminating
 from dragoman_explain._waiting.start_failures import NodeFailure
@@ -36,6 +37,8 @@ def extend(cluster: ClusterState, report: Report, objects: Nearby, driver: str, 
     pod = cluster.details(report.key)
     if pod.metadata.deletion_timestamp:
         return as_terminating(cluster, report, _agent_report(cluster, report, objects, driver))
+    if pod.status.phase == "Failed":
+        return with_refused_limit(cluster, report, objects)
     if pod.status.phase == "Running":
         return _running(cluster, report, objects, driver, survey)
     if pod.status.phase == "Pending" and report.state is State.ALLOCATED:
@@ -89,9 +92,11 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
     of_definitions = {name: origin for name, origin in generated.items() if name not in of_networks}
     name = f"{report.key.namespace}/{report.key.name}"
     hold_back = cache(lambda: outdated.hold_back(survey, name))
+    has_dead_link = any(link.manager and link.health == UNHEALTHY for link in links)
+    move = outdated.move_away(survey, name) if has_dead_link else ""
     causes = [
         *_in_other_pods(links),
-        *_unhealthy(links, report.bound_to, objects, driver),
+        *_unhealthy(links, report.bound_to, objects, driver, move),
         *from_node.causes,
         *outdated.of_pod(survey, name, links),
         *_changed_classes(links, hold_back),
@@ -104,7 +109,7 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
     notes = [*report.notes, *outdated.malformed(survey)]
     # The advice of most causes ends in a new pod. That about a changed network or class has been replaced already.
     is_warned = outdated.is_outdated(survey, name, links) or any(link.changed for link in links)
-    if causes and not is_warned and any(link.manager for link in links):
+    if causes and not (is_warned or move) and any(link.manager for link in links):
         notes += filter(None, [hold_back()])
     if not cluster.store.from_files:
         notes += outdated.unchecked(survey)
@@ -151,17 +156,21 @@ def _in_other_pods(links: Sequence[Link]) -> Iterator[Cause]:
             )
 
 
-def _unhealthy(links: Sequence[Link], node: str, objects: ObjectReader, driver: str) -> Iterator[Cause]:
+def _unhealthy(links: Sequence[Link], node: str, objects: ObjectReader, driver: str, move: str) -> Iterator[Cause]:
+    """Yield a cause for each unhealthy link. ``move`` is the advice to delete the pod, if that would help."""
     unhealthy = [link for link in links if link.health == UNHEALTHY]
     reported = {"/".join(device): cause for device, cause in unhealthy_devices(objects, driver)} if unhealthy else {}
     for link in unhealthy:
         cause = reported.get(link.device)
         why = link.health_message or (cause.message if cause else "")
-        advice = f"have that repaired on node {node}; a recreated pod would wait unless a healthy device is free"
+        advice = f"have that repaired on node {node}"
+        advice += "" if move else "; a recreated pod would wait unless a healthy device is free"
         if cause and cause.advice:
             advice = cause.advice
         elif not why and link.device.startswith(f"{driver}/"):
             advice += "; 'dragoman status' shows the cause"
+        if move:
+            advice = f"{move}; or {advice}"
         yield Cause(text=f"{link.name} is unhealthy" + (f": {why}" if why else ""), advice=advice)
 
 
