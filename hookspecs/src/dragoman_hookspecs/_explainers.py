@@ -201,3 +201,31 @@ type StatusExplainer = Callable[[ExplainStatus], Iterable[NetworkSummary | Probl
 A ``Problem`` makes ``status`` exit with 3. It is left out if an agent or the controller already reports a problem with
 the same ``reason``.
 """
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExplainNetwork:
+    """What ``dragoman explain network NAME`` is asked about."""
+
+    network: JsonObject
+    """The Network."""
+    objects: ObjectReader
+    """Reads the other objects that the command can see."""
+    driver: str
+    """Dragoman's driver name."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Section:
+    """A part of what ``dragoman explain network`` shows."""
+
+    key: str
+    """Its heading, and its key in JSON, such as ``pods``."""
+    summary: str
+    """One line, which also says what could not be read."""
+    rows: Sequence[JsonObject] = ()
+    """A table. All rows have the same keys, and their values are text, numbers or lists of text."""
+
+
+type NetworkExplainer = Callable[[ExplainNetwork], Iterable[Section]]
+"""Returns what a plugin knows about one Network."""

@@ -11,7 +11,14 @@ from pathlib import Path
 from typing import Any
 
 from dragoman_hookspecs._cluster import Cluster, Connect, Connection
-from dragoman_hookspecs._explainers import CheckParameters, Explainer, ObjectKind, ParameterFindings, StatusExplainer
+from dragoman_hookspecs._explainers import (
+    CheckParameters,
+    Explainer,
+    NetworkExplainer,
+    ObjectKind,
+    ParameterFindings,
+    StatusExplainer,
+)
 from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.address_provider import CheckAddresses
 from dragoman_hookspecs.allocations import AssignedAddresses, JsonObject
@@ -98,6 +105,8 @@ class RegisterCommands:
     """Returns what all plugins add in ``register_explainers``."""
     managers: Callable[[], Sequence[DeviceManager]] = tuple
     """Returns the descriptors of the device managers that are installed where the command runs."""
+    network_explainers: Callable[[], Sequence[NetworkExplainer]] = tuple
+    """Returns what all plugins add with ``RegisterExplainers.add_network``."""
 
 
 type CheckObjects = Callable[[Sequence[JsonObject]], Iterable[Iterable[Fault]]]
@@ -218,3 +227,5 @@ class RegisterExplainers:
     """``add(explainer)`` registers a function that takes an ``ExplainSubject``, and is called for each subject."""
     add_status: Callable[[StatusExplainer], None] = lambda _: None
     """``add_status(explainer)`` registers a ``StatusExplainer``, which ``dragoman status`` calls."""
+    add_network: Callable[[NetworkExplainer], None] = lambda _: None
+    """``add_network(explainer)`` registers a ``NetworkExplainer``, which ``dragoman explain network`` calls."""

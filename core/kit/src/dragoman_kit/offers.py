@@ -25,7 +25,7 @@ from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.networks import HOST_ADDRESS
 
-__all__ = ["Absence", "Diagnosis", "Lack", "Need", "Nodes", "Offer", "Wanted", "Words", "diagnose"]
+__all__ = ["Absence", "Diagnosis", "Lack", "Need", "Nodes", "Offer", "Wanted", "Words", "diagnose", "usable_offers"]
 
 _BEFORE_A_MISSING_LINK: Final = ("LinkDeleted", "PluginMissing")
 """Causes that matter more than the absence of the link, which would suggest a wrong name."""
@@ -167,18 +167,15 @@ class Diagnosis:
 def diagnose(need: Need, offers: Iterable[Offer], nodes: Nodes) -> Diagnosis:
     """Return where the need is met, and why not on the other nodes. Offers of other entries are ignored."""
     by_node: defaultdict[str, list[Offer]] = defaultdict(list)
+    own = _on_selected_nodes(need, offers, nodes)
+    for offer in own:
+        by_node[offer.node].append(offer)
+    good = usable_offers(need, own, nodes)
     usable: defaultdict[str, set[str]] = defaultdict(set)  # the links of each node
-    refusing, is_shared = nodes.withholding(need.refusal_key), False
-    selected = nodes.selected(need.selector)
-    for offer in offers:
-        # Networks with different selectors may share an entry. A node without a report may be selected.
-        if offer.entry == need.entry and (offer.node in selected or offer.node not in nodes.reports):
-            by_node[offer.node].append(offer)
-            if _is_selected(need, offer) and _fits(need, offer) and not (offer.is_tainted or offer.node in refusing):
-                usable[offer.node].add(offer.parent)
-                is_shared |= offer.is_shared
+    for offer in good:
+        usable[offer.node].add(offer.parent)
 
-    others = selected.union(by_node).difference(usable)
+    others = nodes.selected(need.selector).union(by_node).difference(usable)
     absences = _absences(need, {node: by_node.get(node, []) for node in sorted(others)}, nodes, is_all=not usable)
     if not (usable or others) and nodes.reports:
         absences = [Absence(lack=Lack.NO_NODE, is_everywhere=True)]
@@ -189,8 +186,25 @@ def diagnose(need: Need, offers: Iterable[Offer], nodes: Nodes) -> Diagnosis:
         absences=absences,
         several_links={node: sorted(links) for node, links in usable.items() if len(links) > 1},
         spared={each.name: cause for each in reports if (cause := each.left_to_host.get(need.host_use_entry))},
-        is_shared=is_shared,
+        is_shared=any(offer.is_shared for offer in good),
     )
+
+
+def usable_offers(need: Need, offers: Iterable[Offer], nodes: Nodes) -> list[Offer]:
+    """Return the devices that a pod of the network can get."""
+    refusing = nodes.withholding(need.refusal_key)
+    return [
+        offer
+        for offer in _on_selected_nodes(need, offers, nodes)
+        if _is_selected(need, offer) and _fits(need, offer) and not (offer.is_tainted or offer.node in refusing)
+    ]
+
+
+def _on_selected_nodes(need: Need, offers: Iterable[Offer], nodes: Nodes) -> list[Offer]:
+    # Networks with different selectors may share an entry. A node without a report may be selected.
+    selected = nodes.selected(need.selector)
+    own = (offer for offer in offers if offer.entry == need.entry)
+    return [offer for offer in own if offer.node in selected or offer.node not in nodes.reports]
 
 
 def _absences(need: Need, offers: Mapping[str, Sequence[Offer]], nodes: Nodes, *, is_all: bool) -> list[Absence]:

@@ -61,7 +61,9 @@ def command(connect: Connect) -> click.Command:
     @click.command("addresses", short_help="Show who has which IP address.")
     @click.argument("address", required=False, callback=_addresses)
     @click.option("--pool", metavar="NAME", help="Only addresses from this AddressPool.")
-    @click.option("--network", metavar="NAME", help="Only addresses from pools of this network.")
+    @click.option(
+        "--network", metavar="NAME", help="Only addresses of this Network, or else from the pools with this network."
+    )
     @click.option(
         "-n", "--namespace", metavar="NAME", callback=options.namespace, help="Only this namespace. [default: all]"
     )

@@ -8,7 +8,7 @@ the name of their pool's network, and ``on_network(address, "")`` is the bare IP
 
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
@@ -18,10 +18,14 @@ from dragoman_addresses.controller.claims import Usage, usages
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
 from dragoman_addresses.spec import Pool, StoredPool, read_pools
 from dragoman_hookspecs import Connect, JsonObject
+from dragoman_kit.claims import reported_devices
 from dragoman_kit.commands import kinds, manifests
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
+from dragoman_kit.generated import annotation
+from dragoman_kit.json_access import objects_at, text_at
+from dragoman_kit.networks import NETWORK_ANNOTATION, network_of
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.spec import network_named
 
@@ -80,7 +84,7 @@ class Query:
     request_timeout: float | None = None
 
     def selects(self, usage: Usage) -> bool:
-        """Return whether the address is asked for."""
+        """Return whether the address is asked for. ``network`` counts as the field of pools here."""
         network = ipset.network_name(usage.address)
         if self.network is not None and not (usage.pool and network_named(self.network) == network):
             return False
@@ -134,6 +138,9 @@ def report(query: Query, connect: Connect) -> Report:
         objects, incomplete = _read_cluster(query, connect)
     pools = {name: pool for name, pool in read_pools(objects["AddressPool"]).items() if isinstance(pool, Pool)}
     held = _held(objects["ResourceClaim"], pools)
+    of_network = _of_network(query.network, objects)
+    if of_network is not None:
+        query = replace(query, network=None)
     in_use = {usage.address for usage in held if usage.pool}
     fixed = [usage for pool in pools.values() for usage in _fixed(pool) if usage.address not in in_use]
     listed = in_use.union(usage.address for usage in fixed)
@@ -150,11 +157,34 @@ def report(query: Query, connect: Connect) -> Report:
         for name, addresses in nodes.items():
             candidates += (Usage(address=address, source="node", node=name) for address in addresses)
 
+    if of_network is not None:
+        candidates = list(filter(of_network, candidates))
+
     rows = []
     for usage in sorted(filter(query.selects, candidates), key=_order):
         rows.append(_row(usage, states.get(usage, "InUse" if usage.live else "Assigned")))
     why_empty = "" if rows else printable(_note(query, pools.values()))
     return Report(rows, "; ".join(filter(None, (why_empty, incomplete))))
+
+
+def _of_network(name: str | None, objects: Mapping[str, Sequence[JsonObject]]) -> Callable[[Usage], bool] | None:
+    """Return the test for the addresses of the Network with this name, or None if nothing shows such a Network.
+
+    Its pods may also have addresses from DHCP, from their claims, or from a pool that it shares with others.
+    """
+    if not name:
+        return None
+    has_pool = any(annotation(body, NETWORK_ANNOTATION) == name for body in objects["AddressPool"])
+    links = {
+        (claim["metadata"]["namespace"], claim["metadata"]["name"], device.interface)
+        for claim in objects["ResourceClaim"]
+        for driver in {text_at(entry, "driver") for entry in objects_at(claim, "status", "devices")}
+        for device in reported_devices(claim, driver)
+        if network_of(device.device_class, device.data) == name
+    }
+    if not (has_pool or links):
+        return None
+    return lambda usage: (has_pool and usage.pool == name) or (usage.namespace, usage.claim, usage.interface) in links
 
 
 def _held(claims: Iterable[JsonObject], pools: Mapping[str, Pool]) -> list[Usage]:
@@ -191,7 +221,8 @@ def _note(query: Query, pools: Iterable[Pool]) -> str:
         return f"there is no valid AddressPool {query.pool}"
     networks = sorted({pool.network or "default" for pool in by_name.values()})
     if query.network and networks and query.network not in networks:
-        return f"no valid AddressPool is on the network {query.network}; there are {', '.join(networks)}"
+        of_pools = f"no valid AddressPool is on the network {query.network}; there are {', '.join(networks)}"
+        return f"no Network {query.network} has addresses, and {of_pools}"
     if query.address is None or query.address.stop - query.address.start > 1:
         return "no claim has such an address"
 

@@ -39,7 +39,8 @@ class _Plugin:
     @hookimpl
     def register_commands(self, request: RegisterCommands) -> None:
         """Register ``dragoman explain``."""
-        request.add(command(request.connect, request.check_parameters, request.explainers, request.managers))
+        services = request.connect, request.check_parameters, request.explainers, request.managers
+        request.add(command(*services, request.network_explainers))
 
     @hookimpl
     def register_checks(self, request: RegisterChecks) -> None:

@@ -6,9 +6,9 @@ from typing import Any
 import click
 from click.shell_completion import CompletionItem
 
-from dragoman_hookspecs import CheckParameters, Connect, DeviceManager, Explainer, ParameterFindings
+from dragoman_hookspecs import CheckParameters, Connect, DeviceManager, Explainer, NetworkExplainer, ParameterFindings
 from dragoman_kit.commands import options
-lazy from dragoman_explain import _main
+lazy from dragoman_explain import _main, _network
 lazy from dragoman_explain._model import store
 
 _HELP = """Say why a pod waits or cannot connect, or what would be allocated for a pod or claim.
@@ -18,9 +18,23 @@ claim, template, or a workload such as deployment, which stands for its pods. Wi
 for devices and every unallocated claim, in all namespaces. Subjects are answered in scheduling order, and each sees
 what the earlier ones took.
 
+`network NAME` shows a Network's nodes, its pods with their addresses, what is free, and its policies. It exits with 3
+if the Network is not ready.
+
 Exit codes: 0 all are allocated or would be, 3 one is stuck, 4 none is stuck but one is undecided, 1 error, 2 usage."""
 
-_KINDS = ("pod", "claim", "template", "deployment", "statefulset", "daemonset", "replicaset", "job", "cronjob")
+_KINDS = (
+    "pod",
+    "network",
+    "claim",
+    "template",
+    "deployment",
+    "statefulset",
+    "daemonset",
+    "replicaset",
+    "job",
+    "cronjob",
+)
 
 
 def _complete_subject(ctx: click.Context, _parameter: click.Parameter, incomplete: str) -> list[CompletionItem]:
@@ -62,11 +76,13 @@ def command(
     check: CheckParameters = lambda *_, **__: ParameterFindings(),
     explainers: Callable[[], Sequence[Explainer]] = tuple,
     managers: Callable[[], Sequence[DeviceManager]] = tuple,
+    network_explainers: Callable[[], Sequence[NetworkExplainer]] = tuple,
 ) -> click.Command:
     """Build the command.
 
     ``connect`` connects to a cluster, and ``check`` checks a claim's parameters. ``explainers`` returns the plugins'
-    functions that add causes to a report, and ``managers`` the installed device managers. By default there are none.
+    functions that add causes to a report, and ``managers`` the installed device managers. ``network_explainers``
+    returns the functions that describe a Network. By default there are none.
     """
 
     @click.command("explain", help=_HELP, short_help="Say why a pod waits or cannot connect.")
@@ -94,15 +110,15 @@ def command(
         if params.pop("all_namespaces") and not params["subjects"]:
             params["namespace"] = None
         try:
-            rendered, code = _main.run(
-                params | {"explainers": explainers(), "managers": managers()},
-                connect,
-                check,
-                output=output,
-                nodes=nodes,
-                devices=devices,
-                details=details,
-            )
+            if name := _network.name_in(params["subjects"]):
+                rendered, code = _network.run(
+                    name, params, connect, network_explainers(), output=output, details=details
+                )
+            else:
+                question = params | {"explainers": explainers(), "managers": managers()}
+                rendered, code = _main.run(
+                    question, connect, check, output=output, nodes=nodes, devices=devices, details=details
+                )
         except store.Misused as error:
             raise click.UsageError(str(error)) from error
         click.echo(rendered)

@@ -3,7 +3,7 @@
 ``spec`` reads a Network, and ``translate`` returns its objects. ``_status`` says whether pods can use it. None of the
 three reads a cluster; ``_controller`` applies them to the caches in ``_watches``. It leaves the steps of an edit to
 ``_edits``, and the removal of a namespace to ``_access``. ``_checks``, ``_preview`` and ``_overview`` serve
-``config check``, ``config diff`` and ``status``, and ``_explain`` serves ``explain``.
+``config check``, ``config diff`` and ``status``, and ``_explain`` and ``_describe`` serve ``explain``.
 Only ``_pods`` runs on the nodes.
 """
 
@@ -30,7 +30,7 @@ from dragoman_hookspecs.values import Seconds
 from dragoman_kit import entries
 from dragoman_kit.networks import NETWORK_ENTRY
 from dragoman_network import _pods
-lazy from dragoman_network import _bundle, _checks, _controller, _explain, _overview, _preview
+lazy from dragoman_network import _bundle, _checks, _controller, _describe, _explain, _overview, _preview
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,6 +75,7 @@ class _Commands:
         """Register the causes for ``dragoman explain``, and the rows of ``dragoman status``."""
         request.add(_explain.explain)
         request.add_status(_overview.explain_status)
+        request.add_network(_describe.describe)
 
 
 def _predict(request: PreviewChange) -> Iterable[Consequence]:

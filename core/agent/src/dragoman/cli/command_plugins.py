@@ -211,6 +211,18 @@ def status_explainers(entries: Iterable[EntryPoint] | None = None) -> tuple[list
     return list(_registered("register_explainers", _status_request, entries, problems)), problems
 
 
+def network_explainers(entries: Iterable[EntryPoint] | None = None) -> tuple[list[Any], list[str]]:
+    """Return the plugins' explainers for ``explain network``, and a warning for each that is left out."""
+    problems: list[str] = []
+    return [
+        function for _, function in _registered("register_explainers", _network_request, entries, problems)
+    ], problems
+
+
+def _network_request(collect: Callable[[object], None]) -> RegisterExplainers:
+    return RegisterExplainers(add=lambda _: None, add_network=collect)
+
+
 def _status_request(collect: Callable[[object], None]) -> RegisterExplainers:
     return RegisterExplainers(add=lambda _: None, add_status=collect)
 

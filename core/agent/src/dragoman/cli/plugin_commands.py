@@ -10,7 +10,7 @@ from typing import Any
 import click
 
 from dragoman.cli import command_plugins, descriptors
-from dragoman_hookspecs import DeviceManager, Explainer, ParameterFindings
+from dragoman_hookspecs import DeviceManager, Explainer, NetworkExplainer, ParameterFindings
 lazy from dragoman.cli.connection import open_cluster
 lazy from dragoman.cli.parameter_check.for_plugins import check
 
@@ -34,11 +34,18 @@ def _services(ctx: click.Context) -> dict[str, Any]:
         "check_parameters": check_parameters,
         "explainers": _explainers,
         "managers": _managers,
+        "network_explainers": _network_explainers,
     }
 
 
 def _explainers() -> list[Explainer]:
     explainers, problems = command_plugins.explainers()
+    _warn(problems)
+    return explainers
+
+
+def _network_explainers() -> list[NetworkExplainer]:
+    explainers, problems = command_plugins.network_explainers()
     _warn(problems)
     return explainers
 

@@ -10,7 +10,7 @@ from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, text_at
-from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Nodes, Offer, Wanted, diagnose
+from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Nodes, Offer, Wanted, diagnose, usable_offers
 
 __all__ = ["Finding", "Survey", "add_check", "notes", "survey"]
 
@@ -48,6 +48,10 @@ class Survey:
         if need not in self._diagnoses:
             self._diagnoses[need] = diagnose(need, self.offers.get(need.entry, ()), nodes)
         return self._diagnoses[need]
+
+    def usable(self, need: Need) -> list[Offer]:
+        """Return the devices that a pod can get."""
+        return usable_offers(need, self.offers.get(need.entry, ()), self.nodes if need.selector else self._unlabelled)
 
     def findings(self, wanted: Wanted) -> list[Finding]:
         """Return the known causes, the most telling first. Without the nodes' reports there are none."""

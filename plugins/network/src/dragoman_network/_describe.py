@@ -1,0 +1,143 @@
+"""Supplies a Network's nodes, pods and free capacity to ``dragoman explain network``.
+
+All of it is about the version in force, which after a refused edit is not the written one.
+"""
+
+import contextlib
+from collections import Counter
+from collections.abc import Iterator, Sequence, Set
+
+from dragoman_allocator import quantity
+from dragoman_hookspecs import ExplainNetwork, InvalidConfig, JsonObject, ObjectKind, Section
+from dragoman_kit import entries
+from dragoman_kit.claims import device_classes, reported_devices
+from dragoman_kit.commands import kinds
+from dragoman_kit.commands.offers import Survey
+from dragoman_kit.generated import annotation
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.offers import Need
+from dragoman_kit.wording import some
+from dragoman_network import _needs
+from dragoman_network._in_force import versions_in_force
+from dragoman_network._status import in_own_words
+from dragoman_network._stored import Stored, by_key
+from dragoman_network.translate import Translation, translate
+
+
+def describe(request: ExplainNetwork) -> Iterator[Section]:
+    """Yield the sections ``nodes``, ``pods`` and ``free``."""
+    name = request.network["metadata"]["name"]
+    stored = versions_in_force(request.objects, request.driver).get(name) or Stored(name, {})
+    listed = request.objects.list(kinds.CONFIG_FRAGMENTS) or ()
+    fragments = by_key(*(body for body in listed if annotation(body, NETWORK_ANNOTATION) == name))
+    stored = Stored(name, {**stored.objects, **fragments}).in_force()
+
+    written = None
+    with contextlib.suppress(InvalidConfig):
+        written = translate(request.network, request.driver)
+    # A user who may not read fragments still gets an answer if the class selects the written version's entries.
+    if written and set(written.entries) == set(stored.entries):
+        needs = _needs.in_force(stored) or [_needs.of_link(link).need for link in written.links]
+    else:
+        written, needs = None, _needs.in_force(stored)
+
+    survey = Survey(request.objects, request.driver)
+    yield _nodes(request, survey, needs, written)
+    yield _pods(request, name)
+    yield _free(request, survey, needs, stored)
+
+
+def _nodes(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], written: Translation | None) -> Section:
+    if unknown := _unknown(request, "nodes", kinds.DEVICE_CLASSES, kinds.RESOURCE_SLICES, kinds.NODE_REPORTS):
+        return unknown
+    if not needs:
+        return Section(key="nodes", summary="none, because no version of it is in force")
+
+    links = {link.entry: link for link in written.links} if written else {}
+    causes: dict[str, str] = {}
+    parents: dict[str, set[str]] = {}
+    for need in needs:
+        diagnosis = survey.diagnose(need)
+        for absence in diagnosis.absences:
+            worded = in_own_words(links[need.entry], absence) if links else absence
+            causes |= dict.fromkeys(absence.nodes, "; ".join(filter(None, (worded.why, worded.advice))))
+        for offer in survey.usable(need):
+            parents.setdefault(offer.node, set()).add(offer.parent)
+    if written and written.spec.groups:
+        ungrouped = survey.nodes.selected(written.spec.node_selector) - causes.keys() - parents.keys()
+        causes |= dict.fromkeys(ungrouped, f"the label {written.spec.group_by} is in none of the groups")
+
+    rows: list[JsonObject] = [
+        {"node": node, "offered": False, "links": [], "cause": why} for node, why in sorted(causes.items())
+    ]
+    rows += (
+        {"node": node, "offered": True, "links": sorted(own), "cause": ""} for node, own in sorted(parents.items())
+    )
+    return Section(key="nodes", summary=f"{len(parents)}/{len(rows)} offer it", rows=rows)
+
+
+def _pods(request: ExplainNetwork, name: str) -> Section:
+    if unknown := _unknown(request, "pods", kinds.RESOURCE_CLAIMS):
+        return unknown
+    rows: list[JsonObject] = []
+    waiting = 0
+    for claim in request.objects.list(kinds.RESOURCE_CLAIMS) or ():
+        if name not in device_classes(claim):
+            continue
+        namespace = text_at(claim, "metadata", "namespace")
+        pods = {text_at(each, "uid"): text_at(each, "name") for each in objects_at(claim, "status", "reservedFor")}
+        results = objects_at(claim, "status", "allocation", "devices", "results")
+        nodes = {text_at(each, "device"): text_at(each, "pool") for each in results}
+        devices = [device for device in reported_devices(claim, request.driver) if device.device_class == name]
+        waiting += bool(pods and not devices)
+        for device in devices:
+            pod = pods.get(device.pod_uid) or next(iter(pods.values()), "")
+            place = {"namespace": namespace, "pod": pod, "node": nodes.get(device.name, "")}
+            rows.append(place | {"interface": device.interface, "addresses": list(device.ips)})
+
+    count = len({(row["namespace"], row["pod"]) for row in rows})
+    summary = f"{count or 'none'}" + (f", and {waiting} whose link is not ready" if waiting else "")
+    return Section(key="pods", summary=summary, rows=sorted(rows, key=lambda row: (row["namespace"], row["pod"])))
+
+
+def _free(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], stored: Stored) -> Section:
+    rows = []
+    if "free" in (pool := object_at(stored.pool, "status")):
+        rows.append({"resource": "addresses", "free": pool["free"], "total": pool.get("size")})
+    if not _unknown(request, "free", kinds.RESOURCE_SLICES, kinds.RESOURCE_CLAIMS):
+        free, total = _links(request, {(offer.node, offer.entry) for need in needs for offer in survey.usable(need)})
+        rows.append({"resource": "links", "free": free, "total": total})
+    counts = ", ".join(f"{row['free']} of {row['total']} {row['resource']}" for row in rows)
+    return Section(key="free", summary=counts or "unknown")
+
+
+def _links(request: ExplainNetwork, usable: Set[tuple[str, str]]) -> tuple[int, int]:
+    """Count the links that the devices of these pairs of node and entry can still give, and those in all."""
+    taken = Counter(
+        (text_at(result, "pool"), text_at(result, "device"))
+        for claim in request.objects.list(kinds.RESOURCE_CLAIMS) or ()
+        for result in objects_at(claim, "status", "allocation", "devices", "results")
+        if result.get("driver") == request.driver and not result.get("adminAccess")
+    )
+    free = total = 0
+    for body in request.objects.list(kinds.RESOURCE_SLICES) or ():
+        node = text_at(body, "spec", "nodeName")
+        for device in objects_at(body, "spec", "devices") if text_at(body, "spec", "driver") == request.driver else ():
+            if (node, text_at(device, "attributes", entries.ATTRIBUTE, "string")) in usable:
+                size = _size(device)
+                total += size
+                free += max(0, size - taken[node, text_at(device, "name")])
+    return free, total
+
+
+def _size(device: JsonObject) -> int:
+    """Return how many pods a device can serve. Of a shared one's capacities, the smallest counts links."""
+    capacities = object_at(device, "capacity").values() if device.get("allowMultipleAllocations") else ()
+    return min((quantity.parse(capacity["value"]).units for capacity in capacities), default=1)
+
+
+def _unknown(request: ExplainNetwork, key: str, *needed: ObjectKind) -> Section | None:
+    if unread := [kind.plural for kind in needed if request.objects.list(kind) is None]:
+        return Section(key=key, summary=f"unknown; you may not list {some(unread)}, or the files have none")
+    return None

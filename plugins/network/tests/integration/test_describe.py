@@ -1,0 +1,74 @@
+"""``explain network`` and ``status`` for a Network that one node does not offer."""
+
+import json
+
+from click.testing import CliRunner
+
+from dragoman.cli.main import main
+from dragoman_hookspecs import Cause, ExplainStatus
+from dragoman_network._overview import explain_status
+from dragoman_network.translate import translate
+from dragoman_testkit.objects import DRIVER
+
+OWN = "dragoman.dev/v1alpha1"
+MESSAGE = "on node b, there is no link eth1"
+
+
+def named(api_version, kind, name, **fields):
+    return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, **fields}
+
+
+def cluster(**edit):
+    """Return the objects of a cluster whose Network has since got an ``edit`` that was not applied."""
+    network = named(OWN, "Network", "lan", spec={"type": "macvlan", "parent": "eth1"})
+    translation = translate(network, DRIVER)
+    ready = {"type": "Ready", "status": str(not edit), "reason": "InvalidSpec" if edit else "Ready", "message": MESSAGE}
+    counts = {"observedGeneration": 0, "nodes": 1, "selectedNodes": 2, "nodesShown": "1/2"}
+    attributes = {"entry": {"string": translation.entries[0]}, "parentIfName": {"string": "eth1"}}
+    published = {"driver": DRIVER, "nodeName": "a", "pool": {"name": "a"}}
+    return [
+        network | {"spec": network["spec"] | edit, "status": counts | {"conditions": [ready]}},
+        *translation.objects,
+        named(
+            "resource.k8s.io/v1",
+            "ResourceSlice",
+            "a",
+            spec=published | {"devices": [{"name": "mv", "attributes": attributes}]},
+        ),
+        *(
+            named(OWN, "NodeReport", node, spec={"driver": DRIVER, "nodeName": node}, status={"links": [link]})
+            for node, link in (("a", "eth1"), ("b", "eth2"))
+        ),
+    ]
+
+
+def explained(*words, **edit):
+    return CliRunner().invoke(main, ["explain", *words, "-f", "-"], json.dumps(cluster(**edit)))
+
+
+def test_the_nodes_are_those_of_the_version_in_force_and_unread_kinds_are_not_called_empty():
+    for edit, code in (({}, 0), ({"parent": "eth2", "vlan": 5000}, 3)):
+        result = explained("dnet/lan", "-o", "json", **edit)
+        view = json.loads(result.stdout)
+        causes = {row["node"]: row["cause"] for row in view["nodes"]["items"]}
+        assert (result.exit_code, causes) == (code, {"a": "", "b": "there is no link eth1"})
+        assert view["pods"]["summary"].startswith("unknown")
+
+
+def test_a_wrong_name_is_refused():
+    assert "did you mean lan?" in explained("network", "lna").output
+    assert explained("network").exit_code == 2
+
+
+class Objects:
+    def list(self, kind, namespace=""):
+        return [body for body in cluster() if body["kind"] == kind.kind]
+
+
+def test_status_gives_a_note_for_the_cluster_and_for_the_node_that_is_out():
+    def notes(node):
+        records = explain_status(ExplainStatus(objects=Objects(), driver=DRIVER, node=node))
+        return [record.text for record in records if isinstance(record, Cause)]
+
+    assert notes("") == [f"network lan is offered on 1/2 nodes: {MESSAGE}"]
+    assert (notes("a"), notes("b")) == ([], ["network lan is not offered here: there is no link eth1"])
