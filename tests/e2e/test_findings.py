@@ -52,8 +52,11 @@ async def test_a_copied_definition_is_a_note_until_two_pods_have_one_address(mak
     blue, far, green = status["networks"]
     assert (blue["name"], blue["links"] - blue["freeLinks"], blue["freeAddresses"]) == ("default/blue", 1, 0)
     assert (far["nodes"], far["freeLinks"], far["freeAddresses"]) == (0, 0, None)
-    assert ["has a conflict" in each for each in status["notes"][:2]] == [True, True]
-    assert status["notes"][2:] == ["pod default/blue: no limit"]
+    of_far = [each for each in status["notes"] if "matches no node" in each]
+    assert any(each.startswith("network default/far is not offered") for each in of_far)
+    others = [each for each in status["notes"] if each not in of_far]
+    assert ["has a conflict" in each for each in others[:2]] == [True, True]
+    assert others[2:] == ["pod default/blue: no limit"]
     assert json.loads((await trial.run("status", "-o", "json")).out)["networks"] == [blue, green]
 
     await trial.run("gather", "--cluster", str(tmp_path / "bundle.tar.gz"))
