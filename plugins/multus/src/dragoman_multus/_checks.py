@@ -27,10 +27,10 @@ from dragoman_kit.schema import json_errors
 from dragoman_kit.wording import similar_names
 from dragoman_multus._controller.conflicts import Footprints, footprint
 from dragoman_multus._controller.not_offered import wanted
+from dragoman_multus._controller.served import ServedNetworks
 from dragoman_multus._definition import addressing, foreign_classes, translate
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 from dragoman_multus._definition.network import Network, NetworkName
-from dragoman_multus._explain.served import ServedNetworks
 from dragoman_multus._json.go_json import Unsupported, shown
 from dragoman_multus._json.syntax_faults import SyntaxFault
 from dragoman_multus._json.walk import nested_objects

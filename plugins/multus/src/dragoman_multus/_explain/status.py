@@ -20,12 +20,12 @@ from dragoman_kit.offers import Lack
 from dragoman_kit.wording import some
 from dragoman_multus import _node_tags
 from dragoman_multus._controller.not_offered import NotOffered, wanted
+from dragoman_multus._controller.served import ServedNetworks
 from dragoman_multus._definition import sharing
 from dragoman_multus._definition.addressing import address_warnings
 from dragoman_multus._definition.names import pool_name, resource_attributes, tag_name
 from dragoman_multus._definition.network import DefaultRouteMoved, Network
 from dragoman_multus._explain import short_nodes
-from dragoman_multus._explain.served import ServedNetworks
 from dragoman_multus._explain.warnings import LASTING
 from dragoman_multus._pod import vf_count
 

@@ -10,9 +10,9 @@ from typing import Final
 from dragoman_hookspecs import Cause, ExplainSubject, Fact
 from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
 from dragoman_kit.json_access import object_at
+from dragoman_multus._controller.served import ServedNetworks
 from dragoman_multus._explain.events import own_events
 from dragoman_multus._explain.origins import classes, template_of
-from dragoman_multus._explain.served import ServedNetworks
 
 LASTING: Final = ("AddressNotPersistent", "NeedsMultus", "ResourceLimitRemoved")
 """Reasons of events that stay true as long as their pod exists."""
