@@ -1,4 +1,4 @@
-"""Finds the Multus definitions that Dragoman serves, and their conflicts, as a command sees them without the controller.
+"""Finds the Multus definitions that Dragoman serves, and their conflicts, for the commands.
 
 Conflicts are found between *footprints*. A footprint is what a definition occupies: its parent link and addresses.
 """
