@@ -1524,7 +1524,7 @@ spec:
                           properties:
                             deviceManagers:
                               type: array
-                              description: Manager types, as in the MANAGER column of `dragoman devices`.
+                              description: Manager types, as in the MANAGER column of `dragoman devices -o wide`.
                               items:
                                 type: string
                               nullable: true

@@ -123,4 +123,4 @@ def test_its_traffic_is_counted_and_not_the_placeholders():
         taken = take_link(Namespace(pod.netns.path), LINK)
         sender.sendto(bytes(1000), (taken.port, 0))
         counters = traffic.read([traffic.PodLink(namespace="a", pod="web", claim="c", interface=LINK, netns=pod.netns)])
-    assert counters["transmit_bytes"]["a", "web", "c", LINK] >= 1000
+    assert counters["transmit_bytes"]["a", "web", "c", LINK, ""] >= 1000

@@ -84,7 +84,7 @@ async def test_metrics_verify_and_gather_agree_with_the_node(make_trial):
     assert found['dragoman_operation_errors_total{operation="attach"}'] == 0
     assert found['dragoman_operation_errors_total{operation="prepare"}'] >= 1
     assert found['dragoman_devices_in_use{manager="dummy",pool=""}'] == 2
-    labels = f'claim="{claim["metadata"]["name"]}",interface="net1",namespace="default",pod="b"'
+    labels = f'claim="{claim["metadata"]["name"]}",interface="net1",namespace="default",network="",pod="b"'
     assert found[f"dragoman_pod_transmit_errors_total{{{labels}}}"] == 0
 
     trial.api.update_status({**claim, "status": {**claim["status"], "devices": []}})

@@ -1,5 +1,6 @@
 """The alert rules and the dashboard's queries as the chart renders them, evaluated by promtool."""
 
+import itertools
 import json
 import re
 
@@ -134,7 +135,7 @@ class Monitoring:
 
     def query(self, title, node=".*"):
         (target,) = self.panels[title]["targets"]
-        return target["expr"].replace("$node", node).replace("$__rate_interval", "5m")
+        return target["expr"].replace("$node", node).replace("$network", "lan").replace("$__rate_interval", "5m")
 
     def firing(self, alerts, at="40m"):
         samples = {
@@ -232,14 +233,30 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
     for rate, (title, (metric, factor)) in enumerate(of_hardware.items(), 1):
         series |= of_agent(f"{metric}_total", f"0+{60 * rate}x200", 'namespace="red",pod="p",device="d"')
         expected[f"{title}, top 10"] = {'{node="a",namespace="red",pod="p",device="d"}': rate * factor}
+    for rate, counter in enumerate(("bytes", "errors", "drops"), 1):
+        for network, direction in itertools.product(("lan", "wan"), ("receive", "transmit")):
+            labels = f'namespace="red",pod="{network}",network="{network}"'
+            series |= of_agent(f"pod_{direction}_{counter}_total", f"0+{60 * rate}x200", labels)
+    for title in [title for title in expected if " by pod, " in title]:
+        expected[title] |= {f'{{namespace="red",pod="{network}"}}': 8 for network in ("lan", "wan")}
+    expected |= {
+        "Network: received (needs monitoring.trafficCounters)": {'{network="lan"}': 8},
+        "Network: sent (needs monitoring.trafficCounters)": {'{network="lan"}': 8},
+        "Network: errors by node, top 10": {'{node="a"}': 4},
+        "Network: drops by node, top 10": {'{node="a"}': 6},
+    }
     checks = [check(chart.query(title), samples) for title, samples in expected.items()]
     checks += [check(chart.query(title, "b"), {}) for title in expected]
     pools = {"Address pools: taken, top 10": 0.75, "Address pools: free addresses, bottom 10": 25}
     checks += [check(chart.query(title), {'{pool="lan",family="IPv4"}': value}) for title, value in pools.items()]
+    free = "Address pools: free addresses of the network"
+    checks.append(check(chart.query(free), {'{family="IPv4"}': 25}))
 
     prometheus.run_tests(tmp_path, [], [scenario("graphs", series | lan_pool(25), checks)])
 
-    assert {*expected, *pools, "Address pools", "RDMA and vfio", *chart.tiles} == set(chart.panels)
+    assert {*expected, *pools, free, "Network $network", "Address pools", "RDMA and vfio", *chart.tiles} == set(
+        chart.panels
+    )
 
 
 def test_a_release_without_a_controller_does_not_miss_it():

@@ -17,6 +17,7 @@ from dragoman_hookspecs import (
     PlanDevice,
     hookimpl,
 )
+from dragoman_kit import titles
 from dragoman_kit.managers import (
     STACKED_ATTRIBUTES,
     NamedParent,
@@ -99,7 +100,8 @@ class Ipvlan(StackedManager[Iface]):
             other_mode = other.device.attributes["mode"]
             if _lower_link(other) == _lower_link(new) and other_mode != new_mode:
                 raise DeviceError(
-                    f"device {new.device.name} cannot have mode {new_mode} while device {other.device.name} uses its "
+                    f"{titles.of_allocation(new)} cannot have mode {new_mode} while "
+                    f"{titles.of_allocation(other)} uses its "
                     f"parent in mode {other_mode}; all ipvlan links of a parent share one mode"
                 )
         return super().plan_device(request)

@@ -312,7 +312,7 @@ class Components:
             raise Unavailable(_NO_LEDGER)
         return self._claim_problems
 
-    def _users(self, device: str) -> list[Sandbox]:
+    def _users(self, device: str) -> list[tuple[Sandbox, str]]:
         return self._engine.users(device) if self._engine else []
 
     def _attachments(self) -> Sequence[AttachmentRow]:

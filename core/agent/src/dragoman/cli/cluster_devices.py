@@ -13,13 +13,17 @@ import msgspec
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims import parameters
 from dragoman.model.claims.claim import AllocationResult, Claim, StatusEntry
+from dragoman.reload.fragments.fragment import Fragment, essentials
 from dragoman.status.api_objects import Slice, SliceDevice
-from dragoman.status.usage import amount
+from dragoman.status.usage import amount, with_networks
 from dragoman.status.views import AllocationView, DeviceView
 from dragoman_hookspecs import Health, InvalidConfig, JsonObject
+from dragoman_kit import titles
 from dragoman_kit.claims import StatusData
+from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.redaction import redact
+from dragoman_kit.wording import some
 
 
 class DeviceId(NamedTuple):
@@ -80,6 +84,19 @@ def with_rules(
     return {**published, **tainted}
 
 
+def with_origins(published: Mapping[DeviceId, DeviceView], bodies: Iterable[JsonObject]) -> dict[DeviceId, DeviceView]:
+    """Return the devices with the networks that these ConfigFragments were generated from."""
+    origins: dict[str, dict[str, None]] = defaultdict(dict)  # ordered sets, by entry
+    for fragment in (Fragment(source=essentials(body)) for body in bodies):
+        for entry in fragment.entry_names if fragment.origin else ():
+            origins[entry][fragment.origin] = None
+    # Equal devices of many nodes share one view, and go on doing so.
+    distinct = {id(view): view for view in published.values()}
+    named = with_networks(distinct.values(), {entry: some(list(names)) for entry, names in origins.items()})
+    by_id = dict(zip(distinct, named, strict=True))
+    return {key: by_id[id(view)] for key, view in published.items()}
+
+
 def allocations(
     claims: Iterable[Claim], published: Mapping[DeviceId, DeviceView], driver: str
 ) -> Iterator[tuple[str, AllocationView]]:
@@ -111,6 +128,8 @@ def _device(device: SliceDevice, held: Sequence[tuple[str, AllocationResult]], d
         health=Health.UNHEALTHY if unhealthy else Health.UNKNOWN,
         holders=tuple(claim for claim, _ in held),
         note=f"tainted: {taints}" if taints else "",
+        entry=attribute(ATTRIBUTE),
+        parent=attribute("parentIfName") or attribute("pfName"),
     )
 
 
@@ -124,7 +143,14 @@ def _allocation(
     if data.attachment:
         pods = [(data.attachment.pod_name, data.attachment.pod_uid)]
     attached = data.attachment is not None or (entry is not None and entry.is_attached)
+    in_pod = data.attachment.attached if data.attachment else None
+    assigned = data.addresses.addresses if data.addresses else ()
+    entry_name = data.attribute(ATTRIBUTE) or (device.entry if device else "")
+    network = "" if result.admin_access else titles.network(entry_name, result.device_class)
     return AllocationView(
+        network=network or text_at(data.config, "reportAs", "name"),
+        parent=data.parent or (device.parent if device else ""),
+        addresses=in_pod.ips if in_pod else assigned,
         claim=claim.ref.path,
         pods=tuple(name for name, _ in pods),
         request=result.request,

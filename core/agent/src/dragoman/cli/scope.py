@@ -119,7 +119,7 @@ class Listing:
         """Read slices and claims, and print a note if there is no slice. Raises ``DragomanError``.
 
         With a ``namespace``, only its claims are read, and it is not an error if the user may not list the slices.
-        ``with_rules`` adds the taints of DeviceTaintRules.
+        ``with_rules`` adds the taints of DeviceTaintRules, and the networks of the devices.
         """
         driver = self.scope.driver_name()
         try:
@@ -127,6 +127,7 @@ class Listing:
                 reader = CompactReader(cluster)
                 objects = cluster_objects.read_devices(reader, driver, self.node, namespace)
                 rules = reader.list(kinds.TAINT_RULES) if with_rules else ()
+                fragments = reader.list(kinds.CONFIG_FRAGMENTS) if with_rules else ()
         except DragomanError as error:
             if self.names_the_cluster:
                 raise
@@ -145,4 +146,5 @@ class Listing:
 
         claims = cluster_objects.decode_claims(objects.claims)
         devices = cluster_devices.with_rules(objects.usage(driver).devices, rules or (), driver)
+        devices = cluster_devices.with_origins(devices, fragments or ())
         return Listed(driver=driver, devices=devices, claims=claims)

@@ -7,6 +7,7 @@ from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.sandboxes import DeviceUse
 from dragoman.text import bounded
 from dragoman_hookspecs import DragomanError
+from dragoman_kit import titles
 
 
 class ClaimNotFound(DragomanError):
@@ -33,7 +34,7 @@ class ClaimInUse(DragomanError):
     """Freeing the claim would take devices from a running pod."""
 
     def __init__(self, claim: ClaimRef, uses: Sequence[DeviceUse], *, reallocated: bool) -> None:
-        where = ", ".join(f"device {use.device} is attached to {use.sandbox}" for use in uses)
+        where = ", ".join(f"{titles.device(use.device)} is attached to {use.sandbox}" for use in uses)
         super().__init__(
             f"{claim} is recorded with other devices than it has now, and {where}; delete that pod first"
             if reallocated
@@ -70,6 +71,6 @@ def summarize(failures: Iterable[Failure]) -> str:
     devices: dict[str, dict[str, None]] = {}
     for failure in failures:
         names = devices.setdefault(failure.reason, {})  # an ordered set
-        if failure.device:
+        if failure.device and not titles.is_generated(failure.device):
             names[failure.device] = None
     return "; ".join(f"device {', '.join(names)}: {reason}" if names else reason for reason, names in devices.items())

@@ -130,22 +130,22 @@ async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox,
     conflict_by_name = dict.fromkeys(await context.links.interfaces(netns), f"{sandbox} has an interface of that name")
     for row in ledger.of_pod(sandbox.pod_uid):
         if row.claim.uid != claim_uid and isinstance(row.target, Link):
-            conflict_by_name[row.interface] = f"device {row.key.device} of {row.claim} is to have that name too"
+            conflict_by_name[row.interface] = f"{row.title} of {row.claim} is to have that name too"
 
     for row in ledger.of_claim(claim_uid):
         if isinstance(row.target, InPlace) and row.target.name:
             pod_has_it = row.target.name in conflict_by_name
             if not pod_has_it:
                 raise DeviceError(
-                    f"request {row.key.request} uses interface {row.target.name}, which {sandbox} does not have"
+                    f"{row.request_title} uses interface {row.target.name}, which {sandbox} does not have"
                 )
         if isinstance(row.target, Link) and ledger.attachment(row.key) is None:
             if row.interface in conflict_by_name:
                 raise DeviceError(
-                    f"the interface of request {row.key.request} is to be named {row.interface}, but "
+                    f"the interface of {row.request_title} is to be named {row.interface}, but "
                     f"{conflict_by_name[row.interface]}; choose another podIfName"
                 )
-            conflict_by_name[row.interface] = f"device {row.key.device} is to have that name too"
+            conflict_by_name[row.interface] = f"{row.title} is to have that name too"
 
 
 async def presence(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> Presence:

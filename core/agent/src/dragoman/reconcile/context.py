@@ -28,6 +28,7 @@ from dragoman.reconcile.reallocated import ReallocatedClaims
 from dragoman.reconcile.runtime_calls import ContainerBlockers, RuntimeCalls
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Device, DeviceError, JsonObject, Record
+from dragoman_kit import titles
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -168,7 +169,7 @@ class EngineContext:
             return
         for device in devices:
             if reason := conflict(device, self._in_use_with(devices), topology):
-                raise DeviceError(f"device {device.name} cannot be used: {reason}")
+                raise DeviceError(f"{titles.device(device.name)} cannot be used: {reason}")
 
     def _in_use_with(self, devices: Sequence[Device]) -> list[Device]:
         return [*devices, *(row.device for row in self.owning_rows())]

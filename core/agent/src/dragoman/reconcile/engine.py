@@ -63,13 +63,13 @@ class Engine:
         self.verifier.wakeup.set()
         self.workers.request(uid for uid, worker in self.workers.items() if worker.retry and worker.reporter.unhealthy)
 
-    def users(self, device: str) -> list[Sandbox]:
-        """Return the pod sandboxes that have the device now."""
+    def users(self, device: str) -> list[tuple[Sandbox, str]]:
+        """Return the pod sandboxes that have the device now, each with what messages call it there."""
         ledger = self.context.ledger
         users = []
         for row in ledger.allocations():
             if row.key.device == device and is_available(row, ledger.attached(row.key)):
-                users += self.context.users(row)
+                users += [(sandbox, row.title) for sandbox in self.context.users(row)]
         return users
 
     def problems(self) -> dict[AllocationKey, str]:

@@ -61,9 +61,7 @@ async def check_config(context: EngineContext, planned: PlannedDevice) -> None:
         parameters = decode_own(named[plugin.type], plugin.parameters) if plugin.type in named else None
         request = CheckLink(allocation=allocation, manager=planned.known.kind.type, parameters=parameters)
         if error := await hooks.check(plugin, request):
-            raise UnusableClaim(
-                f"link plugin {plugin.type} refuses request {allocation.request} (device {planned.key.device}): {error}"
-            )
+            raise UnusableClaim(f"link plugin {plugin.type} refuses {planned.request_title} ({planned.title}): {error}")
 
 
 async def admit(context: EngineContext, row: AllocationRow, *, was_prepared: bool) -> None:
@@ -73,7 +71,7 @@ async def admit(context: EngineContext, row: AllocationRow, *, was_prepared: boo
     need_link = named.keys() - optional
     if need_link and not isinstance(row.target, Link):
         raise UnusableClaim(
-            f"request {row.key.request} names link plugin {min(need_link)}, but device {row.key.device} puts no link "
+            f"{row.request_title} names link plugin {min(need_link)}, but {row.title} puts no link "
             f"into the pod; remove {link_plugins.KEY}, or list the other requests in that entry of config"
         )
 

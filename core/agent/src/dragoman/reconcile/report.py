@@ -34,12 +34,12 @@ def _with_advice(problem: Problem) -> str:
 def _title(row: AllocationRow) -> str:
     """Return the device's name for messages.
 
-    For a Multus network that is the interface and the network, because the user never saw the generated device name.
+    For a Network or a Multus definition that is the interface and the network, because the device's name is generated.
     """
     match row.parameters:
         case {"reportAs": {"name": str(network)}} if row.interface:
             return f"{row.interface} of network {network}"
-    return row.key.device
+    return f"{row.interface or row.key.device} of network {row.network}" if row.network else row.key.device
 
 
 def drift_place(row: AllocationRow) -> str:
@@ -195,7 +195,7 @@ class Reporter:
                 if sandbox.pod_uid == chosen.pod_uid:
                     continue  # The pod has replaced this sandbox with the chosen one.
                 # Another pod has to wait for its turn.
-                if devices := ", ".join(row.key.device for row in rows if row.target):
+                if devices := ", ".join(_title(row) for row in rows if row.target):
                     in_use = f"device {devices} of {rows[0].claim} is attached to {chosen}"
                     reason = f"{in_use}; {sandbox} follows when that pod ends"
             if reason:
@@ -254,7 +254,7 @@ class Reporter:
         sandboxes = self._context.users(row) or [user.sandbox for user in self._context.sandboxes.users([row])]
         for sandbox in sandboxes:
             for warning in new:
-                self._emit(sandbox, warning.reason, f"device {row.key.device}: {_with_advice(warning)}")
+                self._emit(sandbox, warning.reason, f"{row.title}: {_with_advice(warning)}")
         if sandboxes:
             self._announced[row.key] = warnings
 
@@ -264,7 +264,7 @@ class Reporter:
     def _warn(self, row: AllocationRow, reason: str, message: str) -> None:
         self._log_warning(row, message)
         for sandbox in self._context.users(row):
-            self._emit(sandbox, reason, f"device {row.key.device}: {message}")
+            self._emit(sandbox, reason, f"{row.title}: {message}")
 
     def _emit(self, sandbox: Sandbox, reason: str, message: str) -> None:
         self._context.events.enqueue(Event.on_pod(sandbox, reason, message))

@@ -190,7 +190,7 @@ class SandboxService:
         for row in rows:
             current = self._context.ledger.allocation(row.key) or row
             if current.failure or current.prepared != row.prepared:
-                return f"{row.key.device}: {current.failure or 'it has just been restored with other device nodes'}"
+                return f"{row.short_title}: {current.failure or 'it has just been restored with other device nodes'}"
         return ""
 
     def _missing_links(self, sandbox: Sandbox) -> str:
@@ -198,7 +198,7 @@ class SandboxService:
         ledger = self._context.ledger
         inside = (attachment.key.allocation for attachment in ledger.attachments_in(sandbox.id))
         attached = {key for key in inside if ledger.attached(key)}
-        missing = ", ".join(sorted(row.key.device for row in self._needed(sandbox) if row.key not in attached))
+        missing = ", ".join(sorted(row.short_title for row in self._needed(sandbox) if row.key not in attached))
         return missing and f"{missing}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
 
     def _stale_guard(self, sandbox: Sandbox, container: Container) -> str:
@@ -212,7 +212,7 @@ class SandboxService:
             source = container.mount_sources.get(cdi.guard_mount(row.key))
             attachment = ledger.attached(row.key) or self._context.redundant_link(row)
             if source and attachment and not cdi.is_guard_of(row.key, source, attachment.netns, sandbox.pid):
-                return f"{row.key.device}: the runtime has read its CDI spec for an earlier sandbox"
+                return f"{row.short_title}: the runtime has read its CDI spec for an earlier sandbox"
         return ""
 
     def _claims_found(self, sandbox: Sandbox) -> None:
@@ -226,7 +226,7 @@ class SandboxService:
         inside = {attachment.key.allocation for attachment in self._context.ledger.attachments_in(sandbox.id)}
         missing = [row for row in self._needed(sandbox) if row.key not in inside and not row.failure]
         if missing:
-            devices = ", ".join(f"device {row.key.device} of {row.claim}" for row in missing)
+            devices = ", ".join(f"{row.title} of {row.claim}" for row in missing)
             message = (
                 f"containers have started without {devices}, "
                 "while the agent or the API server was unavailable; it is attached as soon as possible. Restart the "

@@ -119,7 +119,7 @@ class ClaimProblems:
                 continue
             for row in self._context.ledger.of_claim(uid):
                 for warning in worker.reporter.warnings.get(row.key, ()):
-                    message = f"device {row.key.device} of {row.claim}: {warning.message}"
+                    message = f"{row.title} of {row.claim}: {warning.message}"
                     yield ReportedProblem(
                         reason=warning.reason,
                         message=message,

@@ -23,7 +23,7 @@ from dragoman.standard.plugins import MANAGER_TYPES, PACKAGES
 from dragoman.status.views import DeviceView
 from dragoman.text import bounded
 from dragoman_hookspecs import Health
-from dragoman_kit import schema
+from dragoman_kit import schema, titles
 from dragoman_kit._chain import how_to_install
 from dragoman_kit._problems import NO_FACTS, OptionalFacts
 from dragoman_kit.redaction import redact_text, secrets_in
@@ -162,8 +162,8 @@ def _by_cause(devices: Iterable[DeviceView], origins: Mapping[str, str]) -> Iter
         title = f"the device of {origins[device.device]}" if device.device in origins else device.device
         groups[device.note, device.facts].append(title)
 
-    for (note, facts), titles in groups.items():
-        distinct = list(dict.fromkeys(titles))
+    for (note, facts), names in groups.items():
+        distinct = list(dict.fromkeys(names))
         yield f"{some(distinct)} {'is' if len(distinct) == 1 else 'are'}", note, facts
 
 
@@ -180,7 +180,11 @@ def publish_problems(warnings: Sequence[SliceWarning]) -> Iterator[ReportedProbl
         advice = "selectors and requests cannot rely on it; correct the pool's attributes, the label or the device"
         if kind is WarningKind.DROPPED_BY_SERVER:
             advice = "turn the feature on in the control plane, or do not use it in the settings"
-        message = f"device {some(devices)}: {text}" if devices else text
+        named = [name for name in devices if not titles.is_generated(name)]
+        subjects = [f"device {some(named)}"] if named else []
+        if named != devices:
+            subjects.append("the devices of Networks")
+        message = f"{' and '.join(subjects)}: {text}" if devices else text
         yield ReportedProblem(reason="PublishWarning", message=message, advice=advice)
 
 

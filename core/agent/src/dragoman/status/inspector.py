@@ -34,7 +34,7 @@ from dragoman.status.isolation import Isolation
 from dragoman.status.manager_progress import ManagerFacts
 from dragoman.status.node_problems import ReportedProblems
 from dragoman.status.rows import allocation_views, device_views, failures, plugin_views, with_background_failure
-from dragoman.status.usage import pool_usage
+from dragoman.status.usage import pool_usage, with_networks
 from dragoman.status.views import AllocationView, DeviceView, PoolUsage
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.json_access import text_at
@@ -113,7 +113,8 @@ class Inspector:
 
     def devices(self, decisions: Sequence[Decision]) -> list[DeviceView]:
         """Return the rows of ``dragoman devices``."""
-        return device_views(decisions, self.inventory.degraded(), self.health.reports(), self.ledger.of_device)
+        views = device_views(decisions, self.inventory.degraded(), self.health.reports(), self.ledger.of_device)
+        return with_networks(views, self.isolation.call(self.fragments.entry_origins) or {})
 
     def allocations(self) -> list[AllocationView]:
         """Return the rows of ``dragoman allocations``."""

@@ -17,8 +17,10 @@ from dragoman.model.slices.attribute_json import attribute_json
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.status.usage import amount
 from dragoman.status.views import AllocationView, DeviceView
-from dragoman_hookspecs import Health, HealthReport
+from dragoman_hookspecs import Device, Health, HealthReport
+from dragoman_kit import entries
 from dragoman_kit._problems import NO_FACTS, OptionalFacts
+from dragoman_kit.json_access import text_at
 from dragoman_kit.redaction import redact
 from dragoman_kit.reports import Facts
 
@@ -70,6 +72,15 @@ def failures(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> Iterator[
                 yield row.claim, failure
 
 
+def network_name(row: AllocationRow) -> str:
+    """Return the device's Network, or the name under which its class reports it, or ""."""
+    return row.network or text_at(row.parameters, "reportAs", "name")
+
+
+def _parent(device: Device) -> str:
+    return str(device.attributes.get("parentIfName") or device.attributes.get("pfName") or "")
+
+
 def _with_scan_state(status: PluginStatus, degraded: Degraded | None) -> PluginStatus:
     if degraded is None or status.state is not PluginState.LOADED:
         return status
@@ -110,6 +121,8 @@ def _device(
         holders=tuple(row.claim.path for row in holders),
         note=note,
         facts=facts,
+        entry=str(device.attributes.get(entries.ATTRIBUTE, "")),
+        parent=_parent(device),
     )
 
 
@@ -117,7 +130,11 @@ def _allocation(
     row: AllocationRow, attachments: Sequence[AttachmentRow], problems: Mapping[AllocationKey, str]
 ) -> AllocationView:
     attachment = attachments[0] if attachments else None
+    assigned = row.addresses.addresses if row.addresses else ()
     return AllocationView(
+        network=network_name(row),
+        parent=_parent(row.device),
+        addresses=tuple(attachment.attached.ips if attachment and attachment.attached else assigned),
         claim=row.claim.path,
         uid=row.claim.uid,
         pods=(attachment.pod_name,) if attachment else tuple(consumer.name for consumer in row.reserved_for),

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterable, Mapping
 
+import msgspec
+
 from dragoman.status.views import Amount, DeviceView, PoolUsage
 from dragoman_allocator.quantity import InvalidQuantity, parse
 from dragoman_hookspecs import Health
@@ -23,6 +25,12 @@ def amount(name: str, total: str, shares: Iterable[Mapping[str, str]], driver: s
     except InvalidQuantity:  # such a device is not published, but must not break the listing
         return Amount(total=total, free=total)
     return Amount(total=total, free="0" if free.nanos < 0 else free.text)
+
+
+def with_networks(views: Iterable[DeviceView], origins: Mapping[str, str]) -> list[DeviceView]:
+    """Return the views with their ``network``. ``origins`` has what each entry was generated from, by its name."""
+    names = {entry: origin.replace("network ", "") for entry, origin in origins.items()}
+    return [msgspec.structs.replace(view, network=names[view.entry]) if view.entry in names else view for view in views]
 
 
 def fraction_used(device: DeviceView) -> float:

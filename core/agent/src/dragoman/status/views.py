@@ -37,6 +37,11 @@ class DeviceView(Record, frozen=True, kw_only=True):
     pool_attributes: dict[str, JsonObject] = msgspec.field(default_factory=dict)
     note: str = ""
     facts: OptionalFacts = NO_FACTS
+    entry: str = ""
+    """The entry of its manager's settings that it comes from."""
+    network: str = ""
+    """The Networks or Multus definitions that have generated that entry."""
+    parent: str = ""
 
 
 class AllocationView(Record, frozen=True, kw_only=True):
@@ -59,6 +64,10 @@ class AllocationView(Record, frozen=True, kw_only=True):
     parameters: JsonObject | None = None
     prepared: JsonObject | None
     admin_access: bool = False
+    network: str = ""
+    """Its Network, or the name under which its class reports it, as for a Multus definition."""
+    parent: str = ""
+    addresses: tuple[str, ...] = ()
 
 
 class PoolUsage(Record, frozen=True, kw_only=True):

@@ -21,6 +21,7 @@ from typing import NamedTuple
 
 from dragoman_hookspecs import Allocation, Attached, DeviceError, Problem, Record, Verified
 from dragoman_hookspecs.rules import MTU_MIN_IPV6
+from dragoman_kit import titles
 from dragoman_kit.managers._lost_ipv6 import uses_ipv6
 from dragoman_kit.netlink import LinkInfo, Netlink, parse_link, step
 from dragoman_kit.netlink._subscription import DELLINK, LINKS, Subscription
@@ -170,7 +171,7 @@ class ParentMtus:
 
     def _attach_within_parent(self, record: Record, wanted: int, attach: Callable[[Record], Attached]) -> Attached:
         allocation, parameters = record.allocation, record.allocation.parameters
-        with step(f"read the parent of device {allocation.device.name}"), Netlink() as netlink:
+        with step(f"read the parent of {titles.of_allocation(allocation)}"), Netlink() as netlink:
             if lower := self._find_lower(netlink, allocation):
                 if wanted < MTU_MIN_IPV6 and uses_ipv6(record):  # The device was prepared during a dip.
                     wanted = lower.limit.mtu
@@ -204,7 +205,7 @@ class ParentMtus:
             if _DUE not in attached.state and mtu >= (record.allocation.parameters.mtu or 0):
                 return result
 
-        with step(f"read the parent of device {record.allocation.device.name}"), Netlink() as netlink:
+        with step(f"read the parent of {titles.of_allocation(record.allocation)}"), Netlink() as netlink:
             lower = self._find_lower(netlink, record.allocation)
         if lower is None:
             return result
@@ -230,7 +231,7 @@ class ParentMtus:
             return
 
         mtu = attached.mtu or _mtu.recorded(record)
-        with step(f"read the parent of device {allocation.device.name}"), Netlink() as netlink:
+        with step(f"read the parent of {titles.of_allocation(allocation)}"), Netlink() as netlink:
             lower = self._find_lower(netlink, allocation)
             if lower is None or not (target := self._target(record, mtu, self._due(record, mtu, lower), lower)):
                 return

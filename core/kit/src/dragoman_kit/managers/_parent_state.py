@@ -11,6 +11,7 @@ from functools import cached_property
 from pathlib import Path
 
 from dragoman_hookspecs import Allocation, AttributeValue, DeviceError, JsonObject, Prepared, values
+from dragoman_kit import titles
 from dragoman_kit.hardware import rdma
 from dragoman_kit.hardware.rdma import _SHARED_NODES_KEY
 from dragoman_kit.host import host_links, parents
@@ -71,7 +72,7 @@ class ParentReader:
         """
         name, published = parent_name(allocation), allocation.device.attributes
         if name not in self._states:
-            with step(f"read the parent of device {allocation.device.name}"):
+            with step(f"read the parent of {titles.of_allocation(allocation)}"):
                 self._states[name] = self._read(name)
 
         current = self._states[name]
@@ -79,7 +80,7 @@ class ParentReader:
         if not wants_rdma(allocation):
             return ParentState(attributes=changed)
         if not current.rdma_nodes:
-            raise DeviceError(f"device {allocation.device.name} cannot have parentRdma: {self._why_no_rdma(name)}")
+            raise DeviceError(f"{titles.of_allocation(allocation)} cannot have parentRdma: {self._why_no_rdma(name)}")
         return replace(current, attributes=changed | {"rdmaDevice": current.attributes["rdmaDevice"]})
 
     @cached_property

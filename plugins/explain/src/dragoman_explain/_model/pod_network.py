@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import Final, NamedTuple
 
 from dragoman_hookspecs import Route
+from dragoman_kit import titles
 from dragoman_kit.causes import DeviceOutage
 
 CLUSTER_LINK: Final = "eth0"
@@ -76,7 +77,7 @@ class Link:
     @property
     def name(self) -> str:
         """The link's name in messages: its interface, or else its request."""
-        return self.interface or f"request {self.request}"
+        return self.interface or titles.request(self.request, self.device_class)
 
     @property
     def source(self) -> str:

@@ -13,7 +13,7 @@ from dragoman_explain._model.cluster_state import FINISHED, ClusterState
 from dragoman_explain._model.phrases import Phrase, device_mention
 from dragoman_explain._model.report import Held
 from dragoman_explain._model.store import Key
-from dragoman_explain._waiting.allocation_text import selector_text
+from dragoman_explain._waiting.allocation_text import classes_of, selector_text
 from dragoman_explain._waiting.subjects import Subject
 
 
@@ -27,6 +27,7 @@ def held(cluster: ClusterState, subject: Subject) -> list[Held]:
             reserved_for=[f"{consumer.resource}/{consumer.name}" for consumer in claim.status.reserved_for or ()],
             waits=list(_waits(claim)),
             causes=causes(claim, cluster.taints),
+            classes=classes_of(claim),
         )
         for claim in subject.claims
         if claim.status.allocation is not None and claim_name(claim) not in cluster.planned

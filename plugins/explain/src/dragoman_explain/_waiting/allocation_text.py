@@ -13,8 +13,10 @@ from dragoman_allocator.objects import (
     NodeSelectorRequirement,
     ResourceClaim,
 )
+from dragoman_allocator.reasons.survey import parts
 from dragoman_explain._model.phrases import Phrase, claim_mention
 from dragoman_explain._model.pods import PodDetails
+from dragoman_kit import titles
 
 _SIGNS: Mapping[str, str] = {"In": "in", "NotIn": "not in", "Gt": ">", "Lt": "<"}
 
@@ -56,17 +58,27 @@ def excludes(pod: PodDetails, node: Node) -> str:
     return ""
 
 
-def device_text(result: DeviceResult) -> str:
+def classes_of(claim: ResourceClaim) -> dict[str, str]:
+    """Return the class of each request and subrequest."""
+    return {name: part.device_class_name for whole in claim.spec.devices.requests or () for name, part in parts(whole)}
+
+
+def device_text(result: DeviceResult, device_class: str = "") -> str:
     """Format one allocation result: request, device, share and amounts."""
-    text = f"{result.request}: {result.driver}/{result.pool}/{result.device}"
+    text = f"{result.driver}/{result.pool}/{result.device}"
+    if device_class and titles.is_generated(result.device) and not result.admin_access:
+        text = titles.device(result.device, device_class)
+    is_of_limit = device_class and titles.OF_LIMIT.fullmatch(result.request)
+    text = f"{device_class if is_of_limit else result.request}: {text}"
     if result.consumed_capacity:
         text += f" ({', '.join(f'{name} {amount}' for name, amount in sorted(result.consumed_capacity.items()))})"
     return f"{text} (admin access)" if result.admin_access else text
 
 
-def allocation_text(allocation: AllocationResult) -> str:
-    """Format all results of one allocation."""
-    return ", ".join(map(device_text, allocation.devices.results or ())) or "no devices"
+def allocation_text(allocation: AllocationResult, classes: Mapping[str, str]) -> str:
+    """Format all results of one allocation. ``classes`` has the class of each request."""
+    results = allocation.devices.results or ()
+    return ", ".join(device_text(result, classes.get(result.request, "")) for result in results) or "no devices"
 
 
 def _requirement(requirement: NodeSelectorRequirement) -> str:

@@ -12,11 +12,17 @@ from dragoman.cli.formats import output_option, plain, show
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Listing, listing_options
+from dragoman.model.allocations.states import AllocationState
 from dragoman.status.views import AllocationView, VerifyResult
+from dragoman_kit import titles
 from dragoman_kit.commands import options as kit_options
 from dragoman_kit.commands.terminal import printable
 
-COLUMNS = (
+COLUMNS = ("claim", "pods", "network", "device", "parent", "interface", "addresses", "state", "failure")
+"""The columns of the plain table."""
+_OPTIONAL = ("network", "device", "parent", "interface", "addresses", "state")
+"""Those that it leaves out if no row has a value."""
+WIDE = (
     "claim",
     "pods",
     "request",
@@ -28,11 +34,9 @@ COLUMNS = (
     "attachment",
     "interface",
     "failure",
+    *("uid", "podUIDs", "manager", "parameters", "prepared", "network", "parent", "addresses"),
 )
-WIDE = (*COLUMNS, "uid", "podUIDs", "manager", "parameters", "prepared")
 """The columns of every output but the plain table. They add the UID that ``release`` takes, and the manager's state."""
-_MINOR = ("request", "pool", "share", "capacity")
-"""The columns that a narrow terminal shows only with ``-o wide``."""
 _VERIFY_COLUMNS = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimStatus", "differences")
 _NODE_ONLY = (
     "From the API server: a device has no state until its node has prepared it. Only the node knows devices that are "
@@ -55,7 +59,6 @@ def allocations(
     """Show what is prepared and attached on this node or in the cluster. Use -o wide or -o json for all fields."""
     options: Options = ctx.obj
     listing = Listing.of(options, **where)
-    columns = COLUMNS if output == "table" else WIDE
     namespace = None if all_namespaces else namespace
 
     # Three cases: an action on the node (``--verify`` or a subcommand), the cluster's list, or this node's list.
@@ -72,17 +75,29 @@ def allocations(
         rows = cluster_devices.allocations(listed.claims, listed.devices, listed.driver)
         selected = [(node, row) for node, row in rows if listing.node in {None, node}]
         selected.sort(key=lambda node_and_row: node_and_row[0])
-        show(("node", *columns), [[node, *_cells(row, columns)] for node, row in selected], output, _MINOR)
+        _show(("node",), [{"node": node} | plain(row) for node, row in selected], output)
         click.echo(_NODE_ONLY, err=True)
     else:
         local_rows = ask_for(list[AllocationView], options, "allocations")
         in_namespace = [row for row in local_rows if namespace in {None, row.claim.partition("/")[0]}]
-        show(columns, [_cells(row, columns) for row in in_namespace], output, _MINOR)
+        _show((), plain(in_namespace), output)
 
 
-def _cells(row: AllocationView, columns: Sequence[str]) -> list[Any]:
-    fields = plain(row)
-    return [fields[column] for column in columns]
+def _show(first: Sequence[str], rows: Sequence[dict[str, Any]], output: str) -> None:
+    columns = [*first, *WIDE]
+    if output == "table":
+        rows = [row | _brief(row) for row in rows]
+        hidden = {column for column in _OPTIONAL if not any(row[column] for row in rows)}
+        if all(row["interface"] in (None, row["network"]) for row in rows):
+            hidden.add("interface")
+        columns = [column for column in (*first, *COLUMNS) if column not in hidden]
+    show(columns, [[row[column] for column in columns] for row in rows], output, minor=())
+
+
+def _brief(row: dict[str, Any]) -> dict[str, Any]:
+    """Return the cells that the plain table shortens."""
+    state = row["attachment"] if row["state"] == AllocationState.PREPARED else None
+    return {"device": "" if titles.is_generated(row["device"]) else row["device"], "state": state or row["state"]}
 
 
 def _compare(options: Options, output: str) -> int:

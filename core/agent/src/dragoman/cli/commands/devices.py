@@ -9,10 +9,17 @@ from dragoman.cli.agent_client import ask_for
 from dragoman.cli.formats import output_option, plain, show
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Listing, listing_options
+from dragoman.settings.kinds import FRAGMENTS_POOL
 from dragoman.status.views import Amount, DeviceView
 from dragoman_allocator.quantity import InvalidQuantity, ratio_text
+from dragoman_hookspecs import Health
+from dragoman_kit import titles
 
-COLUMNS = (
+COLUMNS = ("network", "device", "parent", "pool", "published", "free", "health", "holders", "poolAttributes", "note")
+"""The columns of the plain table. It leaves out those that are empty, or ``_USUAL``, in every row."""
+_EMPTY: tuple[object, ...] = (None, "", [])
+_USUAL: dict[str, tuple[object, ...]] = {"published": (True,), "health": (Health.UNKNOWN,)}
+WIDE = (
     "device",
     "manager",
     "pool",
@@ -23,10 +30,11 @@ COLUMNS = (
     "holders",
     "poolAttributes",
     "note",
+    "network",
+    "parent",
 )
-_MINOR = ("manager", "shareable", "poolAttributes")
+_MINOR = ("poolAttributes",)
 """The columns that a narrow terminal shows only with ``-o wide``."""
-_HOLDERS_SHOWN = 3  # A shared device can have a thousand, and the widest cell pads every row.
 _NODE_ONLY = (
     "From the API server: health is Unknown unless the device is tainted. Only the node knows more about health, "
     "which attributes come from a pool, and devices that are not published (see dragoman status --cluster)."
@@ -42,32 +50,37 @@ def devices(options: Options, /, output: str, **where: Any) -> None:
     listing = Listing.of(options, **where)
     if listing.scope.is_cluster():
         published = listing.read(with_rules=True).devices
-        columns = _columns((), output)
-        rows = [[key.node, *_cells(device, columns, output)] for key, device in published.items()]
-        show(("node", *columns), rows, output, _MINOR)
+        _show(("node",), [{"node": key.node} | _cells(device, output) for key, device in published.items()], output)
         click.echo(_NODE_ONLY, err=True)
     else:
         local_devices = ask_for(list[DeviceView], options, "devices")
-        columns = _columns(local_devices, output)
-        show(columns, [_cells(device, columns, output) for device in local_devices], output, _MINOR)
+        _show((), [_cells(device, output) for device in local_devices], output)
 
 
-def _columns(views: Sequence[DeviceView], output: str) -> list[str]:
-    with_attributes = output != "table" or any(device.pool_attributes for device in views)
-    return [column for column in COLUMNS if with_attributes or column != "poolAttributes"]
+def _show(first: Sequence[str], rows: Sequence[dict[str, Any]], output: str) -> None:
+    columns = [*first, *WIDE]
+    if output == "table":
+        shown = (column for column in COLUMNS if any(row[column] not in _USUAL.get(column, _EMPTY) for row in rows))
+        columns = [*first, *(shown if rows else ("device",))]
+    show(columns, [[row[column] for column in columns] for row in rows], output, _MINOR)
 
 
-def _cells(device: DeviceView, columns: Sequence[str], output: str) -> list[Any]:
-    fields = plain(device)
+def _cells(device: DeviceView, output: str) -> dict[str, Any]:
+    fields: dict[str, Any] = plain(device)
     if output in {"table", "wide"}:
         fields["capacity"] = [f"{name} {_free(amount)}" for name, amount in sorted(device.capacity.items())]
-        hidden = len(device.holders) - _HOLDERS_SHOWN
-        if hidden > 1 and output == "table":  # "1 more" would save no space
-            fields["holders"] = [*device.holders[:_HOLDERS_SHOWN], f"{hidden} more"]
         # Each attribute has its type as a key, as in a ResourceSlice: ``{"string": "fast"}``.
         attributes = device.pool_attributes.items()
         fields["poolAttributes"] = [f"{name}={value}" for name, typed in attributes for value in typed.values()]
-    return [fields[column] for column in columns]
+    if output == "table":
+        fields["free"] = fields["capacity"]
+        if len(device.holders) > 1:  # A shared device can have a thousand, and the widest cell pads every row.
+            fields["holders"] = f"{len(device.holders)} claims"
+        if titles.is_generated(device.device):
+            fields["device"] = ""
+        if device.pool == FRAGMENTS_POOL:
+            fields["pool"] = ""
+    return fields
 
 
 def _free(amount: Amount) -> str:

@@ -148,9 +148,12 @@ def screen(overview: Overview) -> Iterator[str]:
         counts = f"{_count(overview.nodes, 'node')} with devices, {_count(overview.claims, 'claim')}"
         yield f"Cluster, driver {overview.driver}: {counts}\n"
 
-    if overview.pools:
+    # Nobody has written the default pool of fragments, and the table of networks has its devices.
+    if pools := [pool for pool in overview.pools if pool.name != FRAGMENTS_POOL or not overview.networks]:
+        names = {FRAGMENTS_POOL: "(networks and fragments)"}
         rows = [
-            (pool.name, pool.devices, pool.in_use, pool.unhealthy, _bar(pool.percent_used)) for pool in overview.pools
+            (names.get(pool.name, pool.name), pool.devices, pool.in_use, pool.unhealthy, _bar(pool.percent_used))
+            for pool in pools
         ]
         yield from table(("pool", "devices", "inUse", "unhealthy", "usage"), rows)
         yield ""

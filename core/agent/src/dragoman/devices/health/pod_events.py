@@ -23,9 +23,14 @@ class _Start(NamedTuple):
 
 
 class OutageEvents:
-    """Emits an event when a device's outage begins or ends. ``users`` returns the sandboxes that have a device now."""
+    """Emits an event when a device's outage begins or ends.
 
-    def __init__(self, clock: Clock, users: Callable[[str], Sequence[Sandbox]], emit: Callable[[Event], None]) -> None:
+    ``users`` returns the sandboxes that have a device now, each with the device's title.
+    """
+
+    def __init__(
+        self, clock: Clock, users: Callable[[str], Sequence[tuple[Sandbox, str]]], emit: Callable[[Event], None]
+    ) -> None:
         self._clock = clock
         self._users = users
         self._emit = emit
@@ -36,7 +41,7 @@ class OutageEvents:
         device = outage.device
         # The round trip through bytes replaces characters that UTF-8 cannot encode.
         cause = outage.cause[:_MAX_CAUSE].encode(errors="replace").decode()
-        pods = {sandbox.pod_uid: sandbox for sandbox in self._users(device)}
+        pods = {sandbox.pod_uid: (sandbox, title) for sandbox, title in self._users(device)}
 
         start = self._starts.get(device)
         if start is None or start.monotonic != outage.began:
@@ -45,17 +50,17 @@ class OutageEvents:
 
         ended = "" if outage.ended is None else self._time(outage.ended)
         for uid in start.pod_uids & pods.keys():
-            self._emit(_event(pods[uid], DeviceOutage(device=device, cause=cause, began=start.time, ended=ended)))
+            self._emit(_event(*pods[uid], DeviceOutage(device=device, cause=cause, began=start.time, ended=ended)))
 
     def _time(self, monotonic: float) -> str:
         return format_time(self._clock.now() - (self._clock.monotonic() - monotonic))
 
 
-def _event(sandbox: Sandbox, outage: DeviceOutage) -> Event:
+def _event(sandbox: Sandbox, title: str, outage: DeviceOutage) -> Event:
     why = f": {outage.cause}" if outage.cause else ""
     if outage.ended:
-        event = Event.on_pod(sandbox, "DeviceRecovered", f"device {outage.device} was down {outage.period}{why}")
+        event = Event.on_pod(sandbox, "DeviceRecovered", f"{title} was down {outage.period}{why}")
     else:
-        message = f"device {outage.device} is unhealthy{why}; dragoman status --cluster says what to check on the node"
+        message = f"{title} is unhealthy{why}; dragoman status --cluster says what to check on the node"
         event = Event.on_pod(sandbox, "DeviceUnhealthy", message)
     return replace(event, warning=not outage.ended, annotations=tuple(outage.annotations().items()))

@@ -27,7 +27,7 @@ from dragoman_hookspecs import (
     Parameters,
     rules,
 )
-from dragoman_kit import link_names
+from dragoman_kit import link_names, titles
 
 
 class UnusableClaim(DragomanError):
@@ -95,6 +95,16 @@ class PlannedDevice:
             device_class=self.allocation.device_class,
             joined_requests=self.joined_requests,
         )
+
+    @property
+    def title(self) -> str:
+        """What messages call the device."""
+        return titles.of_allocation(self.allocation)
+
+    @property
+    def request_title(self) -> str:
+        """What messages call the request."""
+        return titles.request(self.key.request, self.allocation.device_class)
 
 
 def own_results(claim: Claim, driver: str) -> list[AllocationResult]:
@@ -173,8 +183,8 @@ def _check_classes(claim: Claim, planned: Sequence[PlannedDevice]) -> None:
         allocation = entry.allocation
         if not allocation.admin_access and (reason := entry.known.class_refusal(allocation)):
             raise UnusableClaim(
-                f"device {entry.key.device} does not serve DeviceClass {allocation.device_class}, which request "
-                f"{allocation.request} of {claim.ref} uses: {reason}"
+                f"{titles.device(entry.key.device)} does not serve DeviceClass {allocation.device_class}, which "
+                f"{entry.request_title} of {claim.ref} uses: {reason}"
             )
 
 
@@ -203,7 +213,7 @@ def _find(claim: Claim, result: AllocationResult, pool: str, find: Callable[[str
     known = find(result.device) if result.pool == pool else None
     if known is None:
         raise UnusableClaim(
-            f"device {result.device} of pool {result.pool}, allocated to {claim.ref}, is not on this node "
+            f"{_result_title(result)} of pool {result.pool}, allocated to {claim.ref}, is not on this node "
             f"(pool {pool}), or its device manager is not running; see 'dragoman devices' and 'dragoman plugins'"
         )
     return known
@@ -251,8 +261,14 @@ def _plan(
     )
 
 
+def _result_title(result: AllocationResult) -> str:
+    return titles.device(result.device, result.device_class if titles.is_generated(result.device) else "")
+
+
 def _unfit_parameters(error: InvalidConfig, claim: Claim, result: AllocationResult) -> UnusableClaim:
-    request = f"request {result.request} of {claim.ref}"
+    if titles.is_generated(result.device):
+        return UnusableClaim(f"network {result.device_class} cannot serve {claim.ref}: {error}")
+    request = f"{titles.request(result.request, result.device_class)} of {claim.ref}"
     has_class_entry = any(entry.source == "FromClass" and covers(entry, result.request) for entry in claim.config)
     if result.device_class and has_class_entry:
         request += f", with those of DeviceClass {result.device_class},"
@@ -298,7 +314,7 @@ def check_held(planned: PlannedDevice, others: Sequence[AllocationRow]) -> None:
         are_different_shares = are_both_shares and row.key.share_id != planned.key.share_id
         if not are_different_shares:
             raise DeviceHeld(
-                f"device {planned.key.device} is still held by {row.claim} (uid {row.claim.uid}, {row.state}); "
+                f"{planned.title} is still held by {row.claim} (uid {row.claim.uid}, {row.state}); "
                 "it is prepared once that claim is unprepared",
                 row,
             )

@@ -26,6 +26,7 @@ from dragoman_hookspecs import (
     Safeguards,
     Target,
 )
+from dragoman_kit import titles
 
 NOT_RECOVERED = "its manager has not recovered it since the node or the agent started"
 """The failure of a row whose state may be that of an earlier boot."""
@@ -110,6 +111,26 @@ class AllocationRow:
     """The last sandbox that the device has left while that sandbox was running. See ``reconcile.returning``."""
     joined_requests: tuple[str, ...] = ()
     """The claim's other requests that get this link, and have no row. See ``shared_links``."""
+
+    @property
+    def network(self) -> str:
+        """The Network that the device was allocated for, or ""."""
+        return "" if self.admin_access else titles.network_of(self.device, self.device_class)
+
+    @property
+    def title(self) -> str:
+        """What messages call the device."""
+        return titles.device(self.key.device, self.network)
+
+    @property
+    def short_title(self) -> str:
+        """What lists call the device."""
+        return f"network {self.network}" if self.network else self.key.device
+
+    @property
+    def request_title(self) -> str:
+        """What messages call the request."""
+        return titles.request(self.key.request, self.device_class)
 
     @property
     def share_id(self) -> str:

@@ -10,16 +10,12 @@ the link, and the others *join* it. They have no row and no status entry, so eve
 Only requests whose links would have the same name are joined. A written claim keeps a link for each request.
 """
 
-import re
 from collections import Counter
 from collections.abc import Hashable, Mapping, Sequence
-from typing import Final
 
 from dragoman_hookspecs import Allocation, LinkSource
-from dragoman_kit import entries, link_names
+from dragoman_kit import entries, link_names, titles
 from dragoman_kit.networks import NETWORK_ENTRY
-
-_OF_LIMIT: Final = re.compile(r"container-(\d+)-request-\d+")
 
 
 def joined_requests(allocations: Sequence[Allocation]) -> Mapping[str, tuple[str, ...]]:
@@ -40,7 +36,7 @@ def group(links: Mapping[str, Hashable]) -> Mapping[str, tuple[str, ...]]:
     """Group the requests of limits that ask for equal ``links``. Return the others of each group by its first one."""
     containers: dict[Hashable, dict[str, int]] = {}
     for request, link in links.items():
-        if of_limit := _OF_LIMIT.fullmatch(request):
+        if of_limit := titles.OF_LIMIT.fullmatch(request):
             containers.setdefault(link, {})[request] = int(of_limit[1])
 
     in_container_order = (sorted(indexes, key=indexes.__getitem__) for indexes in containers.values())

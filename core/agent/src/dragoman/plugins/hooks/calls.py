@@ -31,6 +31,7 @@ from dragoman_hookspecs import (
     Writer,
 )
 from dragoman_hookspecs.hooks import HOOKS
+from dragoman_kit import titles
 from dragoman_kit.redaction import described
 
 _HARMLESS = frozenset(
@@ -90,7 +91,7 @@ class About:
     """Whether the subject can do without the call, and so must not wait for a plugin that hangs."""
 
     def __str__(self) -> str:
-        device = f" for device {self.device}" if self.device else ""
+        device = f" for {titles.device(self.device)}" if self.device else ""
         claim = f" of claim {self.claim}" if self.claim else ""
         return device + claim
 

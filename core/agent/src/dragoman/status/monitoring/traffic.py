@@ -7,11 +7,12 @@ from pathlib import Path
 from typing import Final
 
 from dragoman.ledger.ledger import Ledger
+from dragoman.status.rows import network_name
 from dragoman_hookspecs import Netns
 from dragoman_kit import netns
 from dragoman_kit.pod._attached import guest_port
 
-LABELS: Final = ("namespace", "pod", "claim", "interface")
+LABELS: Final = ("namespace", "pod", "claim", "interface", "network")
 COUNTERS: Final[Mapping[str, int]] = {
     "receive_bytes": 0,
     "receive_packets": 1,
@@ -34,6 +35,7 @@ class PodLink:
     claim: str
     interface: str
     netns: Netns
+    network: str = ""
 
 
 def pod_links(ledger: Ledger) -> Iterator[PodLink]:
@@ -47,6 +49,7 @@ def pod_links(ledger: Ledger) -> Iterator[PodLink]:
                 claim=allocation.claim.name,
                 interface=row.attached.interface,
                 netns=row.netns,
+                network=network_name(allocation),
             )
 
 
@@ -59,7 +62,7 @@ def read(links: Iterable[PodLink]) -> dict[str, dict[tuple[str, ...], int]]:
         # In the pod of a virtual machine, the link has been renamed and put on a bridge to the guest.
         name = guest_port(rows, link.interface) or link.interface
         if row := rows.get(name):
-            labels = (link.namespace, link.pod, link.claim, link.interface)
+            labels = (link.namespace, link.pod, link.claim, link.interface, link.network)
             for counter, column in COUNTERS.items():
                 samples.setdefault(counter, {})[labels] = int(row[column])
     return samples
