@@ -18,6 +18,8 @@ kind: ResourceQuota
 metadata: {name: links, namespace: team-b}
 spec:
   hard:
+    blue.deviceclass.resource.k8s.io/devices: 3
+    lan.deviceclass.resource.k8s.io/devices: 0
     requests.deviceclass.resource.kubernetes.io/blue: 3
     requests.deviceclass.resource.kubernetes.io/lan: 0
 ---

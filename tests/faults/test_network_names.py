@@ -108,8 +108,6 @@ def withhold_devices(networks):
     networks.add("whole", type="netdev", parent="both0")
     for name in ("absent", "wan", "port", "whole"):
         networks.pod(name)
-    for name in ("cut", "small"):
-        networks.pod(f"{name}-2", name)
 
 
 async def test_no_message_event_or_table_has_a_generated_name():
@@ -129,6 +127,8 @@ async def test_no_message_event_or_table_has_a_generated_name():
             error.add_note(f"missing: {[words for words in expected if words not in str(said)]}")
             raise
 
+        for name in ("cut", "small"):
+            networks.pod(f"{name}-2", name)
         said.update(await signals.node_status(node), await signals.cluster_status(node))
         ours = (event for event in node.api.list("events") if "dragoman" in str(event.get("source")))
         said.update(event["message"] for event in ours)

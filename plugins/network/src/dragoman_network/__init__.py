@@ -30,7 +30,7 @@ from dragoman_hookspecs.values import Seconds
 from dragoman_kit import entries
 from dragoman_kit.networks import NETWORK_ENTRY
 from dragoman_network import _pods
-lazy from dragoman_network import _bundle, _checks, _controller, _describe, _explain, _overview, _preview
+lazy from dragoman_network import _bundle, _checks, _controller, _describe, _explain, _limits, _overview, _preview
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,6 +64,7 @@ class _Commands:
     def register_checks(self, request: RegisterChecks) -> None:
         """Register the checks of Networks, and of the pods and quotas that use them."""
         _checks.register(request)
+        _limits.register(request)
 
     @hookimpl
     def register_bundle(self, request: RegisterBundle) -> None:
@@ -75,6 +76,7 @@ class _Commands:
         """Register the causes for ``dragoman explain``, and the rows of ``dragoman status``."""
         request.add(_explain.explain)
         request.add_status(_overview.explain_status)
+        request.add_status(_limits.old_kubelets)
         request.add_network(_describe.describe)
 
 

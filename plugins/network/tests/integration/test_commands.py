@@ -34,6 +34,10 @@ def pod(*limits, namespace="default"):
     return named("v1", "Pod", "web", metadata={"name": "web", "namespace": namespace}, spec={"containers": [container]})
 
 
+def on_node(body):
+    return body | {"spec": body["spec"] | {"nodeName": "a"}}
+
+
 def quota(key):
     return named("v1", "ResourceQuota", "team", spec={"hard": {key: 3}})
 
@@ -103,6 +107,8 @@ MISTAKES = {
     "a fraction of a link": [network(), asking(limits={LIMIT + "lan": "500m"})],
     "did you mean lan? (the quota limits nothing)": [network(), quota("lna.deviceclass.resource.k8s.io/devices")],
     "limits nothing; write lan.deviceclass.resource.k8s.io/devices": [quota(f"limits.{LIMIT}lan")],
+    "before Kubernetes 1.36; add lan.deviceclass.resource.k8s.io/devices": [network(), quota(f"requests.{LIMIT}lan")],
+    "spec.nodeName: bypasses the scheduler": [network(), on_node(pod(LIMIT + "lan"))],
     "did you mean lan? (a policy that matches nothing": [network(), policy("lna")],
 }
 
@@ -124,7 +130,7 @@ def test_a_networks_own_namespace_is_reported_and_is_an_error_if_all_may_use_it(
 
 
 def test_correct_files_pass_with_any_driver_and_only_they_are_counted():
-    users = [chart(), policy("lan"), quota(f"requests.{LIMIT}lan")]
+    users = [chart(), policy("lan"), quota("lan.deviceclass.resource.k8s.io/devices")]
     result = check(network(), *users, options=["--driver", "example.com"])
     assert (result.exit_code, result.output) == (0, "4 checked, 0 faults\n")
 
